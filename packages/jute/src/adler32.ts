@@ -1,7 +1,7 @@
 const MODULUS = 65521;
 /**
- * Most additions before the second sum could pass 2^31 and lose the fast small-integer form, rounded down to
- * whole steps: 255 n(n+1)/2 + (n+1) 65520 < 2^31.
+ * Bytes to add between two modulo reductions, so that the second sum stays a fast small integer: 255 n(n+1)/2 + (n+1)
+ * 65520 < 2^31, rounded down to whole loop steps.
  */
 const RUN = 3840;
 

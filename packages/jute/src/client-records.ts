@@ -35,7 +35,7 @@ export const stat = record('Stat', {
   version: i32,
   cversion: i32,
   aversion: i32,
-  /** 0 for all nodes but ephemerals: Stat does not show the marks of containers and TTL nodes. */
+  /** Owning session of an ephemeral node; 0 for all others, including containers and TTL nodes. */
   ephemeralOwner: sessionId,
   dataLength: i32,
   numChildren: i32,
@@ -45,7 +45,7 @@ export type Stat = TypeOf<typeof stat>;
 /** Bytes of a Stat on the wire. */
 export const STAT_BYTES = 68;
 
-/** Clients from 3.4 on append `readOnly`; whether it is there follows from the frame's length. */
+/** First message of a client. From 3.4 on a `readOnly` byte follows; the frame length shows whether it is present. */
 export const connectRequest = record('ConnectRequest', {
   protocolVersion: i32,
   lastZxidSeen: i64,
@@ -55,7 +55,7 @@ export const connectRequest = record('ConnectRequest', {
 });
 export type ConnectRequest = TypeOf<typeof connectRequest>;
 
-/** `readOnly` follows if the request had it. */
+/** Reply to a ConnectRequest. A `readOnly` byte follows if the request had one. */
 export const connectResponse = record('ConnectResponse', {
   protocolVersion: i32,
   timeoutMs: i32,
@@ -137,7 +137,7 @@ export const setWatches2Request = record('SetWatches2', {
 export type SetWatches2Request = TypeOf<typeof setWatches2Request>;
 export const addWatchRequest = record('AddWatchRequest', { path: string, mode: i32 });
 export const authPacket = record('AuthPacket', { type: i32, scheme: string, auth: buffer });
-/** Token of op 102, in requests and replies. */
+/** Body of SASL requests and replies (opcode 102). */
 export const saslToken = record('GetSASLRequest', { token: buffer });
 export const getEphemeralsRequest = record('GetEphemeralsRequest', { prefixPath: string });
 export const getEphemeralsResponse = record('GetEphemeralsResponse', { ephemerals: vector(string) });

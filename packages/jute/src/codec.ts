@@ -7,7 +7,7 @@ export interface Codec<T> {
   readonly name: string;
   /** Fewest bytes that a value can take. Limits a vector's count before its array is allocated. */
   readonly minBytes: number;
-  /** The shortest code that reads or writes a value, for `record` to inline. */
+  /** JavaScript source that reads or writes one value; `record` inlines it into the functions that it generates. */
   readonly inline?: { readonly read: string; readonly write: string };
   read(reader: ByteReader): T;
   write(writer: ByteWriter, value: T): void;
@@ -32,9 +32,9 @@ function primitive<T>(name: string, method: PrimitiveMethod, minBytes: number): 
 
 export const bool: Codec<boolean> = primitive('bool', 'bool', 1);
 export const i32: Codec<number> = primitive('i32', 'i32', 4);
-/** Times, sizes, counters: exact within +-2^53. */
+/** 64-bit integer as a number, for times, sizes and counters. Exact within +-2^53. */
 export const i64: Codec<number> = primitive('i64', 'i64', 8);
-/** Session ids and ephemeral owners: all 64 bits. */
+/** 64-bit integer as a bigint, for session ids and ephemeral owners, which need all 64 bits. */
 export const i64Big: Codec<bigint> = primitive('i64Big', 'i64Big', 8);
 export const buffer: Codec<Uint8Array | null> = primitive('buffer', 'buffer', 4);
 export const string: Codec<string> = primitive('string', 'string', 4);

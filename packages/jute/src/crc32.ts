@@ -1,5 +1,5 @@
 const SLICES = 8;
-/** Table k holds the effect of a byte that is k bytes before the end of a step. */
+/** Slicing-by-8 lookup tables: table k holds the CRC contribution of a byte that is followed by k more bytes. */
 const TABLES = Array.from({ length: SLICES }, () => new Int32Array(256));
 const [T0, T1, T2, T3, T4, T5, T6, T7] = TABLES as unknown as readonly [
   Int32Array,

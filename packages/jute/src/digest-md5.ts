@@ -1,9 +1,9 @@
 // SASL logins by DIGEST-MD5 (RFC 2831), as Java's provider performs them with qop "auth".
 
-/** Tools of a login that its caller provides, because this package has neither hashes nor random numbers. */
+/** The MD5 function and the nonce. The caller provides them, because this package has neither MD5 nor randomness. */
 export interface DigestMd5Tools {
   md5(bytes: Uint8Array): Uint8Array;
-  /** Unguessable text for one login, of characters that need no escape. */
+  /** Unguessable text for one login. It must not contain characters that need escaping. */
   readonly nonce: string;
 }
 
@@ -13,17 +13,17 @@ export interface DigestMd5Service {
   readonly host: string;
 }
 
-/** Logins of clients. Source: Apache's ZooKeeperSaslServer. */
+/** SASL service that clients log in to. Source: Apache's ZooKeeperSaslServer. */
 export const CLIENT_LOGIN: DigestMd5Service = { protocol: 'zookeeper', host: 'zk-sasl-md5' };
-/** Logins of members at each other. Source: Apache's QuorumAuth. */
+/** SASL service for logins between ensemble members. Source: Apache's QuorumAuth. */
 export const QUORUM_LOGIN: DigestMd5Service = { protocol: 'zookeeper-quorum', host: 'zk-quorum-sasl-md5' };
 
-/** The other side refused the login, or broke its rules. */
+/** Thrown if the other side refuses the login or violates the protocol. */
 export class SaslError extends Error {}
 
 /** Each nonce is used for one request only, so the count is always 1. */
 const NONCE_COUNT = '00000001';
-/** RFC 2831 allows no longer response. */
+/** Maximum size of a response in RFC 2831. */
 const RESPONSE_BYTES_MAX = 4096;
 
 /** Logs in with a user name and a password. */
@@ -90,7 +90,8 @@ export class DigestMd5Server {
   }
 
   /**
-   * Returns the answer to a client's token: first the challenge, whatever the token is, then our own proof.
+   * Returns the reply to a client's token: the challenge on the first call, whatever the token; `rspauth` on the
+   * second.
    *
    * @throws SaslError
    */

@@ -3,7 +3,7 @@ import { sessionId, zxid } from './ids.ts';
 
 // Records of log and snapshot files, except transactions.
 
-/** Magic is "ZKLG" or "ZKSN" read as an i32. */
+/** Header of log and snapshot files. `magic` is "ZKLG" (log) or "ZKSN" (snapshot), read as an i32. */
 export const fileHeader = record('FileHeader', { magic: i32, version: i32, dbId: i64 });
 export type FileHeader = TypeOf<typeof fileHeader>;
 export const FILE_HEADER_BYTES = 16;
@@ -27,5 +27,5 @@ export const statPersisted = record('StatPersisted', {
 });
 export type StatPersisted = TypeOf<typeof statPersisted>;
 export const STAT_PERSISTED_BYTES = 60;
-/** End of a snapshot whose writer keeps a tree digest. */
+/** Trailer of a snapshot; present only if the server that wrote it computes a tree digest. */
 export const snapshotDigest = record('SnapshotDigest', { zxid, digestVersion: i32, digest: i64Big });

@@ -12,7 +12,7 @@ export const quorumPacket = record('QuorumPacket', {
 });
 export type QuorumPacket = TypeOf<typeof quorumPacket>;
 
-/** Packet types. Source: Apache's Leader, unless it says otherwise. */
+/** Packet types. Source: Apache's Leader, except where noted. */
 export const PacketType = {
   request: 1,
   proposal: 2,
@@ -33,7 +33,7 @@ export const PacketType = {
   leaderInfo: 17,
   ackEpoch: 18,
   informAndActivate: 19,
-  /** Vivarium's own: the leader hands over to another voter, whose id is the data. */
+  /** Vivarium extension: announces a leader hand-over. The packet's data is the server id of the successor. */
   handOver: 1001,
 } as const;
 
@@ -45,7 +45,7 @@ export const touchedSession = record('TouchedSession', { sessionId, timeoutMs: i
 
 /** First value of each packet of a SASL login between members. */
 export const QUORUM_AUTH_MAGIC = 0x5f2435013501edccn;
-/** Source: Apache's QuorumAuth. */
+/** Status codes of a SASL login between members. Source: Apache's QuorumAuth. */
 export const QuorumAuthStatus = { inProgress: 0, success: 1, error: -1 } as const;
 export const quorumAuthPacket = record('QuorumAuthPacket', { magic: i64Big, status: i32, token: buffer });
 

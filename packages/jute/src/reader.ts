@@ -9,7 +9,7 @@ const EMPTY = new Uint8Array(0);
  * fast.
  */
 const SHORT_TEXT_BYTES = 28;
-// Combines two 32-bit words into one bigint; shifting and joining bigints would create three.
+// Buffer for combining two 32-bit words into a bigint. Bigint shifts and ORs would allocate three bigints, not one.
 const scratch = new DataView(new ArrayBuffer(8));
 
 /** Decodes a short run of ASCII bytes; undefined if any byte is not ASCII. */
@@ -110,7 +110,7 @@ export class ByteReader {
     return scratch.getBigInt64(0);
   }
 
-  /** Reads bytes that follow their i32 length; null for length -1. The result is a view, not a copy. */
+  /** Reads a length-prefixed buffer; null for length -1. The result is a view, not a copy. */
   buffer(): Uint8Array | null {
     const length = this.length();
     if (length === -1) return null;
@@ -119,9 +119,7 @@ export class ByteReader {
     return this.bytes.subarray(start, start + length);
   }
 
-  /**
-   * Skips bytes that follow their i32 length, so that they end at `offset`. Returns the length, -1 for null.
-   */
+  /** Skips a length-prefixed buffer and leaves `offset` at its end. Returns its length, -1 for null. */
   skipBuffer(): number {
     const length = this.length();
     if (length > 0) this.offset += length;

@@ -55,12 +55,12 @@ export const checkVersionTxn = record('CheckVersionTxn', { path: string, version
 export const setAclTxn = record('SetACLTxn', { path: string, acl: vector(acl), version: i32 });
 export type SetAclTxn = TypeOf<typeof setAclTxn>;
 export const createSessionTxn = record('CreateSessionTxn', { timeoutMs: i32 });
-/** Absent (an empty body) in logs before 3.6. */
+/** Lists the ephemerals to delete with a session. In logs before 3.6, closeSession has an empty body instead. */
 export const closeSessionTxn = record('CloseSessionTxn', { paths2Delete: vector(string) });
 export const errorTxn = record('ErrorTxn', { err: i32 });
 /** One operation of a multi: its type and its encoded transaction. */
 export const subTxn = record('Txn', { type: i32, data: buffer });
 export type SubTxn = TypeOf<typeof subTxn>;
 export const multiTxn = record('MultiTxn', { txns: vector(subTxn) });
-/** Follows the transaction if the writer keeps a tree digest. */
+/** Follows a transaction in the log if the server that wrote it computes a tree digest. */
 export const txnDigest = record('TxnDigest', { version: i32, treeDigest: i64Big });

@@ -34,7 +34,7 @@ function decode(golden: Golden, bytes: Uint8Array): unknown[] {
   return values;
 }
 
-// Records without a recording: newer servers cannot write the log format from before 3.4.
+// Record types without a sample in the golden files: newer servers cannot write the log format from before 3.4.
 const NOT_RECORDED = new Set(['createTxnV0']);
 // Records that occur only inside others, and the primitive types.
 const WITHIN_OTHERS = new Set(['acl', 'authInfo', 'clientInfo', 'requestedAcl', 'stat', 'subTxn', 'zxid']);

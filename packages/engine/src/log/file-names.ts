@@ -27,7 +27,7 @@ export function snapshotName(zxid: Zxid): string {
   return `snapshot.${zxid.toString(16)}`;
 }
 
-/** Returns null for a number that cannot be one of our zxids (epoch of 2^21 or more). */
+/** Parses the hex zxid of a file name; null if it is too large for a safe integer (epoch of 2^21 or more). */
 function parseZxid(hex: string): Zxid | null {
   const zxid = Number.parseInt(hex, 16);
   return Number.isSafeInteger(zxid) ? (zxid as Zxid) : null;

@@ -11,24 +11,21 @@ export interface HistoryEntry {
 
 export interface HistoryRange {
   /**
-   * Newest zxid that the learner has. The answer begins with it, or with the entry before it if the log lacks
-   * it.
+   * Newest zxid that the learner has. The result starts at this zxid, or at the preceding entry if the log lacks it.
    */
   readonly from: Zxid;
-  /** Last durable entry. Later ones may still be in the middle of a write. */
+  /** Zxid of the last durable log entry. Later entries may be only partly written. */
   readonly durable: Zxid;
-  /** Size limit of the answer. */
+  /** Size limit of the result. */
   readonly bytesMax: number;
 }
 
 /**
- * Collects the transactions that a learner lacks from logs that are read piece by piece, oldest first. The
- * result is empty if it would be too large, if the log does not reach back far enough, or if the log may have
- * a gap.
+ * Collects the transactions that a learner lacks while the logs are read, oldest first. The result is empty if it
+ * would be too large, if the log does not reach back far enough, or if the log may have a gap.
  *
- * Gaps: when a member received a whole tree, its log skips transactions. Within an epoch the counters show
- * that. Between epochs, or if nothing was logged afterwards, they do not; but the received tree was stored as
- * a snapshot whose zxid no log entry has.
+ * A SNAP sync leaves a gap in the log. Within an epoch, the zxid counters reveal the gap. Between epochs or at the
+ * end of the log, the only sign is a snapshot whose zxid matches no log entry.
  */
 export class HistoryStretch {
   private readonly range: HistoryRange;
@@ -47,7 +44,7 @@ export class HistoryStretch {
     return this.isUsable && !this.isOver;
   }
 
-  /** Returns the logs to read, in order. The first may hold the last entry that both members have. */
+  /** Returns the log files to read, in order. The first may hold the last entry that leader and learner share. */
   logsIn(names: Iterable<string>): string[] {
     return logsAfter(logFiles(names), (this.range.from - 1) as Zxid).map(({ name }) => name);
   }
@@ -69,7 +66,7 @@ export class HistoryStretch {
     if (this.isUsable) this.entries.push({ zxid, entry: entry.slice() });
   }
 
-  /** Returns the transactions, given the names of the snapshots in the same directory. */
+  /** Returns the collected transactions, or none if they are unusable. `snapshotNames` is used to detect gaps. */
   result(snapshotNames: Iterable<string>): HistoryEntry[] {
     const first = this.entries[0];
     if (!this.isUsable || first === undefined || first.zxid > this.range.from) return [];

@@ -8,7 +8,7 @@
  */
 export type LogErrorCode = 'header' | 'corrupt' | 'malformed' | 'gap' | 'order' | 'noSnapshot';
 
-/** Thrown for files from which a server must not start; names the file and the place. */
+/** Thrown if the data files are too damaged to start a server from. The message names the file and the offset. */
 export class LogError extends Error {
   override readonly name = 'LogError';
   readonly code: LogErrorCode;

@@ -4,17 +4,17 @@ import { END_OF_RECORD, RECORD_OVERHEAD_BYTES } from './txn-record.ts';
 /** A disk writes this many bytes completely or not at all. */
 export const SECTOR_BYTES = 512;
 /**
- * Most bytes that can be unsynced when the machine stops. The host never writes a larger group, so data
- * farther behind a damaged record prove that the record was once durable.
+ * Maximum size of a group commit, and so of the unsynced bytes in a crash. Data more than this far past a damaged
+ * record proves that the record was once durable.
  */
 export const UNSYNCED_LIMIT_BYTES = 8 * 1024 * 1024;
 /** A longer record counts as damaged. Far above any usable jute.maxbuffer. */
 const ENTRY_BYTES_MAX = 256 * 1024 * 1024;
-/** Checksum and length. */
+/** Size of the checksum and length fields that start each log record. */
 export const RECORD_HEAD_BYTES = 12;
 /**
- * The upper half of a checksum. It is zero in every record, so zeros there do not show that a sector is
- * missing.
+ * Size of the upper half of a record's checksum field. These bytes are zero in every record, so they are no sign of an
+ * unwritten sector.
  */
 const SILENT_BYTES = 4;
 /** Size of a TxnHeader. */
@@ -61,11 +61,11 @@ export function lastNonZero(bytes: Uint8Array): number {
 
 /** The part of a log file that does not parse as a record, from its first byte to the end of the file. */
 export interface LogTail {
-  /** Bytes up to the last one that is not zero. */
+  /** Content of the tail without its trailing zeros. */
   readonly bytes: Uint8Array;
-  /** Offset of these bytes in the file. */
+  /** File offset at which the tail starts. */
   readonly offset: number;
-  /** Bytes to the end of the file, zeros included. */
+  /** Size of the tail in bytes, including trailing zeros. */
   readonly length: number;
 }
 
@@ -125,14 +125,14 @@ function isRecordOfOtherLength(bytes: Uint8Array): boolean {
 /**
  * Distinguishes an interrupted write from corruption.
  *
- * 1. A group is written to the disk as a whole, and nothing in it is acknowledged before all of it is
- *    durable. So the rest of an interrupted group may be cut off, and nothing else.
- * 2. A sector of a group is either written or still zeros. So a damaged record of that group has a sector of
- *    zeros, or the file ends inside it.
- * 3. A group has at most `UNSYNCED_LIMIT_BYTES`. Data farther behind the damage mean that the damage is in an
- *    older, durable group.
- * 4. If no sector was lost, the record may still have been cut at any byte, provided that nothing follows:
- *    there must be no whole record behind it, and it must not be a whole record with a wrong length.
+ * 1. Records are written in groups (group commit), and none is acknowledged until its whole group is durable. So only
+ *    the remains of an interrupted group may be truncated.
+ * 2. Each sector of a group is either written or still zeros. So a damaged record of that group contains a sector of
+ *    zeros, or the file ends inside the record.
+ * 3. A group has at most `UNSYNCED_LIMIT_BYTES`. If there is data further past the damage than that, the damage is in
+ *    an older, durable group.
+ * 4. Even without a lost sector, a write may have stopped at any byte. Accept that only if no complete record follows
+ *    and the tail is not a complete record with a wrong length field.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;

@@ -3,9 +3,9 @@ import { logFiles, type NamedFile, snapshotFiles } from './file-names.ts';
 
 /** Files in a directory from which a server can recover. */
 export interface RecoveryPlan {
-  /** Newest first. Recovery starts from the first that can be read completely. */
+  /** Snapshot files, newest first. Recovery starts from the first that can be read completely. */
   readonly snapshots: readonly NamedFile[];
-  /** Oldest first. */
+  /** Log files, oldest first. */
   readonly logs: readonly NamedFile[];
 }
 
@@ -26,8 +26,8 @@ export function isSuccessor(previous: Zxid, next: Zxid): boolean {
 }
 
 /**
- * Returns the logs with transactions after `from`, oldest first: those named after a later zxid and the one
- * before them, because a name only tells where a file begins.
+ * Returns the logs that may hold transactions after `from`, oldest first. A file name gives only the first zxid, so
+ * the last log that starts at or before `from` is included, unless the next log starts at `from + 1`.
  */
 export function logsAfter(logs: readonly NamedFile[], from: Zxid): NamedFile[] {
   const later = logs.filter((log) => log.zxid > from);

@@ -1,19 +1,19 @@
 import type { Zxid } from '@vivarium/jute';
 import { logFiles, SNAPSHOT_TEMPORARY_PREFIX, snapshotFiles, snapshotName } from './file-names.ts';
 
-/** Named like a temporary file, so that a server version that does not know it deletes it at startup. */
+/** Name of the marker file. It looks temporary, so server versions that do not know it delete it at startup. */
 export const REPLACEMENT_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}history`;
 
 /**
- * Note for replacing a history by a leader's tree that ends earlier than the history:
+ * Marker file that makes it crash-safe to replace our history with a leader's snapshot that has a lower zxid:
  *
- * 1. Make the tree durable under a temporary name.
- * 2. Make this note durable.
- * 3. Rename the tree to a snapshot's name.
- * 4. Delete later snapshots and transactions, then the note.
+ * 1. Make the snapshot durable under a temporary name.
+ * 2. Make this marker durable.
+ * 3. Give the snapshot its final name.
+ * 4. Delete later snapshots and transactions, then the marker.
  *
- * If the power fails after step 3, the next start must not replay those transactions on top of the tree: they
- * belong to another history. It finds the note, reads no further than the tree, and finishes step 4.
+ * After a power failure following step 3, those transactions must not be replayed on top of the snapshot: they belong
+ * to another history. Recovery finds the marker, stops at the snapshot's zxid, and finishes step 4.
  */
 export interface Replacement {
   readonly zxid: Zxid;
@@ -26,8 +26,8 @@ export function replacementText({ zxid, held }: Replacement): string {
 }
 
 /**
- * Returns the zxid after which a directory has to be cut before anything is written to it; null if no
- * replacement is unfinished. `text` is the content of the note, null if there is none.
+ * Returns the zxid to which the directory must be truncated before any write; null unless a replacement was
+ * interrupted. `text` is the content of the marker file, null if there is none.
  */
 export function unfinishedCut(names: readonly string[], text: string | null): Zxid | null {
   const [, zxidHex = '', heldHex = ''] = /^([0-9a-f]{1,14}) ([0-9a-f]{1,14})\n$/.exec(text ?? '') ?? [];
@@ -35,9 +35,9 @@ export function unfinishedCut(names: readonly string[], text: string | null): Zx
   const zxid = Number.parseInt(zxidHex, 16) as Zxid;
   const held = Number.parseInt(heldHex, 16);
   const name = snapshotName(zxid);
-  // The tree has its final name only if the temporary name is gone.
+  // The rename (step 3) is complete only if the temporary name is gone.
   if (!names.includes(name) || names.includes(SNAPSHOT_TEMPORARY_PREFIX + name)) return null;
-  // Another server has continued this history and answered clients. Delete nothing.
+  // A file after `held` means that another server has continued this history and answered clients: delete nothing.
   const isContinued = [...snapshotFiles(names), ...logFiles(names)].some((file) => file.zxid > held);
   return isContinued ? null : zxid;
 }

@@ -37,13 +37,13 @@ export class Replay {
   private readonly sessions: Map<SessionId, number>;
   private readonly reader = new ByteReader();
   private last: Zxid;
-  /** True without a snapshot. The logs must then begin with the very first transaction. */
+  /** True if there is no snapshot to start from. The logs must then begin with the very first transaction. */
   private readonly isFromLogsAlone: boolean;
   private lastFile = '';
 
   /**
-   * `sessions` maps to timeouts in ms. `from` is the zxid of the snapshot, null to build the tree from logs
-   * alone.
+   * `sessions` maps session ids to timeouts in ms. `from` is the zxid of the snapshot, null to build the tree from
+   * logs alone.
    */
   constructor(tree: DataTree, sessions: Map<SessionId, number>, from: Zxid | null) {
     this.tree = tree;
@@ -109,8 +109,8 @@ export class Replay {
   }
 
   /**
-   * Returns false for a create that shows that the logs lack an earlier one. It records how many creates its parent has
-   * had, which must be 1 for a parent without any before it.
+   * Returns false if a create reveals that an earlier create is missing from the logs. `parentCVersion` counts the
+   * creates under the parent, so it must be 1 if the parent has never had a child in our tree.
    */
   private isFirstWhereNoneWas(body: TxnBody): boolean {
     if (!('parentCVersion' in body) || body.parentCVersion < 0) return true;

@@ -7,7 +7,7 @@ import { zxidOfEntry } from './txn-record.ts';
 export interface Settlement {
   /** Logs to delete, in this order. */
   readonly remove: readonly string[];
-  /** The log to cut after its last record. */
+  /** Newest log that has records, to be truncated after its last record; null if there is none. */
   readonly last: ReadLog | null;
 }
 
@@ -19,12 +19,11 @@ export interface ReadLog extends LogFileEnd {
 /**
  * Plans how to clean up the end of the logs.
  *
- * 1. Cut off the remains of an interrupted write, with the zeros behind them. Otherwise readers, Apache's
+ * 1. Truncate the remains of an interrupted write and the zero padding after them. Otherwise readers, Apache's
  *    included, would report corruption once more files follow.
- * 2. Delete a last file without records, because the next log will have the same name. Keep one in the
- *    middle.
+ * 2. Delete trailing files without records, because the next log will reuse the name. Keep empty files in the middle.
  *
- * `logs`: those that were read, oldest first.
+ * `logs` are the logs that were read, oldest first.
  */
 export function planSettlement(logs: readonly ReadLog[]): Settlement {
   const remove: string[] = [];
@@ -44,13 +43,13 @@ export interface Truncation {
   readonly snapshots: readonly string[];
   /** Newest first, so that a crash leaves no gap. */
   readonly logs: readonly string[];
-  /** The log that contains the zxid; cut it at the offset that `Cut` finds. */
+  /** The log that contains the last zxid to keep. Truncate it at the offset that `Cut` finds. */
   readonly cut: string | null;
 }
 
 /**
- * Returns null if no snapshot would remain: logs alone do not restore a state, and the deleted data would be
- * lost for good.
+ * Plans the removal of all transactions after `zxid`. Returns null if no snapshot would remain: logs alone cannot
+ * restore the state, so the deleted data would be lost for good.
  */
 export function planTruncation(
   snapshotNames: Iterable<string>,
@@ -72,14 +71,14 @@ export function planTruncation(
 /** Result of a recovery that skipped all transactions after a zxid. */
 export interface Rebuilt {
   readonly lastZxid: Zxid;
-  /** The first skipped record; null if there was none. */
+  /** Zxid of the first skipped record; null if none was skipped. */
   readonly beyond: Zxid | null;
 }
 
 /**
- * True if the recovered state is exactly that of `zxid`. It can be older, because the log of a member that
- * received a whole tree has a gap. The start of an epoch (counter 0) is not in the log; it equals the state
- * before the epoch's first transaction.
+ * True if the recovered state is exactly the state at `zxid`. It can be older, because a SNAP sync leaves a gap in the
+ * log. A zxid with counter 0 (start of an epoch) is never logged; it stands for the state before the epoch's first
+ * transaction.
  */
 export function isRebuilt(zxid: Zxid, { lastZxid, beyond }: Rebuilt): boolean {
   return lastZxid === zxid || (counterOf(zxid) === 0 && beyond === zxid + 1);
@@ -98,7 +97,7 @@ export class Cut {
     if (this.at === null && zxidOfEntry(entry) > this.zxid) this.at = offset;
   }
 
-  /** Number of bytes to keep: all records if none follows the zxid. */
+  /** Returns the file size to truncate to. If no record is later than `zxid`, all valid records are kept. */
   bytes({ validBytes }: Pick<LogFileEnd, 'validBytes'>): number {
     return this.at ?? Math.max(validBytes, FILE_HEADER_BYTES);
   }

@@ -48,7 +48,7 @@ export class SnappyUnpacker {
   /** Reads the header or block at `at` if all of it has arrived; returns the offset of the next one. */
   private readPart(bytes: Uint8Array, at: number): number {
     const left = bytes.length - at;
-    // Streams may be concatenated. A header in place of a length would be a negative length.
+    // Streams may be concatenated, so a header can follow a block. No valid block length starts with the magic byte.
     if (!this.hasHeader || (left > 0 && bytes[at] === MAGIC[0])) return this.readHeader(bytes, at);
     if (left < LENGTH_BYTES) return at;
     const packed = i32At(bytes, at);

@@ -1,6 +1,6 @@
 /**
- * Kind of damage. `truncated`: it ends inside a value; `magic`: it is not a snapshot; `seal`: the checksum
- * differs; `orphan`: a node precedes its parent; `duplicate`: a path occurs twice; `malformed`: anything
+ * Kind of damage in a snapshot. `truncated`: the file ends inside a value; `magic`: the file is not a snapshot; `seal`:
+ * a checksum is wrong; `orphan`: a node precedes its parent; `duplicate`: a path occurs twice; `malformed`: anything
  * else.
  */
 export type SnapshotErrorCode = 'truncated' | 'magic' | 'seal' | 'orphan' | 'duplicate' | 'malformed';

@@ -35,18 +35,18 @@ export interface SnapshotContent {
 const aclVector = vector(acl);
 const SESSION_BYTES = 12;
 const SEAL_BYTES = 13;
-/** A seal is an i64 and the string "/". */
+/** A seal ends a section of the snapshot: an i64 checksum and the string "/". */
 const SLASH = 0x2f;
 /** ACL id and StatPersisted, which follow a node's data. */
 const NODE_END_BYTES = 8 + STAT_PERSISTED_BYTES;
 /** Largest path or data that is accepted. jute.maxbuffer keeps real values far below. */
 const VALUE_BYTES_MAX = 512 * 1024 * 1024;
-/** Longest part after the first seal: digest (hex text before 3.7), last zxid, two seals. */
+/** Maximum size of the trailer after the first checksum: digest (hex text before 3.7), last zxid, two checksums. */
 const TAIL_BYTES_MAX = 256;
 const ACL_ID_MAX = 2 ** 31 - 1;
 /**
- * ACL for an id that the file's ACL table lacks. Apache created the list while writing the snapshot, and the
- * log contains it. Until it is replayed, nobody has access.
+ * Deny-all placeholder for an ACL id that is missing from the snapshot's ACL table. This happens if the ACL was
+ * created while Apache wrote the snapshot; replaying the log restores the real ACL.
  */
 const CLOSED_ACL: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
 
@@ -75,15 +75,15 @@ export class SnapshotReader {
   /** Incomplete value at the end of the last chunk. */
   private carry = new Uint8Array(64 * 1024);
   private carried = 0;
-  /** Size of the current value, as far as known. */
+  /** Minimum number of bytes to buffer before parsing can continue. */
   private needed = 0;
-  /** Offset of the current bytes in the file. */
+  /** File offset of the buffer that is being parsed. */
   private base = 0;
   private summed = 0;
   private sum = 1;
   private left = 0;
 
-  /** Clears the tree. */
+  /** Clears `tree`, so that the snapshot can be loaded into it. */
   constructor(tree: DataTree, framing: 'file' | 'stream' = 'file') {
     this.tree = tree;
     this.framing = framing;
@@ -92,15 +92,16 @@ export class SnapshotReader {
   }
 
   /**
-   * True when a stream is complete; later bytes are not part of the snapshot. A file is complete at its end.
+   * True once a streamed snapshot is complete; later bytes do not belong to it. For a file, call `finish` at its end
+   * instead.
    */
   get done(): boolean {
     return this.stage === 'done';
   }
 
   /**
-   * Reads the next bytes. Returns how many of them belong to the snapshot: all, unless a stream is done.
-   * Throws SnapshotError.
+   * Parses the next chunk and returns the number of bytes consumed: all of them, unless a streamed snapshot ends inside
+   * the chunk. Throws SnapshotError.
    */
   push(chunk: Uint8Array): number {
     if (this.stage === 'done') return 0;
@@ -124,7 +125,7 @@ export class SnapshotReader {
     if (this.stage === 'tail') {
       this.reader.reset(this.carry, 0, this.carried);
       this.summed = 0;
-      // Without a digest, 3.9 writes only the zxid and its seal.
+      // Without a digest, the trailer of Apache 3.9 has only the last zxid and a checksum (seal).
       if (this.carried > 0 && this.carried !== 8 + SEAL_BYTES) digest = this.readDigest();
       if (this.reader.remaining() > 0) lastProcessedZxid = this.readLastZxid();
       if (this.reader.remaining() > 0)
@@ -256,7 +257,7 @@ export class SnapshotReader {
     return closed;
   }
 
-  /** Returns the length at an offset that has arrived. Throws if it is below -1 or absurdly large. */
+  /** Reads the length field at `at`, which must be buffered already. Throws if it is below -1 or too large. */
   private lengthAt(at: number): number {
     const b = this.reader.bytes;
     const length =
@@ -296,7 +297,7 @@ export class SnapshotReader {
     return this.readTail(() => this.reader.i64() as Zxid);
   }
 
-  /** Reads a part after the first seal together with its own seal. */
+  /** Reads one section of the trailer with `read`, then verifies the checksum (seal) that follows it. */
   private readTail<T>(read: () => T): T {
     try {
       const value = read();
@@ -338,7 +339,7 @@ export class SnapshotReader {
   private keep(source: Uint8Array, consumed: number, end: number): void {
     const left = end - consumed;
     if (source !== this.carry && left > this.carry.length) this.carry = new Uint8Array(left);
-    // Do not copy a value again for each of its chunks.
+    // Skip the copy if the bytes are already at the start of `carry`, as when a large value spans many chunks.
     if (source !== this.carry || consumed > 0) this.carry.set(source.subarray(consumed, end), 0);
     this.carried = left;
     this.base += consumed;

@@ -6,15 +6,15 @@ import type { TreeHook } from '../tree/tree-listener.ts';
 
 const VERSION = 2;
 const DB_ID = -1;
-/** Path that ends the list of nodes, and each seal. */
+/** Marker that is written after the last node and after each checksum. */
 const END_PATH = '/';
 /** Replace an emptied buffer that is larger than this. */
 const KEPT_CAPACITY_BYTES = 1024 * 1024;
 
 export interface SnapshotOptions {
-  /** `stream` omits file header and seals; leaders send this form to learners. */
+  /** `stream` omits the file header and the checksums; leaders send this form to learners. */
   readonly framing?: 'file' | 'stream';
-  /** Adds the tree's digest and a second seal, which Apache's readers check. Costs a CRC over all bytes. */
+  /** Appends the tree's digest and a second checksum, which Apache's readers verify. Costs a CRC over all bytes. */
   readonly digest?: boolean;
 }
 
@@ -32,14 +32,14 @@ export class SnapshotWriter implements TreeHook {
   private readonly zxid: Zxid;
   private readonly sealed: boolean;
   private readonly digested: boolean;
-  /** Slots below this contained nodes when the snapshot started. */
+  /** Exclusive upper bound of the node ids that were in use when the snapshot started. */
   private readonly limit: number;
-  /** One bit per slot, set when the slot needs no (more) writing. */
+  /** Bitmap by node id: set if the node is already written, or was created after the snapshot started. */
   private readonly written: Uint8Array;
   private readonly ancestors: NodeId[] = [];
   private readonly scratch = new ByteWriter();
   private out = new ByteWriter(64 * 1024);
-  /** Bytes of `out` that were returned, and bytes included in the checksum. */
+  /** Offsets in `out`: `next` has returned the bytes up to `taken`; the checksum covers those up to `summed`. */
   private taken = 0;
   private summed = 0;
   private sum = 1;
@@ -116,7 +116,7 @@ export class SnapshotWriter implements TreeHook {
     this.tree.writeAcls(out);
   }
 
-  /** Writes the next node in slot order, or the end. */
+  /** Writes the next unwritten node in id order, or the snapshot's trailer if no node is left. */
   private writeSome(): void {
     const { tree, limit } = this;
     while (this.slot < limit) {

@@ -42,9 +42,9 @@ export class TxnLogReader {
   private sizeBytes = 0;
   private records = 0;
   private headerRead = false;
-  /** True once there is no record at `start`. Later bytes are only examined in `finish`. */
+  /** True once the bytes at `start` failed to parse as a record. The rest of the file is examined only in `finish`. */
   private ended = false;
-  /** Number of zeros after `rest` while `ended`. */
+  /** Number of trailing zero bytes after `rest` that are counted instead of buffered. Used once `ended` is set. */
   private zeros = 0;
 
   constructor(file: string) {
@@ -157,8 +157,8 @@ export class TxnLogReader {
   }
 
   /**
-   * Keeps the bytes needed to judge the tail: up to the last one that is not zero, and not much more than the
-   * limit.
+   * Buffers the unparsable end of the file for `judgeTail`, without trailing zeros. Stops buffering beyond twice
+   * `UNSYNCED_LIMIT_BYTES`.
    */
   private keepTail(chunk: Uint8Array): void {
     const last = lastNonZero(chunk);

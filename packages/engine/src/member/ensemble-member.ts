@@ -25,10 +25,10 @@ import { readOnlyAfterMs } from './read-only.ts';
 import { ServedMember } from './served-member.ts';
 import { Service } from './service.ts';
 
-/** Last counter of an epoch, so that it never overflows into the next epoch. The next leader starts at 1. */
+/** The leader steps down at this zxid counter, before it can overflow into the epoch. The next leader starts at 1. */
 const COUNTER_LIMIT = 0xffff_ff00;
 const SEED_LIMIT = 2 ** 31;
-/** Delay before retrying to store a received tree after the disk failed to, ms. */
+/** Retry delay after a received snapshot could not be written to disk, ms. */
 const INSTALL_AGAIN_MS = 1000;
 
 const MODES: Readonly<Record<PeerState, Mode>> = {
@@ -39,8 +39,8 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
 };
 
 /**
- * A member of an ensemble as a state machine: the peer decides what is proposed and committed, the service
- * applies it. `step` runs to completion and throws only when an assertion fails.
+ * An ensemble member as a state machine: `Peer` runs elections and Zab, `Service` serves clients and applies the
+ * committed transactions. `step` runs to completion and throws only when an assertion fails.
  */
 export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   private readonly config: MemberConfig;
@@ -54,9 +54,9 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   /** When the leader was lost, monotonic ms; null while there is one. */
   private leaderlessSinceMs: number | null = null;
   private mayTurnReadOnly: boolean;
-  /** Zxid of a received tree that is in use and being written to disk. */
+  /** Identifies the leader's snapshot while it is already in use but not yet on disk; otherwise null. */
   private installing: { readonly zxid: Zxid; readonly inPlaceOf?: Zxid } | null = null;
-  /** When to retry storing it, monotonic ms; null unless storing failed. */
+  /** When to retry writing the leader's snapshot to disk, monotonic ms; null unless the write failed. */
   private installAgainMs: number | null = null;
   private readonly counterLimit: number;
 
@@ -111,7 +111,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
         break;
       case 'diskFailed':
         this.peer.stop({ code: 'diskFailed' }, turn);
-        // Last, so that the event log shows this reason instead of the change of mode.
+        // Notify the service after the peer, so that the event log shows the disk failure, not the mode change.
         this.service.step(input, outbox);
         this.mayTurnReadOnly = false;
         break;
@@ -124,7 +124,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     if (this.mayTurnReadOnly) this.judgeReadOnly(turn);
   }
 
-  // Replica: access of the peer to the log, the tree and the sessions.
+  // Replica: gives the peer access to the log, the tree and the sessions.
 
   get lastLogged(): Zxid {
     return this.service.pipeline.lastProposed;
@@ -165,7 +165,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   touch(id: SessionId, timeoutMs: number, { at }: Turn): boolean {
     const session = this.service.sessions.find(id);
     if (session === undefined || session.closing) return false;
-    // Limit the timeout: a session in a past bucket would never expire, and arbitrary values from a learner
+    // Clamp the timeout: a session in a past expiry bucket would never expire, and arbitrary values from a learner
     // would each create a bucket.
     const longestMs = Math.max(this.config.maxSessionTimeoutMs, session.timeoutMs);
     const lifeMs = Math.min(Math.max(timeoutMs, 0), longestMs);
@@ -185,7 +185,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     this.service.pipeline.synced(at, outbox);
   }
 
-  // PeerOwner: notifications of the peer.
+  // PeerOwner: callbacks from the peer.
 
   startServing(as: Exclude<PeerState, 'looking'>, { at, outbox }: Turn): void {
     const { configText, configVersion } = this.peer.identity;
@@ -232,7 +232,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     this.replaceService(this.received);
     this.installing = held > zxid ? { zxid, inPlaceOf: held } : { zxid };
     this.received = null;
-    // The log skips transactions here, which is only allowed between two files.
+    // Start a new log file: the snapshot leaves a gap in the logged zxids, and gaps are allowed only between files.
     turn.outbox.diskOrders.push({ type: 'roll' });
     this.storeTree(turn);
   }
@@ -246,7 +246,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     if (outbox.eventsWanted) outbox.events.push(event);
   }
 
-  // Views for the host.
+  // Read-only state for the server that runs this member.
 
   traffic(): LearnerTraffic[] {
     return this.peer.traffic();
@@ -263,7 +263,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   }
 
   /**
-   * Without a leader for long enough, lets clients read if they asked for read-only mode. Disconnects them
+   * Enters read-only mode after a grace period without a leader, for clients that accept that mode. Disconnects them
    * when a leader is elected.
    */
   private judgeReadOnly({ at, outbox }: Turn): void {
@@ -280,8 +280,8 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   }
 
   /**
-   * Retries to store a received tree. Until it is on disk, this member can neither follow nor take part in an
-   * election.
+   * Retries writing the leader's snapshot to disk. Until that succeeds, this member can neither follow nor take part in
+   * an election.
    */
   private installAgain({ at, outbox }: Turn): void {
     if (this.installAgainMs === null || at.monotonicMs < this.installAgainMs) return;
@@ -296,7 +296,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   }
 
   private noteInstalled(zxid: Zxid, turn: Turn): void {
-    // This may be a snapshot of the previous tree that was still being written.
+    // Ignore other snapshots, such as one of the previous tree that was still being written.
     if (this.installing?.zxid !== zxid) return;
     this.installing = null;
     this.installAgainMs = null;

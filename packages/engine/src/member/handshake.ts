@@ -14,7 +14,7 @@ const PROTOCOL_VERSION = 0;
 const NO_PASSWORD = new Uint8Array(PASSWORD_BYTES);
 
 export interface Handshake extends ConnectRequest {
-  /** Null for clients that are too old to send this byte. */
+  /** Whether the client accepts a read-only server; null for clients that are too old to send this flag. */
   readonly readOnly: boolean | null;
 }
 

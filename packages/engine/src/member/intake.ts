@@ -22,15 +22,15 @@ import { answerAuth, answerSasl, answerUnimplemented, mayAsk } from './requests.
 
 const REQUEST_HEADER_BYTES = 8;
 
-/** Actions and state of the member that reading a connection needs. */
+/** Callbacks and state that `Intake` needs from the member to handle client input. */
 export interface IntakeOwner {
-  /** False without a leader: sessions are neither opened nor continued. */
+  /** False while there is no leader: clients can neither open nor resume sessions. */
   readonly isServing: boolean;
   /** True if there is no leader but clients that accept read-only mode may read. */
   readonly isReadOnly: boolean;
-  /** True if another member decides which sessions are alive. */
+  /** True if this member must ask the leader whether a reconnecting client's session is still alive. */
   readonly revalidates: boolean;
-  /** Asks the leader about the session; `reattached` follows. */
+  /** Asks the leader whether the session is still alive. The answer is passed to `Intake.reattached`. */
   revalidate(connection: Connection, id: SessionId): void;
   close(connection: Connection, reason: Reason): void;
   pause(connection: Connection): void;
@@ -55,7 +55,7 @@ export class Intake {
     this.owner = owner;
   }
 
-  /** Handles all complete frames of a chunk; copies the rest. */
+  /** Handles all complete frames in a chunk from the socket, and buffers the remaining bytes. */
   take(connection: Connection, bytes: Uint8Array, at: Instant, outbox: Outbox): void {
     const end = bytes.length;
     let offset = 0;
@@ -97,8 +97,8 @@ export class Intake {
   }
 
   /**
-   * Whether to handle no further frame for now, because the replies so far are large and the host should send them
-   * first.
+   * Back-pressure: true if the queued replies are so large that the host must send them before the next frame is
+   * handled.
    */
   private isCongested(connection: Connection, outbox: Outbox): boolean {
     if (connection.congested) return true;
@@ -143,14 +143,14 @@ export class Intake {
     frames.append(bytes, offset, offset + count);
     offset += count;
     if (frames.length === total) {
-      // Empty the buffer first: a completed handshake handles what is left in it.
+      // Empty the buffer first: completing a handshake processes all buffered bytes, and would see this frame again.
       const whole = frames.take();
       this.frame(connection, whole, LENGTH_BYTES, total, at, outbox);
     }
     return offset;
   }
 
-  /** Checks a length before anything is buffered for it: it may be a four-letter command, or too large. */
+  /** Validates a frame's length prefix before buffering. Returns false for a four-letter command or a bad length. */
   private acceptLength(connection: Connection, length: number): boolean {
     if (connection.state === 'fresh') {
       const word = fourLetterWord(length);
@@ -218,7 +218,7 @@ export class Intake {
     this.owner.close(connection, { code: 'notForClients', operation: op });
   }
 
-  /** Handles auth and sasl, which are answered before any waiting request. */
+  /** Handles auth and SASL requests. They are answered at once, ahead of the connection's queued requests. */
   private identify(
     connection: Connection,
     op: number,
@@ -301,7 +301,7 @@ export class Intake {
     }
   }
 
-  /** Ends a handshake that named a session; `session` is undefined if the client cannot have it. */
+  /** Completes the handshake of a reconnecting client; `session` is undefined if the client is refused. */
   reattached(
     connection: Connection,
     id: SessionId,

@@ -7,8 +7,8 @@ import { ServedMember } from './served-member.ts';
 import { Service } from './service.ts';
 
 /**
- * A standalone member as a state machine that turns inputs into orders. `step` runs to completion and throws
- * only when an assertion fails; do not use the member afterwards.
+ * A standalone server as a state machine that turns inputs into I/O commands in an `Outbox`. `step` runs to completion
+ * and throws only when an assertion fails; do not use the member after it has thrown.
  */
 export class Member extends ServedMember {
   protected readonly service: Service;

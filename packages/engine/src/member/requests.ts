@@ -19,7 +19,10 @@ const NOTHING = new Uint8Array();
 /** Why to close the connection after the reply; null to keep it. */
 export type Ending = Reason | null;
 
-/** Adds identities to a connection. Replies before any waiting request, like Apache. Throws JuteError. */
+/**
+ * Handles an auth request: adds its identities to the connection. Replies ahead of queued requests, like Apache. Throws
+ * JuteError.
+ */
 export function answerAuth(
   state: ServerState,
   connection: Connection,
@@ -47,8 +50,8 @@ function identify(connection: Connection, added: readonly AuthId[]): void {
 }
 
 /**
- * Continues a SASL login, and adds its user to the connection at its end. Without configured logins, replies with a
- * null token and no error. Source: Apache's ZooKeeperServer.processSasl. Throws JuteError.
+ * Handles one step of a SASL login, and adds the user to the connection on success. If SASL is not configured,
+ * replies with a null token and no error. Source: Apache's ZooKeeperServer.processSasl. Throws JuteError.
  */
 export function answerSasl(
   state: ServerState,
@@ -99,10 +102,7 @@ function replyToken(
   connection.sent++;
 }
 
-/**
- * Returns false if the configuration requires authentication and this client has none; the client has then
- * got an error.
- */
+/** Replies with an error and returns false if authentication is enforced and the client has not authenticated. */
 export function mayAsk(state: ServerState, connection: Connection, xid: number, outbox: Outbox): boolean {
   const { config } = state;
   if (!config.enforceAuthEnabled) return true;

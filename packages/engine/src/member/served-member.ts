@@ -4,7 +4,7 @@ import { treeDigest } from '../tree/digest.ts';
 import type { Service } from './service.ts';
 import type { LoginResult } from './service-views.ts';
 
-/** Views and resets that every member offers its host for four-letter commands, metrics and the dashboard. */
+/** Base class of all members: exposes state and statistics for four-letter commands, metrics and the dashboard. */
 export abstract class ServedMember {
   protected abstract readonly service: Service;
 
@@ -38,22 +38,22 @@ export abstract class ServedMember {
     return this.service.views.ephemerals();
   }
 
-  /** Computes the digest of the whole tree, to compare members at rest. */
+  /** Computes the digest of the whole tree, to compare members while no writes are in flight. */
   treeDigest(): bigint {
     return treeDigest(this.service.tree);
   }
 
-  /** Checks whether a login without a session has every permission on the root, as `snapshot` needs. */
+  /** Checks that credentials grant every permission on "/", as the `snapshot` command requires. Needs no session. */
   checkAdministrator(scheme: string, data: Uint8Array | null, address: string): LoginResult {
     return this.service.views.checkAdministrator(scheme, data, address);
   }
 
-  /** Carries out `srst`. */
+  /** Resets the server statistics (four-letter command `srst`). */
   resetStatistics(): void {
     this.service.views.resetStatistics();
   }
 
-  /** Carries out `crst`. */
+  /** Resets the statistics of all connections (four-letter command `crst`). */
   resetConnectionStatistics(): void {
     this.service.views.resetConnectionStatistics();
   }

@@ -55,7 +55,7 @@ export class ServiceViews {
     };
   }
 
-  /** An address identifies its client only for the scheme `ip`. */
+  /** Checks that credentials grant every permission on the root. `address` is used only for the scheme `ip`. */
   checkAdministrator(scheme: string, data: Uint8Array | null, address: string): LoginResult {
     const { config, tree } = this.state;
     const known = authenticate(scheme, data, config);
@@ -111,12 +111,12 @@ export class ServiceViews {
     return bySession;
   }
 
-  /** Carries out `srst`. */
+  /** Resets the server statistics (four-letter command `srst`). */
   resetStatistics(): void {
     this.state.statistics.reset();
   }
 
-  /** Carries out `crst`. */
+  /** Resets the statistics of all connections (four-letter command `crst`). */
   resetConnectionStatistics(): void {
     for (const connection of this.connections.values()) connection.resetStatistics();
   }

@@ -32,8 +32,8 @@ const ABOUT_CLIENTS: ReadonlySet<MemberInput['type']> = new Set([
 ] as const);
 
 /**
- * Serves clients: a tree with its sessions and watches, the pipeline, and the connections. The owner decides
- * when a transaction is committed: the disk of a standalone member, or the ensemble.
+ * Serves clients: holds the tree, sessions, watches, request pipeline and connections. The owning member calls `commit`
+ * once a transaction is on disk (standalone) or the ensemble has committed it.
  */
 export class Service implements PipelineOwner, IntakeOwner {
   readonly tree: DataTree;
@@ -41,7 +41,7 @@ export class Service implements PipelineOwner, IntakeOwner {
   readonly pipeline: Pipeline;
   readonly snapshotting: Snapshotting;
   readonly views: ServiceViews;
-  /** Asks the leader about a session; set by the owner. */
+  /** Callback that asks the leader whether a session is still alive; set by `EnsembleMember`. */
   askLeader: ((id: SessionId, timeoutMs: number) => void) | null = null;
   private readonly config: MemberConfig;
   private readonly watches = new WatchTable<Connection>();
@@ -56,7 +56,7 @@ export class Service implements PipelineOwner, IntakeOwner {
   private started = false;
   private failed = false;
   private mode: Mode;
-  /** Clients of a learner that want to continue a session and wait for the leader's answer. */
+  /** Reconnecting clients that wait for the leader to confirm their session. Used only on learners. */
   private readonly revalidating = new Map<SessionId, Connection>();
 
   /** `seed` and the configuration determine after how many transactions a snapshot is taken. */
@@ -102,7 +102,7 @@ export class Service implements PipelineOwner, IntakeOwner {
   /** Handles every input except those that commit transactions. */
   step(input: MemberInput, outbox: Outbox): void {
     this.begin(input.at, outbox);
-    // Without a disk, still answer four-letter commands: they show what is wrong.
+    // After a disk failure, keep handling client input, so that four-letter commands can show what is wrong.
     if (this.failed && !ABOUT_CLIENTS.has(input.type)) return;
     switch (input.type) {
       case 'clientBytes':
@@ -154,7 +154,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     if (this.pipeline.toLeader.isHolding) this.holdWrites(false, at, outbox);
   }
 
-  /** Lets writes, syncs and returning sessions wait for the next leader, or sends them to it. */
+  /** Queues writes, syncs and session revalidations while `isHeld`; otherwise sends those queued to the leader. */
   holdWrites(isHeld: boolean, at: Instant, outbox: Outbox): void {
     this.begin(at, outbox);
     this.pipeline.toLeader.isHolding = isHeld;
@@ -173,7 +173,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.tell({ type: 'modeChanged', mode: 'looking', ...because(reason) });
   }
 
-  /** Shuts down because another service takes over: disconnects all clients and stops writing. */
+  /** Shuts this service down before a new `Service` replaces it: disconnects all clients and stops writing. */
   dismiss(reason: Reason, at: Instant, outbox: Outbox): void {
     this.begin(at, outbox);
     this.snapshotting.stop();
@@ -191,7 +191,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.intake.reattached(connection, id, session, at, outbox);
   }
 
-  // PipelineOwner and IntakeOwner.
+  // Implementation of PipelineOwner and IntakeOwner.
 
   close(connection: Connection, reason: Reason): void {
     if (connection.state === 'closed') return;
@@ -243,7 +243,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.sessionOpened(connection, session, at);
   }
 
-  // Inputs.
+  // Input handlers.
 
   private begin(at: Instant, outbox: Outbox): void {
     this.outbox = outbox;
@@ -267,7 +267,7 @@ export class Service implements PipelineOwner, IntakeOwner {
 
   private clientGone(id: ConnectionId, reason: Reason): void {
     const connection = this.connections.get(id);
-    // The member may have closed it before the host's report arrived.
+    // The connection is unknown if we closed it before the report of the disconnect arrived.
     if (connection !== undefined) this.forget(connection, reason);
   }
 
@@ -300,7 +300,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     }
     if (this.failed) return;
     if (this.isReadOnly) this.endLocalSessions(nowMs);
-    // Only the member that decides about writes may expire sessions.
+    // Only a leader or standalone server expires sessions, and not during a leader hand-over.
     if ((this.mode !== 'standalone' && this.mode !== 'leader') || this.pipeline.toLeader.isHolding) return;
     for (const session of this.sessions.takeExpired(nowMs)) {
       if (session.closing) continue;
@@ -321,7 +321,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.sessions.forgetUncommitted();
   }
 
-  /** Expires local sessions, which no other member knows. A leader decides about the others. */
+  /** Expires sessions that were opened in read-only mode. Committed sessions are left for a leader to expire. */
   private endLocalSessions(nowMs: number): void {
     for (const session of this.sessions.takeExpired(nowMs)) {
       if (session.committed) continue;
@@ -359,9 +359,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.tell({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
   }
 
-  /**
-   * Resumes reading from clients that have no request waiting; from all of them once the pipeline has room.
-   */
+  /** Resumes all paused connections if within globalOutstandingLimit, otherwise only those with no pending request. */
   private resumeReading(outbox: Outbox): void {
     if (this.paused.size === 0) return;
     const room = this.pipeline.outstanding <= this.config.globalOutstandingLimit;

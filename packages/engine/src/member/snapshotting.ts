@@ -20,8 +20,8 @@ export class Snapshotting {
   private txns = 0;
   private bytes = 0;
   /**
-   * Chosen at random after each snapshot, so that the members of an ensemble do not all take theirs at the
-   * same time.
+   * Thresholds that trigger the next snapshot. Randomized each time, so that the members of an ensemble do not all take
+   * their snapshots at once.
    */
   private txnsMax = 0;
   private bytesMax = 0;
@@ -39,14 +39,14 @@ export class Snapshotting {
     this.draw();
   }
 
-  /** Counts logged records. Starts a snapshot and a new log file when there are enough. */
+  /** Counts logged transactions and bytes. Starts a snapshot and a new log file when either exceeds its threshold. */
   logged(txns: number, bytes: number, outbox: Outbox): void {
     this.txns += txns;
     this.bytes += bytes;
     if (this.txns <= this.txnsMax && this.bytes <= this.bytesMax) return;
     this.draw();
     outbox.diskOrders.push({ type: 'roll' });
-    // If the disk is still writing the last snapshot, skip this one.
+    // `start` does nothing if the previous snapshot is still being written.
     this.start(outbox);
   }
 
@@ -96,7 +96,7 @@ export class Snapshotting {
     this.draining = true;
   }
 
-  /** Skip sessions whose transaction is not applied yet: the log contains it after the snapshot. */
+  /** Yields the sessions to put in a snapshot. Uncommitted ones are left out; log replay restores them. */
   private *committedSessions(): Generator<{ sessionId: SessionId; timeoutMs: number }> {
     for (const { id, timeoutMs, committed } of this.sessions.all()) {
       if (committed) yield { sessionId: id, timeoutMs };

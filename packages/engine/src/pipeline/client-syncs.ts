@@ -2,9 +2,7 @@ import { Fifo } from '../ports/fifo.ts';
 import type { Connection } from '../session/connection.ts';
 import type { WaitingSync } from '../session/request.ts';
 
-/**
- * Syncs of our clients that wait for the ensemble, oldest first. The ensemble confirms them in this order.
- */
+/** Queue of client `sync` requests that wait for the leader's confirmation, which arrives in the same order. */
 export class ClientSyncs {
   private readonly queue = new Fifo<{ readonly connection: Connection; readonly waiting: WaitingSync }>();
 

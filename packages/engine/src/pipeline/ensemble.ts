@@ -4,22 +4,22 @@ import type { ForwardedRequest } from '../ports/replica.ts';
 import type { Membership } from '../quorum/membership.ts';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
 
-/** The ensemble as the pipeline of a member sees it. */
+/** Interface through which the request pipeline talks to the rest of the ensemble. */
 export interface Ensemble {
   /** True while this member is the leader. */
   readonly leads: boolean;
   /** Sends a write to the leader. */
   forward(request: ForwardedRequest): void;
-  /** Sends our proposal, which is in our own log, to the other members. */
+  /** Broadcasts a proposal that this leader has appended to its own log. Only for the leader. */
   proposed(entry: LoggedEntry): void;
-  /** Returns the configuration that a client asks for, or why it is refused. Only for the leader. */
+  /** Returns the membership that a reconfig request would produce, or an error code. Only for the leader. */
   planReconfiguration(request: ReconfigRequest, zxid: Zxid): Membership | ErrorCode;
-  /** Stores a configuration that is about to be logged. */
+  /** Stores a proposed configuration; call before its reconfig transaction is logged. */
   proposeConfiguration(next: Membership): void;
-  /** Text of the configuration in force. */
+  /** Text of the committed configuration. */
   readonly configuration: string;
-  /** Starts to hand over leadership to this voter, or to any. Returns an error if that is not possible. */
+  /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
   handOver(to: number | null): ErrorCode;
-  /** Requests a sync; `synced` follows. */
+  /** Asks the ensemble to confirm a client's `sync` request. `Pipeline.synced` is called on confirmation. */
   sync(): void;
 }

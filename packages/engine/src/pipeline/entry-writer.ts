@@ -25,8 +25,8 @@ export function errorBody(err: number): TxnBody {
 
 /** Returns a short replacement for a transaction that is too large for other members to read. */
 export function shortened(body: TxnBody): TxnBody {
-  // Without paths it deletes everything that the session owns, which at this point of the log is the same
-  // set.
+  // Omit the paths: closeSession then deletes all ephemerals of the session, which at this point in the log are the
+  // same znodes.
   if (body.type === OpCode.closeSession) return { type: body.type, paths2Delete: null };
   return errorBody(ErrorCode.marshallingError);
 }

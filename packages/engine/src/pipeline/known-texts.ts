@@ -1,7 +1,7 @@
 import type { ByteReader } from '@vivarium/jute';
 
 const SLOTS = 4096;
-/** Do not cache longer texts. With all slots full the cache takes a quarter of a megabyte. */
+/** Maximum length of a cached string. With all slots full the cache takes a quarter of a megabyte. */
 const KEPT_BYTES_MAX = 64;
 const PRIME = 0x9e3779b1;
 
@@ -35,7 +35,7 @@ export class KnownTexts {
   }
 }
 
-/** True if the bytes are these characters in ASCII. Always false for other text. */
+/** True if `text` is pure ASCII and equals the `length` bytes at `from`. */
 function isAscii(text: string, bytes: Uint8Array, from: number, length: number): boolean {
   if (text.length !== length) return false;
   for (let i = 0; i < length; i++) {

@@ -15,9 +15,9 @@ import { ClientSyncs } from './client-syncs.ts';
 import type { Ensemble } from './ensemble.ts';
 
 interface Callbacks {
-  /** Adds a request to those that the connection waits for. */
+  /** Appends a request to the connection's queue of unanswered requests. */
   wait(connection: Connection, waiting: Waiting): void;
-  /** Proposes a request like that of a learner. */
+  /** Proposes a request as if a learner had forwarded it. */
   propose(request: ForwardedRequest, at: Instant, outbox: Outbox): void;
 }
 
@@ -72,8 +72,8 @@ export class LeaderRequests {
   }
 
   /**
-   * Marks the requests that the last leader has not answered, so that `release` sends them again. None of them was
-   * proposed: an orderly hand-over first commits everything that was.
+   * Marks the requests that the previous leader has not answered as unsent, so that `release` resends them. This cannot
+   * duplicate a write, because a leader commits all its proposals before it hands over.
    */
   recall(connections: Iterable<Connection>): void {
     for (const { waiting } of connections)
@@ -81,11 +81,12 @@ export class LeaderRequests {
         if (each.kind === 'forwarded' || (each.kind === 'sync' && !each.confirmed)) each.isSent = false;
   }
 
-  /** Sends the requests that waited for the leader, in the order of each client. */
+  /** Sends the queued requests to the leader, preserving the order of each client's requests. */
   release(ensemble: Ensemble, connections: Iterable<Connection>, at: Instant, outbox: Outbox): void {
     for (const connection of connections) {
       const waiting = [...connection.waiting].filter((each) => !isSent(each));
-      // Closing begins again when its transaction is prepared, after the earlier requests.
+      // If we are the leader now, clear the session's `closing` flag, so that requests queued before its closeSession
+      // are accepted. Preparing the closeSession sets the flag again.
       const isClosing = waiting.some(({ op }) => op === OpCode.closeSession);
       if (isClosing && ensemble.leads) sessionOf(connection).closing = false;
       for (const each of waiting) {
@@ -95,7 +96,7 @@ export class LeaderRequests {
     }
   }
 
-  /** `own` is the running step if this member may have become the leader. */
+  /** Forwards a write to the leader. If we are the leader now and `own` is set, proposes the write locally instead. */
   private send(
     ensemble: Ensemble,
     connection: Connection,
@@ -116,7 +117,7 @@ export class LeaderRequests {
   }
 }
 
-/** The body stays valid after the chunk is handled. */
+/** Returns the fields of a waiting request. `body` is a view, which stays valid because chunks are never reused. */
 function factsOf({ ids }: Connection, op: number, xid: number, reader: ByteReader, at: Instant) {
   const body = reader.bytes.subarray(reader.offset, reader.end);
   return { xid, op, arrivedMs: at.monotonicMs, body, ids };

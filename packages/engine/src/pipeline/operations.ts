@@ -3,7 +3,7 @@ import { OpCode } from '@vivarium/jute';
 /** How to handle a request of the client port. */
 export const Kind = { refused: 0, read: 1, write: 2, setWatches: 3 } as const;
 
-/** Larger codes are refused. */
+/** Largest opcode in the lookup table; larger ones are refused. */
 const LARGEST_OP = 127;
 const kinds = new Uint8Array(LARGEST_OP + 1);
 

@@ -3,9 +3,9 @@ import { Fifo } from '../ports/fifo.ts';
 import { type DataTree, NO_NODE, type NodeId } from '../tree/data-tree.ts';
 
 export const DATA_AS_IN_TREE = -1;
-/** Longest `hidden` array that is reused. Free a longer one, which a large multi leaves. */
+/** Maximum length at which the `hidden` array is reused. A longer one, left by a large multi, is freed. */
 const HIDDEN_KEPT = 16;
-/** Zxid of a change that was only read from the tree. */
+/** Placeholder zxid of a `Change` that only mirrors the tree, with no pending transaction behind it. */
 const NOT_PENDING = 0 as Zxid;
 
 /** State of a path once all transactions proposed so far are applied. */
@@ -17,13 +17,13 @@ export class Change {
   exists: boolean;
   version: number;
   aversion: number;
-  /** The stored value, which differs from the one in Stat. */
+  /** The stored cversion, which counts only creates. The cversion in Stat also counts deletes. */
   cversion: number;
   childCount: number;
-  /** The stored owner: a session id, or the mark of a container or TTL node. */
+  /** The stored ephemeralOwner: a session id, or the special value that marks a container or TTL node. */
   owner: bigint;
   acl: readonly Acl[];
-  /** Length in bytes; `DATA_AS_IN_TREE` while no pending transaction changes the data. */
+  /** Length of the znode's data in bytes; `DATA_AS_IN_TREE` while no pending transaction changes the data. */
   dataLength: number;
 
   constructor(path: string, node: NodeId, owner: bigint, acl: readonly Acl[], dataLength: number) {
@@ -127,7 +127,7 @@ export class PendingChanges {
     }
   }
 
-  /** Drops everything, because another member decides about writes from now on. */
+  /** Drops all pending changes. Called when the leader is lost or replaced. */
   clear(): void {
     this.latest.clear();
     this.queue.clear();

@@ -46,9 +46,9 @@ import { writeResult } from './write-results.ts';
 export class Pipeline {
   readonly state: ServerState;
   readonly toLeader: LeaderRequests;
-  /** Requests that have no reply yet. */
+  /** Number of requests that have no reply yet. */
   outstanding = 0;
-  /** Records and bytes logged since the owner last reset these counters. */
+  /** Transactions and bytes logged since `Service` last reset these counters; used to trigger snapshots. */
   loggedTxns = 0;
   loggedBytes = 0;
   /** The newest zxid that was assigned. */
@@ -72,7 +72,7 @@ export class Pipeline {
     });
     this.lastProposed = lastZxid;
     this.events = new EventDelivery(state);
-    // Largest entry that another member can read: jute.maxbuffer plus the same again as extra size.
+    // Largest log entry that other members can read: jute.maxbuffer plus an extra allowance of the same size.
     this.entryLimitBytes = state.config.maxBufferBytes * 2;
     this.contexts = new WriteContexts(state.config);
   }
@@ -211,7 +211,7 @@ export class Pipeline {
     this.lastProposed = this.proposals.peekLast()?.header.zxid ?? this.state.tree.lastProcessedZxid;
   }
 
-  /** Confirms the oldest sync. It is answered after the requests before it. */
+  /** Marks the oldest pending `sync` request as confirmed. Its reply still waits for the client's earlier requests. */
   synced(at: Instant, outbox: Outbox): void {
     const connection = this.toLeader.confirm();
     if (connection !== null && connection.state !== 'closed') this.answerWaiting(connection, at, outbox);
@@ -229,7 +229,7 @@ export class Pipeline {
     connection.waiting.clear();
   }
 
-  /** Drops all proposals, because they can never become durable. */
+  /** Drops all proposals after a disk failure, because they can never become durable. */
   dropAll(): void {
     this.proposals.clear();
   }
@@ -262,7 +262,7 @@ export class Pipeline {
       prepared = prepareWrite(this.state, context, readWrite(op, reader, this.texts), this.ensemble);
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      // Assign a zxid, like 3.8. Apache 3.9 logs some of these under the previous zxid.
+      // A malformed write gets its own zxid, as in Apache 3.8. Apache 3.9 logs some under the previous zxid.
       this.state.pending.rollback();
       prepared = ErrorCode.marshallingError;
     }
@@ -334,7 +334,7 @@ export class Pipeline {
     at: Instant,
   ): void {
     this.state.statistics.updates.add(at.monotonicMs - arrivedMs);
-    // For a failed write, Apache records no operation.
+    // Like Apache, do not show the operation of a failed write as the connection's last operation in `cons`.
     const named = header.type === OpCode.error ? OpCode.error : op;
     connection.answer(named, xid, header.zxid, arrivedMs, at.monotonicMs);
   }
@@ -384,7 +384,7 @@ export class Pipeline {
     return session ?? sessions.find(header.sessionId) ?? null;
   }
 
-  /** Returns our connection that forwarded this write; null if the client is another member's or gone. */
+  /** Returns the local connection that sent this write; null if its client uses another member or has disconnected. */
   private forwarderOf(session: Session | null, header: TxnHeader): Connection | null {
     const connection = session?.connection ?? null;
     const waiting = connection === null ? null : firstWrite(connection);
@@ -406,7 +406,7 @@ export class Pipeline {
     this.answerWaiting(connection, at, outbox);
   }
 
-  /** Answers the requests that waited for the last write. */
+  /** Answers the connection's queued reads and confirmed syncs, up to the first request that must still wait. */
   private answerWaiting(connection: Connection, at: Instant, outbox: Outbox): void {
     for (let next = connection.waiting.peek(); next !== undefined && isAnswerable(next); ) {
       connection.waiting.shift();

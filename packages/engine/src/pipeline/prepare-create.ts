@@ -66,8 +66,8 @@ function checkMode(state: ServerState, { type, flags, ttlMs }: CreateWrite): Err
 }
 
 /**
- * Whether a node with this owner is ephemeral. While extended types are off, Apache treats the mark of a TTL node as a
- * session id.
+ * Whether a node with this ephemeralOwner is ephemeral. Without `extendedTypesEnabled`, Apache treats the special owner
+ * value of a TTL node as a session id.
  */
 function isEphemeralOwner(state: ServerState, owner: bigint): boolean {
   const kind = ownerKind(owner);
@@ -75,8 +75,8 @@ function isEphemeralOwner(state: ServerState, owner: bigint): boolean {
 }
 
 /**
- * Returns the stored owner of a new node. The operation determines containers and TTL nodes, the flags all
- * others.
+ * Returns the ephemeralOwner to store for a new node. The opcode selects container and TTL nodes; the create flags
+ * select ephemeral ones.
  */
 function ownerOf(context: WriteContext, { type, flags, ttlMs }: CreateWrite): bigint {
   if (type === OpCode.createContainer) return CONTAINER_OWNER;
@@ -90,7 +90,7 @@ function bodyOf(
   sharedAcl: readonly Acl[],
   parentCVersion: number,
 ): TxnBody {
-  // The record has a mutable type, but no list is modified after it is created.
+  // Casting away `readonly` is safe: ACL arrays are never modified after they are created.
   const acl = sharedAcl as Acl[];
   if (type === OpCode.createContainer) return { type, path, data, acl, parentCVersion };
   if (type === OpCode.createTTL) return { type, path, data, acl, parentCVersion, ttlMs };

@@ -17,16 +17,16 @@ import type { OneWrite, WriteRequest } from './write-request.ts';
 /** Zxid, time and client of the write that is being prepared. */
 export interface WriteContext {
   zxid: Zxid;
-  /** Wall clock, ms. */
+  /** Timestamp of the transaction: wall clock, ms. */
   timeMs: number;
-  /** Null for writes of the member itself. */
+  /** Session that the write belongs to; null if the server itself deletes a container or TTL node. */
   session: Session | null;
   ids: readonly AuthId[];
-  /** Schemes that ACLs may name. */
+  /** Authentication schemes that are allowed in new ACLs. */
   schemes: ReadonlySet<string>;
 }
 
-/** A transaction, or the error that prevents it. */
+/** Result of validating a write: the transaction to log, or an error code. */
 export type Prepared = TxnBody | ErrorCode;
 
 /** Paths that cannot be deleted. Source: Apache's DataTree.isSpecialPath. */
@@ -80,8 +80,8 @@ export function mayChange(state: ServerState, change: Change, perm: number, cont
 }
 
 /**
- * Returns the error for a path without a znode. An existing znode needs no such check: its path was valid
- * when it was created.
+ * Returns NoNode for a missing znode, or BadArguments if its path is invalid. Paths of existing znodes were already
+ * validated when they were created.
  */
 function missing(path: string): ErrorCode {
   return checkPath(path) === null ? ErrorCode.noNode : ErrorCode.badArguments;
@@ -161,8 +161,8 @@ function prepareDelete(state: ServerState, context: WriteContext, path: string, 
 }
 
 /**
- * Prepares the deletion of a container or TTL node. Checks again, because since the sweep the node may have
- * got a child, been written or been recreated.
+ * Prepares the deletion of a container or TTL node. Checks the node again, because it may have got a child, been
+ * written or been recreated since `ContainerSweep` selected it.
  */
 function prepareDeleteContainer(state: ServerState, context: WriteContext, path: string): Prepared {
   const parent = state.pending.find(parentOf(path));

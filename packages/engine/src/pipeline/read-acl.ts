@@ -5,8 +5,8 @@ const aclVector = vector(requestedAcl);
 const openAclBytes = encodeOpenAcl();
 
 /**
- * Reads the ACL of a request. Nearly every create sends the open ACL, so its bytes are compared first and
- * always give the same array. Throws JuteError.
+ * Reads the ACL of a request. Fast path: the open ACL, which nearly every create sends, is recognized by its bytes
+ * and returned as a shared array. Throws JuteError.
  */
 export function readAcl(reader: ByteReader): readonly Acl[] {
   const { bytes, offset } = reader;

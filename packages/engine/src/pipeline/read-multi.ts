@@ -40,7 +40,7 @@ function retyped(create: CreateWrite): CreateWrite {
 }
 
 /**
- * True for a create whose flags ask for a TTL that it does not have. It fails the whole multi, but only after
+ * True for a create that has a TTL create mode but no TTL value. Such a create fails the whole multi, but only after
  * the operations before it were checked.
  */
 export function lacksTtl(write: OneWrite): boolean {

@@ -178,7 +178,7 @@ function addWatch(
   if (mode === AddWatchMode.persistent) state.watches.addPersistent(path, connection);
   else if (mode === AddWatchMode.persistentRecursive) state.watches.addRecursive(path, connection);
   else return ErrorCode.marshallingError;
-  // An ErrorResponse. The Java client requires its four bytes.
+  // The reply body is an ErrorResponse even on success; the Java client requires these four bytes.
   writer.i32(ErrorCode.ok);
   return ErrorCode.ok;
 }
@@ -199,10 +199,7 @@ function getEphemerals(
   return ErrorCode.ok;
 }
 
-/**
- * True for an empty prefix or the root, with leading and trailing characters up to the blank removed, like
- * Java's trim.
- */
+/** True if the prefix is empty or "/" after trimming characters up to U+0020, like Java's `trim`. */
 function meansAll(prefix: string): boolean {
   let start = 0;
   let end = prefix.length;

@@ -16,7 +16,7 @@ export interface CreateWrite {
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
   readonly flags: number;
-  /** -1 if the operation has none. */
+  /** TTL of the new znode; -1 for every operation except createTTL. */
   readonly ttlMs: number;
 }
 
@@ -48,7 +48,7 @@ export type WriteRequest =
 /** The TTL that Apache passes for operations that cannot have one. */
 const NO_TTL = -1;
 
-/** Reads the body of a write. Its data are views of the reader's bytes. Throws JuteError. */
+/** Parses the body of a write request. Znode data is a view of the reader's bytes, not a copy. Throws JuteError. */
 export function readWrite(op: number, reader: ByteReader, texts: KnownTexts): WriteRequest {
   switch (op) {
     case OpCode.setACL:

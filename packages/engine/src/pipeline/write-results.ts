@@ -6,7 +6,7 @@ import { writeErrorResult, writeMultiEnd, writeMultiHeader } from './multi-read.
 /** Writes the reply body of an applied transaction. Returns the error code for the reply header. */
 export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWriter, op: number): number {
   if (result.type === OpCode.multi) {
-    // A multi always reports success; each operation has its own result.
+    // The reply header of a multi always reports success; each operation has its own result in the body.
     let statAt = 0;
     for (const op of result.ops ?? []) {
       writeOpResult(op, result.stats, statAt, writer);
@@ -32,7 +32,7 @@ export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWrite
       break;
     case OpCode.setData:
     case OpCode.setACL:
-      // A hand-over is requested like a new configuration and answered with the one in force.
+      // A hand-over is a reconfig request logged as setData, so its reply includes the active configuration.
       if (op === OpCode.reconfig) writer.buffer(tree.data(result.node));
       tree.writeStat(result.node, writer);
       break;

@@ -9,7 +9,7 @@ export interface MemberConfig {
   readonly tickTimeMs: number;
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** jute.maxbuffer: largest frame from a client. With the extra size, also the largest log entry. */
+  /** jute.maxbuffer: largest frame from a client. A log entry may be up to twice this size. */
   readonly maxBufferBytes: number;
   readonly globalOutstandingLimit: number;
   readonly snapCount: number;
@@ -17,7 +17,7 @@ export interface MemberConfig {
   readonly extendedTypesEnabled: boolean;
   readonly enforceQuota: boolean;
   readonly skipAcl: boolean;
-  /** reconfigEnabled. A standalone member always refuses reconfig; this only selects the error. */
+  /** Whether clients may change the membership. A standalone server always refuses; there this selects the error. */
   readonly reconfigEnabled: boolean;
   /** readonlymode.enabled: without a leader, clients that accept read-only mode may read. */
   readonly readOnlyEnabled: boolean;

@@ -2,10 +2,10 @@ import type { Zxid } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
 import type { RecoveredState } from './recovered-state.ts';
 
-/** Id of a client connection. Chosen by the host and never reused while a member lives. */
+/** Id of a client connection. Assigned by the host (the code that does a member's I/O) and never reused. */
 export type ConnectionId = number;
 
-/** Time at which an input reached the host. */
+/** Time at which an input arrived, on both clocks. */
 export interface Instant {
   /** Monotonic, ms. For latencies and expiry. */
   readonly monotonicMs: number;
@@ -18,7 +18,7 @@ export interface ClientOrigin {
   /** Textual IP address. */
   readonly address: string;
   readonly port: number;
-  /** Over TLS. */
+  /** True if the connection uses TLS. */
   readonly secure: boolean;
   /** Subject of the client's certificate (RFC 2253), if it sent one. */
   readonly certificateSubject?: string;
@@ -31,10 +31,10 @@ export interface ClientOrigin {
 export type LinkId = number;
 /** The two ports on which the members of an ensemble connect to each other. */
 export type MemberPortName = 'election' | 'quorum';
-/** Matches the completion of a disk order to the order. */
+/** Id of a disk request, repeated in the input that reports its completion. */
 export type Ticket = number;
 
-/** Events on the connections between members, and completions of the disk orders that an ensemble needs. */
+/** Inputs that only ensemble members get: events on connections between members, and completed disk requests. */
 export type QuorumInput =
   | {
       readonly type: 'linkAccepted';
@@ -43,7 +43,7 @@ export type QuorumInput =
       readonly port: MemberPortName;
       readonly remote: string;
     }
-  /** A link that we dialled is open. */
+  /** An outgoing connection to another member is established. */
   | { readonly type: 'linkOpened'; readonly at: Instant; readonly link: LinkId }
   /** A link was closed or could not be opened. `refused`: nobody listened at the other end. */
   | {
@@ -58,8 +58,8 @@ export type QuorumInput =
   /** Everything queued on this link was sent; continue a long transfer. */
   | { readonly type: 'linkDrained'; readonly at: Instant; readonly link: LinkId }
   /**
-   * A connection with another member failed because of a certificate or a login; `reason` is null when one
-   * succeeds again. `remote` is host:port if we dialled, else the other one's address.
+   * Result of authenticating a connection with another member (certificate or login); `reason` is null on success.
+   * `remote` is host:port for an outgoing connection, the remote address for an incoming one.
    */
   | {
       readonly type: 'memberChecked';
@@ -74,7 +74,7 @@ export type QuorumInput =
       readonly ticket: Ticket;
       readonly entries: readonly { readonly zxid: Zxid; readonly entry: Uint8Array }[];
     }
-  /** The log was cut. `recovered` is the state that the directory holds now. */
+  /** The log was truncated. `recovered` is the state that the data directory holds now. */
   | {
       readonly type: 'logTruncated';
       readonly at: Instant;
@@ -121,16 +121,16 @@ export type MemberInput =
   | { readonly type: 'snapshotStored'; readonly at: Instant; readonly zxid: Zxid; readonly bytes: number }
   | { readonly type: 'snapshotFailed'; readonly at: Instant; readonly cause: string }
   /**
-   * Request for a snapshot now, by an administrator or by the member itself. In the latter case the chunks
-   * carry `inPlaceOf`.
+   * Request to take a snapshot now, from an administrator or from the member itself. `inPlaceOf` is set if a leader's
+   * snapshot replaces a longer local history, and is the last zxid of that history.
    */
   | { readonly type: 'snapshotWanted'; readonly at: Instant; readonly inPlaceOf?: Zxid }
-  /** Request to a leader to hand over to this voter, or to any voter in sync. Other members ignore it. */
+  /** Asks the leader to hand over to server `to` (null: any voter in sync). Other members ignore this input. */
   | { readonly type: 'handOverWanted'; readonly at: Instant; readonly to: number | null };
 
 type WithoutTime<Input> = Input extends unknown ? Omit<Input, 'at'> : never;
 
-/** Completion of a disk order: a `MemberInput` to which the host adds the time. */
+/** Result of a disk request: a `MemberInput` without the timestamp `at`, which the host adds. */
 export type DiskReport = WithoutTime<
   Extract<
     MemberInput,

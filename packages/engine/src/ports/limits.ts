@@ -3,8 +3,8 @@
 /** A connection without a ConnectRequest is closed after this, ms (Apache: nio.sessionlessCnxnTimeout). */
 export const SESSIONLESS_TIMEOUT_MS = 10_000;
 /**
- * Once the replies to one connection exceed this in a step, the rest of its chunk waits until they are sent.
- * A chunk of small requests can ask for gigabytes.
+ * Back-pressure limit: once a connection has this many unsent reply bytes, its remaining requests wait until they are
+ * sent. Otherwise one socket read full of small requests could produce gigabytes of replies.
  */
 export const STEP_REPLY_BYTES = 256 * 1024;
 /** Largest reply to a multiRead. One request can contain thirty thousand reads of up to a megabyte each. */

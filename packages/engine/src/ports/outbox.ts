@@ -3,7 +3,7 @@ import type { Caused, EventBody } from '@vivarium/timeline';
 import { appendRecord } from '../log/txn-record.ts';
 import type { ConnectionId, LinkId, MemberPortName, Ticket } from './input.ts';
 
-/** Orders for client connections. Carry them out in this order, after sending the replies. */
+/** Commands for client sockets. The host must run them in sequence, after sending the replies. */
 export type ClientOrder =
   | ({ readonly type: 'close'; readonly connection: ConnectionId } & Caused)
   /** Stop or resume reading from the socket: back-pressure that keeps queues bounded. */
@@ -22,15 +22,15 @@ export interface LogAppend {
   readonly records: ByteWriter;
 }
 
-/** Orders for the disk. Carry them out in this order. */
+/** Commands for the disk. The host must run them in sequence. */
 export type DiskOrder =
   | QuorumDiskOrder
   | LogAppend
   /** Start a new log file with the next record. */
   | { readonly type: 'roll' }
   /**
-   * Store the configuration of the ensemble: one that was proposed, or the one in force. Not answered. If it fails,
-   * the member continues, because its configuration may be read-only.
+   * Store the proposed or the committed configuration of the ensemble. No input reports completion. A failure is not
+   * fatal, because the configuration file may be read-only.
    */
   | {
       readonly type: 'storeConfiguration';
@@ -47,13 +47,13 @@ export type DiskOrder =
       readonly first: boolean;
       readonly last: boolean;
       /**
-       * Set for a leader's tree that replaces a longer history: the last zxid of that history (see
-       * Replacement). A `truncate` follows when the tree is stored.
+       * Set if this is a leader's snapshot that replaces a longer local history: the last zxid of that history (see
+       * `Replacement`). A `truncate` follows once the snapshot is stored.
        */
       readonly inPlaceOf?: Zxid;
     };
 
-/** Orders for the links between members. Carry them out in this order, before sending their bytes. */
+/** Commands for connections between members. The host must run them in sequence, before sending `linkBytes`. */
 export type LinkOrder =
   | {
       readonly type: 'dial';
@@ -68,7 +68,7 @@ export type LinkOrder =
   /** Open or close the quorum port, which is only open while this member leads. */
   | { readonly type: 'listen'; readonly on: boolean };
 
-/** Disk orders that only an ensemble needs. Each is answered by an input with its ticket. */
+/** Disk commands that only ensemble members issue. Each is answered by an input with the same `ticket`. */
 export type QuorumDiskOrder =
   /** Write a temporary file, fsync it, rename it, fsync the directory; answered by `epochStored`. */
   | {
@@ -77,7 +77,7 @@ export type QuorumDiskOrder =
       readonly name: 'accepted' | 'current';
       readonly epoch: number;
     }
-  /** Answered by `logTruncated`. */
+  /** Remove all transactions after `zxid` from disk; answered by `logTruncated`. */
   | { readonly type: 'truncate'; readonly ticket: Ticket; readonly zxid: Zxid }
   /**
    * Return the entries after `zxid`, oldest first, or none if they exceed `bytesMax`; answered by `logRead`.
@@ -86,14 +86,14 @@ export type QuorumDiskOrder =
 
 const REPLY_CAPACITY = 512;
 const RECORDS_CAPACITY = 64 * 1024;
-/** Free larger buffers, and all buffers once the pool holds POOL_BYTES_MAX. */
+/** Larger buffers are not pooled. The pool holds at most POOL_BYTES_MAX in total. */
 const POOLED_CAPACITY_MAX = 256 * 1024;
 const POOL_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Orders collected in one or more steps. The member decides *when* something may happen, the host *how*. The
- * host may send replies at once: a reply that confirms a write is only added after `flushed` covered the
- * write.
+ * Collects the I/O commands ("orders") of one or more steps of a member. The member does no I/O itself: the code that
+ * runs it (the "host") executes them. Replies may be sent at once, because the reply to a write is added only after
+ * `flushed` has covered that write.
  */
 export class Outbox {
   /** Bytes to send to clients, one buffer per connection. The order between connections does not matter. */
@@ -110,7 +110,7 @@ export class Outbox {
   private pooledBytes = 0;
   private spareRecords: ByteWriter | null = null;
 
-  /** True if there is nothing to do apart from events. */
+  /** True if no commands or bytes are queued. Ignores `events`. */
   get isEmpty(): boolean {
     const orders = this.clientOrders.length + this.diskOrders.length + this.linkOrders.length;
     return orders === 0 && this.replies.size === 0 && this.linkBytes.size === 0;
@@ -151,7 +151,7 @@ export class Outbox {
     this.pool.push(writer.reset());
   }
 
-  /** Returns the buffer of an append after the host copied its records. Most steps need only one. */
+  /** Keeps an append's buffer for reuse once the host has copied its records. One spare is enough for most steps. */
   recycleRecords(records: ByteWriter): void {
     if (records.bytes.length <= POOLED_CAPACITY_MAX) this.spareRecords = records.reset();
   }
@@ -162,8 +162,8 @@ export class Outbox {
   }
 
   /**
-   * Returns the buffer for the record of this zxid. Extends the last append unless that has an older epoch:
-   * the host may have to store something before the first record of a new epoch.
+   * Returns the buffer to write the log record of `zxid` to. Batches it with the last queued append unless the epoch
+   * differs: the host may have to store something before the first record of a new epoch.
    */
   recordsFor(zxid: Zxid): ByteWriter {
     const last = this.diskOrders.at(-1);

@@ -4,7 +4,7 @@ import type { DataTree } from '../tree/data-tree.ts';
 /** State of a member as recovered from its files. */
 export interface RecoveredState {
   readonly tree: DataTree;
-  /** Timeouts in ms. */
+  /** Maps the id of each open session to its timeout in ms. */
   readonly sessions: ReadonlyMap<SessionId, number>;
   /** The last zxid in the log. */
   readonly lastZxid: Zxid;

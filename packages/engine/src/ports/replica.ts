@@ -32,15 +32,15 @@ export interface Replica {
   forgetAfter(zxid: Zxid): void;
   /** Proposes a learner's request. */
   propose(request: ForwardedRequest, turn: Turn): void;
-  /** Sets the last zxid; our next proposal gets the one after it. */
+  /** Sets the last zxid to that of NEWLEADER, so that our next proposal is the first of the new epoch. */
   startEpoch(newLeaderZxid: Zxid): void;
 
   /** Extends a session that a learner reported as active. Returns false if there is no such session. */
   touch(session: SessionId, timeoutMs: number, turn: Turn): boolean;
-  /** Returns and clears the sessions that our clients have used. */
+  /** Returns the sessions that were active on this member since the last call, to report them to the leader. */
   takeTouched(): Iterable<{ readonly sessionId: SessionId; readonly timeoutMs: number }>;
   /** Handles the leader's answer to whether a client may keep its session. */
   revalidated(session: SessionId, valid: boolean, turn: Turn): void;
-  /** Confirms our oldest sync. */
+  /** Called when the leader has confirmed the oldest pending `sync` request of our clients. */
   synced(turn: Turn): void;
 }

@@ -12,9 +12,9 @@ export interface SaslLogin {
 
 /** How clients log in with SASL. */
 export interface SaslLogins {
-  /** These users pass every ACL. */
+  /** Users who bypass all ACL checks. */
   readonly superUsers: ReadonlySet<string>;
-  /** allowSaslFailedClients: a client whose login fails stays connected, as nobody. */
+  /** allowSaslFailedClients: a client whose login fails stays connected, without a SASL identity. */
   readonly keepsFailed: boolean;
   begin(): SaslLogin;
 }

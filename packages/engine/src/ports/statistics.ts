@@ -47,7 +47,7 @@ export class Statistics {
     if (bytes > this.maxResponseBytes) this.maxResponseBytes = bytes;
   }
 
-  /** Carries out `srst`. Leaves the counters that Apache keeps elsewhere. */
+  /** Resets the statistics for `srst`. Counters that Apache keeps outside its server statistics are not reset. */
   reset(): void {
     this.reads.reset();
     this.updates.reset();

@@ -1,7 +1,7 @@
 import type { Instant } from './input.ts';
 import type { Outbox } from './outbox.ts';
 
-/** The running step: its time, and the outbox for its orders. */
+/** Context of one state machine step: the current time, and the outbox that collects I/O commands. */
 export interface Turn {
   readonly at: Instant;
   readonly outbox: Outbox;

@@ -10,7 +10,7 @@ export interface MemberView {
   readonly mode: Mode;
   readonly serving: boolean;
   readonly zxid: Zxid;
-  /** As `srvr` counts: the root counts twice (as "" and "/"). */
+  /** Number of znodes as `srvr` reports it: the root counts twice (as "" and "/"). */
   readonly nodeCount: number;
   /** Bytes of paths and data, as `zk_approximate_data_size`. */
   readonly dataSizeBytes: number;
@@ -20,7 +20,7 @@ export interface MemberView {
   readonly updateLatency: LatencySummary;
   readonly received: number;
   readonly sent: number;
-  /** Includes the secure ones, as in `srvr` and `mntr`. */
+  /** Number of client connections including TLS ones, as in `srvr` and `mntr`. */
   readonly connections: number;
   readonly secureConnections: number;
   readonly outstanding: number;
@@ -50,16 +50,16 @@ export interface ConnectionView {
   readonly queued: number;
   readonly received: number;
   readonly sent: number;
-  /** Wall clock, ms. */
+  /** When the client connected: wall clock, ms. */
   readonly establishedMs: number;
   readonly session: {
     readonly id: SessionId;
     readonly timeoutMs: number;
-    /** As `cons` prints it: GETD, PING, NA, … */
+    /** Last operation, abbreviated as in `cons`: GETD, PING, NA, … */
     readonly lastOp: string;
     readonly lastCxid: number;
     readonly lastZxid: Zxid;
-    /** Monotonic, ms. */
+    /** Time of the last reply, monotonic ms. */
     readonly lastResponseMs: number;
     readonly lastLatencyMs: number;
     readonly minLatencyMs: number;
@@ -77,7 +77,7 @@ export interface WatchView {
 export interface SessionView {
   readonly id: SessionId;
   readonly timeoutMs: number;
-  /** Monotonic, ms: end of the session's expiry bucket. */
+  /** When the session expires if it stays idle, rounded up to a tick; monotonic ms. */
   readonly expiresMs: number;
   readonly ephemerals: readonly string[];
 }

@@ -4,24 +4,24 @@ import type { Ticket } from '../ports/input.ts';
 import type { QuorumDisk } from './quorum-disk.ts';
 
 /**
- * Replacement of the history on disk: either the log is cut, or a received tree replaces everything. Until
- * that is done, memory and disk differ, so this member must not tell others what it has.
+ * Tracks a running log truncation or snapshot installation. Until it finishes, memory and disk differ, so this member
+ * must not report its history to others.
  */
 export class HistoryChange {
-  /** See LearnerPorts. */
+  /** Epoch in which we could not carry out the leader's TRUNC, and so ask for a SNAP; null if that never happened. */
   treeWantedIn: number | null = null;
   private readonly disk: QuorumDisk;
-  /** Why to start an election as soon as this is over; null if not wanted. */
+  /** Reason for the election that is deferred until this change ends; null if there is none. */
   private lookReason: Reason | null = null;
   private ticket: Ticket | null = null;
-  /** Zxid of the tree being installed, while the disk still has later transactions. */
+  /** Zxid of the snapshot being installed if the log has later transactions to truncate; otherwise null. */
   private excessAfter: Zxid | null = null;
 
   constructor(disk: QuorumDisk) {
     this.disk = disk;
   }
 
-  /** Returns true if an election has to wait until this is over, and remembers it. */
+  /** Defers an election while a truncation or snapshot installation is running. Returns true if it was deferred. */
   defers(lookReason: Reason): boolean {
     if (this.ticket === null) return false;
     this.lookReason = lookReason;
@@ -33,7 +33,7 @@ export class HistoryChange {
     return this.ticket;
   }
 
-  /** Starts to install a tree at `zxid` on a disk whose history ends at `held`. */
+  /** Starts installing the leader's snapshot at `zxid`. `held` is the last zxid of our history on disk. */
   install(zxid: Zxid, held: Zxid): Ticket {
     this.ticket = this.disk.ticket();
     this.excessAfter = held > zxid ? zxid : null;
@@ -41,9 +41,9 @@ export class HistoryChange {
   }
 
   /**
-   * Called when the tree is on disk; returns true if all is done. Later transactions on the disk are deleted
-   * only now, because until now they were the only copy. If they stayed, the next start would take them for
-   * ours.
+   * Called when the snapshot is on disk; returns true if the change is complete. Transactions after the snapshot are
+   * truncated only now, because the old history was the only durable copy. If they stayed, a restart would replay
+   * them.
    */
   installed(): boolean {
     const { excessAfter } = this;
@@ -53,7 +53,7 @@ export class HistoryChange {
     return false;
   }
 
-  /** Ends the change. Returns the ticket that waits for it, and the cause of a postponed election. */
+  /** Ends the truncation or installation. Returns its disk request id, and the reason for any deferred election. */
   end(): { readonly ticket: Ticket | null; readonly lookReason: Reason | null } {
     const { ticket, lookReason } = this;
     this.ticket = null;

@@ -2,9 +2,9 @@ import type { LinkId } from '../ports/input.ts';
 import type { MemberAddress } from './membership.ts';
 
 /**
- * Number of attempts to dial a leader that may not listen yet, and the pause after the first refusal, which
- * doubles. In total at least as long as Apache's Learner waits, but it connects quickly to a leader that
- * opens its port a moment later.
+ * Attempts and initial delay of the exponential backoff for a leader that may not be listening yet. The total wait is
+ * 630 ms, more than that of Apache's Learner (5 attempts, by default 100 ms apart), but a leader that opens its port a
+ * moment late is reached quickly.
  */
 const DIAL_TRIES = 7;
 const DIAL_PAUSE_MS = 10;
@@ -16,7 +16,7 @@ export class LeaderDialler {
   private readonly dial: (host: string, port: number) => LinkId;
   private leader: MemberAddress | null = null;
   private tries = 0;
-  /** End of initLimit, monotonic ms. Afterwards there is probably another leader. */
+  /** Deadline for retries (end of initLimit), monotonic ms. By then there is probably another leader. */
   private untilMs = 0;
   private againAtMs: number | null = null;
 

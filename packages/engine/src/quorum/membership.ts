@@ -16,7 +16,7 @@ export interface MemberAddress {
 /** The members of an ensemble. Notifications and NEWLEADER carry it as text. */
 export interface Membership {
   readonly members: ReadonlyMap<number, MemberAddress>;
-  /** Zxid of the reconfiguration that created it; 0 for a static configuration. */
+  /** Zxid of the reconfig that created this membership; 0 for a static configuration. */
   readonly version: number;
   /** group.G and weight.N lines; null for a plain majority. */
   readonly groups: ReadonlyMap<number, ReadonlyMap<number, number>> | null;

@@ -9,7 +9,7 @@ import type { LearnerPorts } from './zab/learner.ts';
 import { LEARNER_VERSION, writePacket } from './zab/packets.ts';
 import type { QuorumIdentity, ReconfigurationPorts } from './zab/role-ports.ts';
 
-/** The parts of a peer that its roles use. */
+/** The parts of `Peer` that `Leader` and `Learner` use. */
 interface PeerParts {
   readonly identity: QuorumIdentity;
   readonly reconfiguration: ReconfigurationPorts;
@@ -17,14 +17,14 @@ interface PeerParts {
   readonly change: HistoryChange;
   readonly replica: Replica;
   readonly owner: PeerOwner;
-  /** Returns the running step. */
+  /** Returns the time and the outbox of the current state machine step. */
   turn(): Turn;
   close(link: LinkId, reason: Reason): void;
   succeededBy(leader: number, isTold: boolean): void;
   note(event: EnsembleEventBody): void;
 }
 
-/** Returns the callbacks of a leader or learner. */
+/** Builds the callbacks through which a `Leader` or `Learner` reaches the network, the disk and its member. */
 export function portsOf(peer: PeerParts): LearnerPorts {
   const { identity, reconfiguration, disk, change, replica, owner } = peer;
   return {

@@ -28,7 +28,7 @@ import { Learner, type LearnerPorts } from './zab/learner.ts';
 import type { LearnerTraffic } from './zab/learner-handler.ts';
 import type { Epochs, QuorumIdentity } from './zab/role-ports.ts';
 
-/** Shorter for the election port: after a partition a new dial connects before TCP retransmits. */
+/** Connect timeout of the election port. Short, because after a partition redialling beats TCP's retransmission. */
 const ELECTION_DIAL_TIMEOUT_MS = 1500;
 
 /** A member's role in its ensemble: it elects a leader, then leads or follows, and starts over. */
@@ -121,7 +121,7 @@ export class Peer {
     return quorumViewOf({ ...parts, leading: this.leading });
   }
 
-  /** Server id of the leader that this member follows or is; null during an election. */
+  /** Server id of the current leader (may be this server); null during an election. */
   private get leading(): number | null {
     return this.state === 'leading' ? this.config.sid : this.following;
   }
@@ -184,7 +184,7 @@ export class Peer {
     this.settle();
   }
 
-  /** Sends a proposal from our own log to the other members. Only for the leader. */
+  /** Broadcasts a proposal that this leader has appended to its own log. Only for the leader. */
   propose(entry: LoggedEntry, turn: Turn): void {
     if (this.leader === null) throw new Error('a proposal of a member that does not lead');
     this.counts.proposals++;
@@ -211,7 +211,7 @@ export class Peer {
     this.learner?.forwardSync();
   }
 
-  /** Starts to hand over leadership to this voter, or to any. Returns an error if that is not possible. */
+  /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
   handOver(to: number | null, turn: Turn): ErrorCode {
     return this.leader?.handOver.begin(to, turn) ?? ErrorCode.newConfigNoQuorum;
   }
@@ -283,8 +283,8 @@ export class Peer {
   }
 
   /**
-   * Redials a voter whose link closed, at most once a round: the link may have lost a vote, and the election,
-   * or our wait for this voter as the leader, is shorter when it turns out to be gone.
+   * Redials a voter whose link closed, at most once a round, because a vote may have been lost. If the voter refuses
+   * the connection, we can stop waiting for its vote or, if it is our elected leader, for its quorum port.
    */
   private lostVoter(sid: number): void {
     const { state, round } = this.election;
@@ -353,7 +353,7 @@ export class Peer {
     if (this.learner !== null) this.packets.pump(this.learner.link);
   }
 
-  /** Runs after each step: starts an election if a role ended, or serving if one is established. */
+  /** Runs after each input: starts an election if we stopped leading or following, or lets a ready leader serve. */
   private settle(): void {
     const over = this.leader?.over ?? this.learner?.over ?? null;
     if (over !== null) this.look(over, this.running().at);
@@ -373,7 +373,7 @@ export class Peer {
     this.reason = reason;
     if (this.change.defers(reason)) return;
     this.counts.startLooking(at.monotonicMs);
-    // Report this before the votes that `start` sends.
+    // Emit this event first, so that it precedes the events for the votes that `election.start` sends.
     this.owner.note({ type: 'electionStarted', round: this.election.round + 1, ...because(reason) });
     this.dissent.clear();
     const { appointed, favourite } = this.succession.take();
@@ -382,7 +382,7 @@ export class Peer {
     else this.elected(this.election.appoint(candidate, appointed));
   }
 
-  /** Ends the role because another one follows. */
+  /** Stops leading or following, so that this member can assume its next role. */
   private leave(reason: Reason): void {
     this.leader?.giveUp(reason);
     this.learner?.giveUp(reason);

@@ -4,8 +4,8 @@ import type { MemberAddress, Membership } from './membership.ts';
 export type ReconfigRequest = TypeOf<typeof reconfigRequest>;
 
 /**
- * Why a request is refused. Apache reports some invalid texts as bad arguments and fails to parse others, which its
- * clients see as a marshalling error.
+ * Thrown to reject a reconfig request with an error code. Like Apache, we report some invalid configurations as
+ * BadArguments and others, which Apache fails to parse, as MarshallingError.
  */
 class Refusal extends Error {
   readonly code: ErrorCode;
@@ -42,7 +42,7 @@ export function planReconfiguration(
   }
 }
 
-/** Removes and adds members. */
+/** Returns the membership after an incremental reconfig: removes the leaving servers and adds the joining ones. */
 function changed(current: Membership, { joiningServers, leavingServers }: ReconfigRequest): Membership {
   if (current.groups !== null) throw new Refusal(ErrorCode.badArguments);
   const members = new Map(current.members);
@@ -154,7 +154,7 @@ function propertiesIn(text: string): Map<string, string> {
   return found;
 }
 
-/** True if two members would listen on the same address. Wildcard and loopback addresses may be equal. */
+/** True if two members would listen on the same host and port. Ignores wildcard and loopback addresses. */
 function shareAddress(one: MemberAddress, other: MemberAddress): boolean {
   const taken = new Set(addressesOf(other));
   return addressesOf(one).some((address) => taken.has(address));

@@ -6,7 +6,7 @@ import type { Epochs } from './zab/role-ports.ts';
 /** Most bytes to read from the log for one learner. Above this a snapshot is cheaper. */
 const LOG_READ_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Sends the peer's orders to the disk and knows which epochs are stored. */
+/** Queues the disk commands of `Peer`, and tracks which epochs are stored on disk. */
 export class QuorumDisk {
   /** The epochs on disk. Updated only when a write has finished. */
   epochs: Epochs;
@@ -14,7 +14,7 @@ export class QuorumDisk {
   private readonly orders: () => DiskOrder[];
   private nextTicket = 1;
 
-  /** `orders` returns the disk orders of the current step. */
+  /** `orders` returns the queue of disk commands in the current outbox. */
   constructor(epochs: Epochs, orders: () => DiskOrder[]) {
     this.epochs = epochs;
     this.orders = orders;

@@ -12,13 +12,13 @@ export type LeaderPhase =
   | 'synchronization'
   | 'broadcast';
 
-/** State of a member's role in its ensemble, for the host. */
+/** Read-only view of a member's election and Zab state. */
 export interface QuorumView {
   readonly state: PeerState;
-  /** Progress in that state: `discovery`, `synchronization`, `broadcast`; null during an election. */
+  /** Zab phase of this member; null during an election. */
   readonly phase: 'discovery' | 'synchronization' | 'broadcast' | null;
   readonly serving: boolean;
-  /** The currentEpoch. */
+  /** This member's currentEpoch, as stored on disk. */
   readonly epoch: number;
   readonly acceptedEpoch: number;
   /** Election round (Apache's logical clock). */
@@ -45,13 +45,13 @@ export interface QuorumView {
 export interface ObserverView {
   readonly link: LinkId;
   readonly sid: number;
-  /** Wall clock, ms. */
+  /** When the observer connected: wall clock, ms. */
   readonly establishedMs: number;
   readonly received: number;
   readonly sent: number;
-  /** Requests that it forwarded for its clients. */
+  /** Number of client requests that the observer forwarded. */
   readonly requests: number;
-  /** The last zxid that was sent to it; -1 before the first. */
+  /** Last zxid that was sent to the observer; -1 if none was sent yet. */
   readonly lastZxid: number;
 }
 
@@ -72,10 +72,10 @@ export interface LeadingView {
 export interface QuorumCounts {
   /** Elections started. */
   readonly looking: number;
-  /** Proposed and committed as leader. */
+  /** Numbers of transactions that this member proposed and committed as leader. */
   readonly proposals: number;
   readonly commits: number;
-  /** Received from a leader. */
+  /** Numbers of proposals and commits that this member received from a leader. */
   readonly learnerProposals: number;
   readonly learnerCommits: number;
   /** Learners synchronized by DIFF or TRUNC, and by SNAP. */
@@ -83,7 +83,7 @@ export interface QuorumCounts {
   readonly snaps: number;
 }
 
-/** The parts of a peer that its view shows. */
+/** The fields of `Peer` from which a `QuorumView` is built. */
 interface Shown {
   readonly election: { readonly state: PeerState; readonly round: number };
   readonly leader: { readonly phase: LeaderPhase; view(): LeadingView } | null;

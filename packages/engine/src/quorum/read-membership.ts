@@ -34,7 +34,7 @@ export function readMembership(text: string): Membership {
   return { members, version, groups: groups.size === 0 ? null : weighted(groups, weights) };
 }
 
-/** A member without a weight line has weight 1. */
+/** Maps each quorum group to the weights of its members. A member without a `weight.N` line has weight 1. */
 function weighted(
   groups: ReadonlyMap<number, readonly number[]>,
   weights: ReadonlyMap<number, number>,

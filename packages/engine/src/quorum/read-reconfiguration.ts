@@ -3,7 +3,7 @@ import { readEntry } from '../tree/txn.ts';
 import type { Membership } from './membership.ts';
 import { readMembership } from './read-membership.ts';
 
-/** Position of the type's last byte in the header of a log entry. */
+/** Offset of the lowest byte of the transaction type in a log entry's TxnHeader. */
 const TYPE_AT = 31;
 const VERSION = /^version=([0-9a-fA-F]{1,16})\s*$/m;
 

@@ -6,7 +6,7 @@ export const EPOCH_FILES: Readonly<Record<keyof Epochs, string>> = {
   accepted: 'acceptedEpoch',
   current: 'currentEpoch',
 };
-/** Suffix of a file that will replace another. */
+/** Suffix of the temporary file that is written first and then renamed to the epoch file. */
 export const EPOCH_TEMPORARY = '.tmp';
 const EPOCH_MAX = 0x7fff_ffff;
 
@@ -25,8 +25,8 @@ export interface SettledEpochs {
 }
 
 /**
- * Thrown for epoch files with which a member must not start. `reason` continues a sentence that begins with
- * the file's name.
+ * Thrown if the epoch files are invalid, so that the member must not start. The message is the file's name followed by
+ * `reason`.
  */
 export class EpochError extends Error {
   override readonly name = 'EpochError';
@@ -84,7 +84,7 @@ function epochIn(text: string | null, file: keyof Epochs): number | null {
   throw new EpochError(file, `holds ${JSON.stringify(text.slice(0, 40))}, which is not an epoch`);
 }
 
-/** Returns null for an incomplete file, which a crash can leave. */
+/** Parses the content of an epoch file; null if it is missing or invalid, for example incomplete after a crash. */
 function parsed(text: string | null): number | null {
   const digits = text?.trim() ?? '';
   if (!/^[0-9]{1,10}$/.test(digits) || Number(digits) > EPOCH_MAX) return null;

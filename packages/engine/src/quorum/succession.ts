@@ -3,17 +3,17 @@ import type { Turn } from '../ports/turn.ts';
 import type { PeerOwner } from './peer-owner.ts';
 import type { QuorumTimes } from './zab/role-ports.ts';
 
-/** The next leader of a member, if it is known before its current role ends, and whether clients wait for it. */
+/** Tracks a planned leader change: who leads next, and whether clients stay connected in the meantime. */
 export class Succession {
   private readonly owner: Pick<PeerOwner, 'awaitLeader' | 'stopServing'>;
   private readonly patienceMs: number;
-  /** The next leader if the last one named it; it is followed without an election. */
+  /** The successor that the previous leader designated; it is followed without an election. */
   private appointed: number | null = null;
   /** The member that the next election should choose if possible. */
   private favourite: number | null = null;
-  /** Why to keep the clients when the current role ends; null to disconnect them. */
+  /** Reason for keeping clients connected when the current role ends; null to disconnect them. */
   private reason: Reason | null = null;
-  /** How long clients may wait for the next leader, monotonic ms; null unless some wait. */
+  /** Deadline for clients that wait for the next leader, monotonic ms; null if none are waiting. */
   private untilMs: number | null = null;
 
   constructor(owner: Succession['owner'], { syncLimitTicks, tickTimeMs }: QuorumTimes) {
@@ -21,13 +21,13 @@ export class Succession {
     this.patienceMs = syncLimitTicks * tickTimeMs;
   }
 
-  /** Notes the leader that a new configuration names; null for an election. Returns the reason. */
+  /** Records the next leader as designated by a reconfig (null: hold an election). Returns `reason` unchanged. */
   appoint(leader: number | null, reason: Reason): Reason {
     this.appointed = leader;
     return reason;
   }
 
-  /** Notes the leader of an orderly hand-over. If not `isTold`, an election has to confirm it. */
+  /** Records the successor in a leader hand-over. If it was not notified (`isTold`), an election must confirm it. */
   handOver(leader: number, isTold: boolean): Reason {
     if (isTold) this.appointed = leader;
     else this.favourite = leader;
@@ -35,7 +35,7 @@ export class Succession {
     return this.reason;
   }
 
-  /** Returns the next leader, and forgets it. */
+  /** Returns and clears the planned next leader: `appointed` needs no election, `favourite` gets our first vote. */
   take(): { readonly appointed: number | null; readonly favourite: number | null } {
     const { appointed, favourite } = this;
     this.appointed = null;
@@ -43,18 +43,18 @@ export class Succession {
     return { appointed, favourite };
   }
 
-  /** Disconnects clients that have waited too long. */
+  /** Disconnects the clients if no new leader is serving within syncLimit after a hand-over. */
   tick(turn: Turn): void {
     if (this.untilMs !== null && turn.at.monotonicMs >= this.untilMs)
       this.dismiss({ code: 'noLeaderFound' }, turn);
   }
 
-  /** Call when a leader serves. */
+  /** Call when this member starts serving again. */
   established(): void {
     this.untilMs = null;
   }
 
-  /** Call when a role ends. Clients stay connected only if the leader has handed over. */
+  /** Call when this member stops leading or following. Clients stay connected only during a leader hand-over. */
   roleEnded(wasServing: boolean, reason: Reason, turn: Turn): void {
     const { reason: succession } = this;
     this.reason = null;

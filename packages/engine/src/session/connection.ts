@@ -32,9 +32,9 @@ export class Connection {
   readOnlyAware = false;
   /** True if a member without a leader accepted this client for reads only. */
   readOnly = false;
-  /** Replace this array instead of changing it: waiting requests keep the ids with which they arrived. */
+  /** The client's auth identities. Never mutate this array: queued requests keep the one that they arrived with. */
   ids: readonly AuthId[];
-  /** The login in progress; null before the first token. */
+  /** The SASL login in progress; null before the client's first token. */
   sasl: SaslLogin | null = null;
   /** True while large replies are being sent; further requests wait. */
   congested = false;
@@ -64,7 +64,7 @@ export class Connection {
   /** Records an answered request for `cons`. */
   answer(op: number, xid: number, zxid: Zxid, arrivedMs: number, nowMs: number): void {
     const latencyMs = nowMs - arrivedMs;
-    // Skip pings and similar requests, which would hide the client's last real one.
+    // Ignore the reserved negative xids of pings and similar requests, which would hide the client's last real xid.
     if (xid >= 0) this.lastXid = xid;
     this.lastOp = op;
     this.lastZxid = zxid;
@@ -76,7 +76,7 @@ export class Connection {
     this.answered++;
   }
 
-  /** Carries out `crst`. */
+  /** Resets this connection's statistics (four-letter command `crst`). */
   resetStatistics(): void {
     this.received = 0;
     this.sent = 0;

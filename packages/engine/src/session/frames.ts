@@ -13,7 +13,7 @@ export class FrameBuffer {
   append(from: Uint8Array, start: number, end: number): void {
     const needed = this.length + end - start;
     if (needed > this.bytes.length) {
-      // Do not allocate the announced length at once: four bytes must not cost a megabyte.
+      // Grow as data arrives, not to the announced frame length: a four-byte prefix must not allocate a megabyte.
       const grown = new Uint8Array(Math.max(needed, this.bytes.length * 2, FIRST_BYTES));
       grown.set(this.bytes.subarray(0, this.length));
       this.bytes = grown;

@@ -7,14 +7,14 @@ import type { Session } from './session.ts';
 /** A proposed write that is applied once it is committed. */
 export interface Proposal {
   readonly kind: 'proposal';
-  /** Null for the member's own writes: expired sessions, deleted containers. */
+  /** Connection to reply to; null for forwarded writes and the server's own (session expiry, container deletion). */
   readonly connection: Connection | null;
-  /** Null for deleted containers. */
+  /** Session of the write; null for a container deletion and for proposals received from the leader. */
   readonly session: Session | null;
   readonly xid: number;
-  /** The requested operation. The type in the header shows the result. */
+  /** Opcode of the request. `header.type` can differ: it is `error` if the write failed. */
   readonly op: number;
-  /** Monotonic, ms. */
+  /** When the request arrived, monotonic ms. */
   readonly arrivedMs: number;
   readonly header: TxnHeader;
   readonly body: TxnBody;
@@ -27,7 +27,7 @@ export interface Proposal {
 /** A write that was forwarded to the leader. Its transaction is matched by session and cxid. */
 export interface WaitingForward extends Omit<WaitingRead, 'kind'> {
   readonly kind: 'forwarded';
-  /** False while it waits for the next leader. */
+  /** False while the request is held back for the next leader during a hand-over. */
   isSent: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface WaitingForward extends Omit<WaitingRead, 'kind'> {
 export interface WaitingSync extends Omit<WaitingRead, 'kind'> {
   readonly kind: 'sync';
   confirmed: boolean;
-  /** False while it waits for the next leader. */
+  /** False while the request is held back for the next leader during a hand-over. */
   isSent: boolean;
 }
 

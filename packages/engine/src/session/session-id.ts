@@ -21,14 +21,14 @@ export function nextSessionId(id: SessionId): SessionId {
   return BigInt.asIntN(64, id + 1n) as SessionId;
 }
 
-/** Distributes epochs over the low bits, so that a restarted counter does not repeat ids. */
+/** Multiplier for the epoch in a session id's low bits, so that ids do not repeat when the zxid counter restarts. */
 const EPOCH_STRIDE = 1_000_003;
 const LOW_BITS = 2 ** 32;
 
 /**
- * Returns the id to continue with if the clock is behind `id`, which this server assigned before a restart.
- * It is 65 s further on, plus an offset from the end of the log. Every new session extends the log, so
- * repeated restarts with a wrong clock do not repeat ids. Keeps the server id.
+ * Returns the next session id after a restart with a clock that was set back; `id` was assigned before the restart.
+ * Keeps the server id, advances the time bits to the next 65 s boundary, and adds an offset derived from `lastZxid`.
+ * Every new session advances the zxid, so repeated restarts with a wrong clock do not repeat ids.
  */
 export function idBehindLife(id: SessionId, lastZxid: Zxid): SessionId {
   const low = (epochOf(lastZxid) * EPOCH_STRIDE + counterOf(lastZxid)) % LOW_BITS;

@@ -12,7 +12,7 @@ export class SessionTable {
   /** Sessions used since the last report to the leader; null while this member expires sessions itself. */
   private touched: Map<SessionId, number> | null = null;
 
-  /** `recovered` maps to timeouts in ms. */
+  /** `recovered` maps session ids to timeouts in ms. */
   constructor(sid: number, tickTimeMs: number, recovered: ReadonlyMap<SessionId, number>) {
     this.sid = sid;
     this.buckets = new ExpiryBuckets(tickTimeMs);
@@ -75,8 +75,8 @@ export class SessionTable {
   }
 
   /**
-   * Switches between expiring sessions and collecting used ones for the leader. A new leader gives every
-   * session a full timeout, because it may have missed activity.
+   * Sets whether this member expires sessions itself or only collects their activity for the leader. A new leader gives
+   * every session a full timeout, because it may have missed activity.
    */
   setExpiring(expiring: boolean, nowMs: number): void {
     this.touched = expiring ? null : new Map();
@@ -106,7 +106,7 @@ export class SessionTable {
     }
   }
 
-  /** Marks a session as closing. Its later requests get error -112 or no reply. */
+  /** Marks a session as closing. Its later requests get SessionExpired (-112) or no reply. */
   startClosing(session: Session): void {
     session.closing = true;
   }

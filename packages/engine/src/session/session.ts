@@ -4,17 +4,17 @@ import type { Connection } from './connection.ts';
 /** A client's session. */
 export class Session {
   readonly id: SessionId;
-  /** Timeout agreed at creation; logs and snapshots store this one. */
+  /** Timeout negotiated when the session was created. Logs and snapshots store this value, not that of a reconnect. */
   readonly timeoutMs: number;
-  /** The id as in a TxnHeader, so that writes need not convert a bigint. */
+  /** The session id, pre-encoded for a TxnHeader, so that writes need not convert a bigint. */
   readonly idBytes: Uint8Array;
   /** The connection that currently uses the session. */
   connection: Connection | null = null;
-  /** End of its expiry bucket, monotonic ms; 0 if it is in none. */
+  /** When the session expires, rounded up to a tick, monotonic ms; 0 if no expiry is scheduled. */
   expiresMs = 0;
-  /** True while its closeSession is pending. New requests are rejected. */
+  /** True while the session's closeSession transaction is pending. New requests are rejected. */
   closing = false;
-  /** True once its createSession is committed. Snapshots include only such sessions. */
+  /** True once the createSession transaction is committed. Snapshots include only such sessions. */
   committed = false;
 
   constructor(id: SessionId, timeoutMs: number) {

@@ -42,7 +42,7 @@ export class AclTable {
     return this.entries.size;
   }
 
-  /** Adds a node that uses this ACL, and returns the ACL's id. */
+  /** Increments the reference count of an ACL, adding the ACL if it is new, and returns its id. */
   acquire(list: readonly Acl[]): number {
     if (isOpen(list)) return OPEN_ACL_ID;
     const key = keyOf(list);

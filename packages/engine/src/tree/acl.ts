@@ -23,7 +23,7 @@ export interface AuthConfig {
 export const OPEN_ACL: readonly Acl[] = [{ perms: Perms.all, scheme: 'world', id: 'anyone' }];
 
 interface Scheme {
-  /** True if an id of this scheme identifies a user, so that `auth` expands to it. */
+  /** True if ids of this scheme identify a user, so that an ACL entry with the scheme `auth` expands to them. */
   readonly authenticates: boolean;
   isValid(id: string): boolean;
   matches(held: string, wanted: string): boolean;
@@ -33,7 +33,7 @@ function isSame(held: string, wanted: string): boolean {
   return held === wanted;
 }
 
-/** `world` and `auth` are handled separately, and ACLs cannot use `super`. */
+/** Rules of each ACL scheme. `world` and `auth` are handled separately, and ACLs cannot use `super`. */
 const SCHEMES: ReadonlyMap<string, Scheme> = new Map<string, Scheme>([
   ['ip', { authenticates: false, isValid: isIpExpression, matches: ipMatches }],
   ['digest', { authenticates: true, isValid: isDigestId, matches: isSame }],

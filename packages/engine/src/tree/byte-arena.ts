@@ -1,12 +1,12 @@
 const PAGE_BYTES = 64 * 1024;
 const GRANULE_BYTES = 8;
 const PAGE_GRANULES = PAGE_BYTES / GRANULE_BYTES;
-/** Bits of a reference that select the granule within a page. */
+/** Number of low bits of an `ArenaRef` that hold the offset within a page, in 8-byte units (granules). */
 const GRANULE_BITS = 13;
 const GRANULE_MASK = PAGE_GRANULES - 1;
 /** References are positive i32 values, which allows 16 GiB of blocks. */
 const PAGES_MAX = 2 ** (31 - GRANULE_BITS);
-/** Longer values get their own array. */
+/** Largest value that is stored in a shared page. Longer values get their own array. */
 const BLOCK_BYTES_MAX = 4096;
 const SPARE_PAGES_MAX = 16;
 const NONE = -1;
@@ -18,12 +18,12 @@ export const EMPTY_REF: ArenaRef = -2;
 const FIRST_LARGE_REF: ArenaRef = -3;
 const NO_BYTES = new Uint8Array(0);
 
-/** Block sizes in granules. Steps of at most an eighth keep the waste small. */
+/** Block size of each size class, in 8-byte granules. The classes are closely spaced to keep the waste small. */
 const CLASS_GRANULES: number[] = [];
 for (let size = 1; size <= 16; size++) CLASS_GRANULES.push(size);
 for (let step = 2; step <= 32; step *= 2)
   for (let size = 9; size <= 16; size++) CLASS_GRANULES.push(size * step);
-/** Size class for a number of granules. */
+/** Lookup table from a size in 8-byte granules to the smallest size class that fits. */
 const CLASS_OF = new Uint8Array(BLOCK_BYTES_MAX / GRANULE_BYTES + 1);
 for (let granules = 0, index = 0; granules < CLASS_OF.length; granules++) {
   if (granules > (CLASS_GRANULES[index] as number)) index++;
@@ -35,9 +35,9 @@ interface Page {
   readonly bytes: Uint8Array;
   sizeClass: number;
   live: number;
-  /** First freed granule; its first four bytes contain the next one. */
+  /** Head of the page's free list, as a granule index. Each free block stores the next index in its first 4 bytes. */
   free: number;
-  /** First granule that was never used. */
+  /** Start of the page's never-allocated space, in 8-byte granules. */
   fresh: number;
   /** Neighbours in the list of pages of this class with free blocks. */
   next: number;
@@ -102,7 +102,7 @@ export class ByteArena {
     return (number << GRANULE_BITS) | granule;
   }
 
-  /** Frees a value of `length` bytes. Null and empty need no release, but it does no harm. */
+  /** Frees a value of `length` bytes. Does nothing for `NULL_REF` and `EMPTY_REF`. */
   release(ref: ArenaRef, length: number): void {
     if (ref < 0) {
       if (ref <= FIRST_LARGE_REF) this.releaseLarge(FIRST_LARGE_REF - ref);

@@ -9,9 +9,9 @@ const CASE_BIT = 0x20;
 export class BytePattern {
   readonly length: number;
   private readonly bytes: Uint8Array;
-  /** Maps each byte to the one that it is compared as. */
+  /** Case-folding table: maps each byte to the value used for comparing. */
   private readonly folded = new Uint8Array(256);
-  /** How far to advance when this byte is at the end of the window. */
+  /** Horspool skip table: how far to advance, indexed by the last byte of the search window. */
   private readonly shift = new Int32Array(256);
 
   /** `text` must not be empty. ASCII letters match in either case unless `isCaseSensitive`. */

@@ -13,8 +13,8 @@ const EXCLUDED_PREFIX = '/zookeeper/';
  */
 export function treeDigest(tree: DataTree): bigint {
   const writer = new ByteWriter();
-  // The digest of a node has 32 bits, so a number can hold the sum of two million. Add it to the bigint
-  // before that.
+  // Sum in a plain number, and flush it to the bigint every million nodes: a number holds the sum of at most two
+  // million 32-bit digests exactly.
   let sum = 0n;
   let part = 0;
   let parts = 0;

@@ -7,7 +7,7 @@ const SLASH = 0x2f;
 /** First byte of a long name, whose length is in the next four bytes. */
 const LONG_NAME = 0xff;
 
-/** Names of nodes and the paths that they form. The arena stores each name after its length. */
+/** Stores the name of each node, length-prefixed, in a `ByteArena`, and builds and compares paths from the names. */
 export class NodeNames {
   readonly arena: ByteArena;
   private readonly table: NodeTable;
@@ -78,7 +78,7 @@ export class NodeNames {
     writer.length = end;
   }
 
-  /** True if bytes[start, end) is the node's path. Compares the names from the last one up. */
+  /** True if bytes[start, end) is the node's path. Compares the components from the node up to the root. */
   matches(node: NodeId, bytes: Uint8Array, start: number, end: number): boolean {
     const { table, arena } = this;
     let stop = end;

@@ -4,10 +4,7 @@ import type { NodeId } from './node-id.ts';
 const CHUNK_BITS = 12;
 const CHUNK_NODES = 1 << CHUNK_BITS;
 const CHUNK_MASK = CHUNK_NODES - 1;
-/**
- * Size of a node's record. Columns and Stat are adjacent, so that reading a node takes one or two cache
- * lines.
- */
+/** Number of i32 columns in a node's record. The Stat follows them, so reading a node takes one or two cache lines. */
 const COLUMNS = 8;
 const RECORD_WORDS = COLUMNS + STAT_BYTES / 4;
 const RECORD_BYTES = RECORD_WORDS * 4;
@@ -16,21 +13,24 @@ const TWO_32 = 4294967296;
 
 /** Columns of a node. Each is an i32. */
 export const Column = {
-  /** -1 for the root, FREE for an unused slot. */
+  /** Id of the parent node; -1 for the root, FREE for an unused slot. */
   parent: 0,
-  /** The oldest child. The `previous` column of that child is the youngest. */
+  /** Id of the first child. That child's `previous` column points to the last child. */
   firstChild: 1,
   next: 2,
   previous: 3,
   acl: 4,
-  /** State of the path hash at the end of this node's path. */
+  /** Hash of the node's full path, from which the hashes of its children's paths are continued. */
   hash: 5,
   name: 6,
   data: 7,
 } as const;
 export type Column = (typeof Column)[keyof typeof Column];
 
-/** Offsets in a node's 68 bytes of Stat, which have the wire format (but the stored cversion and owner). */
+/**
+ * Offsets in a node's 68-byte Stat. The layout is the wire format, but cversion and ephemeralOwner hold the values of
+ * StatPersisted, not those that clients see.
+ */
 export const StatField = {
   czxid: 0,
   mzxid: 8,
@@ -144,7 +144,7 @@ export class NodeTable {
   owner(node: NodeId): bigint {
     const view = this.view(node);
     const at = this.statOffset(node) + StatField.ephemeralOwner;
-    // Nearly all nodes have no owner, and reading a bigint creates an object.
+    // Fast path for owner 0, which nearly all nodes have: reading a bigint would allocate an object.
     return view.getInt32(at) === 0 && view.getInt32(at + 4) === 0 ? 0n : view.getBigInt64(at);
   }
 

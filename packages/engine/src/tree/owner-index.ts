@@ -1,15 +1,15 @@
 import type { NodeId } from './node-id.ts';
 
-/** Owner of a container: only the top bit is set. Source: Apache's EphemeralType. */
+/** ephemeralOwner value that marks a container: only the top bit is set. Source: Apache's EphemeralType. */
 export const CONTAINER_OWNER = -(2n ** 63n);
 export const NO_OWNER = 0n;
 /** Longest lifetime of a TTL node, ms (40 bits). */
 export const TTL_MS_MAX = 2 ** 40 - 1;
-/** Owner of TTL nodes: top byte 0xff, two reserved bytes 0, five bytes of milliseconds. */
+/** ephemeralOwner pattern of TTL nodes: top byte 0xff, two reserved zero bytes, five bytes for the TTL in ms. */
 const TTL_MARK = -(2n ** 56n);
 const TTL_MARK_BITS = 40n;
 
-/** Returns the owner that marks a TTL node. */
+/** Returns the ephemeralOwner value that encodes a TTL. */
 export function ttlOwner(ttlMs: number): bigint {
   return TTL_MARK | BigInt(ttlMs);
 }
@@ -22,12 +22,12 @@ export function ownerKind(owner: bigint): OwnerKind {
   return owner >> TTL_MARK_BITS === TTL_MARK >> TTL_MARK_BITS ? 'ttl' : 'session';
 }
 
-/** Returns the lifetime of a TTL node from its owner, ms. */
+/** Returns the TTL in ms that a TTL node's ephemeralOwner value encodes. */
 export function ttlMsOf(owner: bigint): number {
   return Number(owner & BigInt(TTL_MS_MAX));
 }
 
-/** Index of the nodes that a session owns, and of containers and TTL nodes for the sweep. */
+/** Index of the ephemerals of each session, and of all container and TTL nodes (for `ContainerSweep`). */
 export class OwnerIndex {
   readonly sessions = new Map<bigint, Set<NodeId>>();
   readonly containers = new Set<NodeId>();

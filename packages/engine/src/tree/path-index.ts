@@ -6,7 +6,7 @@ const SEGMENTS = 256;
 const SEGMENT_SHIFT = 24;
 const FIRST_CAPACITY = 8;
 const EMPTY = 0;
-/** An entry is node + 1 and six more bits of the hash, so that few other nodes have to be compared. */
+/** An entry holds node id + 1 and a six-bit tag from the hash, which rules out most other nodes without comparing. */
 const TAG_BITS = 0xfc0000;
 const TAG_SHIFT = 8;
 const NODE_BITS = 0x3ffffff;
@@ -89,7 +89,7 @@ export class PathIndex {
       hole = (hole + 1) & mask;
     }
     this.counts[number] = (this.counts[number] as number) - 1;
-    // Close the gap by moving later entries up, but not before their own first slot. This avoids tombstones.
+    // Backward-shift deletion avoids tombstones: move later entries into the hole, but never before their home slot.
     for (let slot = (hole + 1) & mask; segment[slot] !== EMPTY; slot = (slot + 1) & mask) {
       const home = this.table.get(((segment[slot] as number) & NODE_BITS) - 1, Column.hash) & mask;
       if (((slot - home) & mask) >= ((slot - hole) & mask)) {
@@ -102,8 +102,8 @@ export class PathIndex {
 
   private grow(number: number): Int32Array {
     const old = this.segments[number] as Int32Array;
-    // Moving an entry reads its node, which is rarely cached. Growing by a factor of four moves entries a third as
-    // often as doubling.
+    // Grow by a factor of four, which rehashes entries a third as often as doubling. Rehashing an entry is slow,
+    // because its node is rarely in the CPU cache.
     const grown = new Int32Array(old.length * 4);
     for (const entry of old) {
       if (entry !== EMPTY) put(grown, this.table.get((entry & NODE_BITS) - 1, Column.hash), entry);

@@ -15,11 +15,11 @@ const NO_LIMIT = -1;
 const utf8 = new TextEncoder();
 const utf8Text = new TextDecoder('utf-8');
 
-/** Content of a limits or stats node: numbers by name. -1 means "no limit". */
+/** Parsed data of a `zookeeper_limits` or `zookeeper_stats` znode. -1 means "no limit". */
 export interface QuotaText {
   count: number;
   bytes: number;
-  /** Hard limits and any other names. */
+  /** All fields other than `count` and `bytes`, such as the hard limits. */
   readonly more: Map<string, number>;
 }
 
@@ -97,7 +97,7 @@ export class QuotaIndex {
   }
 }
 
-/** Returns the content of a stats node after a change in its subtree. */
+/** Returns the data of a `zookeeper_stats` znode after adding the differences in bytes and node count. */
 export function movedStats(data: Uint8Array | null, bytesDiff: number, countDiff: number): Uint8Array {
   const quota = readQuota(data);
   quota.count += countDiff;
@@ -105,7 +105,7 @@ export function movedStats(data: Uint8Array | null, bytesDiff: number, countDiff
   return utf8.encode(formatQuota(quota));
 }
 
-/** Counts a subtree, including its top, and returns the content of its stats node. */
+/** Counts the nodes and bytes of a subtree, including `top`, and returns the data for its `zookeeper_stats` znode. */
 export function countedStats(tree: DataTree, top: NodeId): Uint8Array {
   let count = 0;
   let bytes = 0;
@@ -122,7 +122,7 @@ export interface QuotaViolation {
   /** The subtree with the quota. */
   readonly prefix: string;
   readonly of: 'count' | 'bytes';
-  /** The value that the change would lead to. */
+  /** The node count or byte total that the subtree would have after the write. */
   readonly value: number;
   readonly limit: number;
 }

@@ -14,9 +14,9 @@ export interface TreeListener {
 /** Ignores all changes. For replaying a log, and for tests. */
 export const NO_LISTENER: TreeListener = { created() {}, deleted() {}, dataChanged() {} };
 
-/** Called before a node changes for the first time. Snapshots use it to keep the state of their zxid. */
+/** Callbacks for changes of the tree. A running snapshot uses them to save a node's state before it changes. */
 export interface TreeHook {
-  /** Called while the node is unchanged and still linked. */
+  /** Called before a node is modified or deleted, while it is still in the tree. */
   beforeChange(node: NodeId): void;
   created(node: NodeId): void;
 }

@@ -4,15 +4,15 @@ import type { SubBody, TxnBody } from './txn.ts';
 function opFault(op: SubBody): string | null {
   if (!('parentCVersion' in op)) return null;
   const { path } = op;
-  // Do not apply all rules for paths: logs of other versions must stay readable.
+  // Skip full path validation, because logs of other versions must stay readable.
   return path.startsWith('/') && (path.length === 1 || !path.endsWith('/'))
     ? null
     : `it creates ${JSON.stringify(path.slice(0, 100))}`;
 }
 
 /**
- * Returns why no leader can have created this transaction, or null. The tree accepts everything that passes
- * this check.
+ * Sanity-checks a received transaction: returns a description of the defect, or null if there is none. Every
+ * transaction that passes can be applied to the tree.
  */
 export function txnFault(body: TxnBody): string | null {
   switch (body.type) {

@@ -43,7 +43,7 @@ type DeleteBody = DeleteTxn & {
 };
 type SetDataBody = SetDataTxn & {
   readonly type: typeof OpCode.setData | typeof OpCode.reconfig;
-  /** The node that was found when the write was prepared, as a hint. Never logged or sent. */
+  /** Node id found when the write was prepared, to save a second lookup. Never logged or sent. */
   readonly node?: NodeId;
 };
 type SetAclBody = SetAclTxn & { readonly type: typeof OpCode.setACL };
@@ -145,8 +145,8 @@ function readCreate(reader: ByteReader, type: CreateBody['type']): CreateBody {
 }
 
 /**
- * Reads the paths of a closeSession. A digest without paths would read as a count of two paths. A real vector
- * of this size cannot start with 2, because two paths take more than eight bytes.
+ * Reads the paths of a closeSession; null if it has no list. Twelve remaining bytes that start with 2 are a digest
+ * (version 2), not a vector of two paths, which would need more than eight bytes after its count.
  */
 function readClosedPaths(reader: ByteReader): string[] | null {
   const left = reader.remaining();

@@ -8,7 +8,7 @@ export interface WatchSink<W> {
   watchFired(watcher: W, type: EventType, path: string): void;
 }
 
-/** Numbers for `wchs`, which counts only the data set. */
+/** Numbers for `wchs`, which counts data, persistent and recursive watches, but no child watches. */
 export interface WatchSummary {
   readonly connections: number;
   readonly paths: number;
@@ -18,11 +18,11 @@ export interface WatchSummary {
 /** The events that one watcher gets for a path; several flags are set if it set several watches. */
 export interface WatchHolding {
   readonly path: string;
-  /** The node is created, changed or deleted. */
+  /** Fires when the node is created, changed or deleted. */
   readonly ofNode: boolean;
-  /** A child is created or deleted, or the node is deleted. */
+  /** Fires when a child is created or deleted, or the node itself is deleted. */
   readonly ofChildren: boolean;
-  /** Any node below is created, changed or deleted. */
+  /** Fires when any descendant is created, changed or deleted. */
   readonly ofAllBelow: boolean;
 }
 
@@ -32,7 +32,10 @@ const CHILD = 2;
 const PERSISTENT = 4;
 const RECURSIVE = 8;
 const ALL = DATA | CHILD | PERSISTENT | RECURSIVE;
-/** Apache keeps two sets. A persistent watch is in both, a recursive one only in the first. */
+/**
+ * Apache keeps a data watch set and a child watch set. Persistent watches are in both, recursive ones only in the
+ * data watch set.
+ */
 const IN_DATA_SET = DATA | PERSISTENT | RECURSIVE;
 const IN_CHILD_SET = CHILD | PERSISTENT;
 
@@ -50,7 +53,7 @@ interface Holder<W> {
   readonly watcher: W;
   readonly watches: Map<string, Watch<W>>;
   inDataSet: number;
-  /** Number of the last trigger that notified this watcher. */
+  /** Value of `WatchTable.trigger` when this watcher was last notified; prevents duplicate events. */
   told: number;
 }
 
@@ -91,7 +94,7 @@ export class WatchTable<W extends object> {
   private dataPaths = 0;
   private dataHolders = 0;
   private recursiveCount = 0;
-  /** Number of the current trigger, to notify each watcher only once. */
+  /** Sequence number of the event being fired, used to notify each watcher only once per event. */
   private trigger = 0;
   private readonly due: W[] = [];
 
@@ -143,7 +146,7 @@ export class WatchTable<W extends object> {
     if (this.dataSetSize !== 0) this.fireData(path, EventType.nodeDataChanged, sink);
   }
 
-  /** Fires and removes the data and child watches of a path. A watcher with several gets one event. */
+  /** Fires the watches of a deleted path and removes the one-shot ones. A watcher with several gets one event. */
   nodeDeleted(path: string, sink: WatchSink<W>): void {
     if (this.sites.size === 0) return;
     this.trigger++;
@@ -170,7 +173,7 @@ export class WatchTable<W extends object> {
     return { connections: this.dataHolders, paths: this.dataPaths, total: this.dataSetSize };
   }
 
-  /** Returns the data set by watcher, for `wchc`, in the order in which watchers were added. */
+  /** Yields each watcher with the paths of its data watches, for `wchc`, in the order in which watchers were added. */
   *pathsByWatcher(): Generator<[W, string[]]> {
     for (const holder of this.holders.values()) {
       if (holder.inDataSet === 0) continue;
@@ -195,7 +198,7 @@ export class WatchTable<W extends object> {
     }
   }
 
-  /** Returns the data set by path, for `wchp`, in the order in which paths were added. */
+  /** Yields each path with the watchers of its data, for `wchp`, in the order in which paths were added. */
   *watchersByPath(): Generator<[string, W[]]> {
     for (const site of this.sites.values()) {
       if (site.inDataSet === 0) continue;
@@ -235,8 +238,8 @@ export class WatchTable<W extends object> {
   }
 
   /**
-   * Changes the modes of a watch, updates all counters, and removes empty records. Nothing else changes
-   * modes.
+   * Sets the mode bits of a watch, updates all counters, and removes empty records. Every change of `modes` goes
+   * through this method.
    */
   private change(watch: Watch<W>, modes: number): void {
     const { site, holder } = watch;
@@ -275,7 +278,7 @@ export class WatchTable<W extends object> {
     this.tell(path, type, sink);
   }
 
-  /** Collects the watchers with any of `wanted` on this path, and removes their one-shot watches. */
+  /** Collects the watchers on `path` that have a mode in the bit mask `wanted`, and clears their `oneShot` mode. */
   private collect(path: string, wanted: number, oneShot: number): void {
     // Without any watch, avoid hashing the path.
     if (this.sites.size === 0) return;

@@ -27,7 +27,7 @@ import { Random } from './random.ts';
 
 const CONNECTIONS = 24;
 const NEIGHBOUR: ConnectionId = 1;
-/** Deleting a node requires permission on its parent. The parent therefore also belongs to the neighbour. */
+/** Parent of the well-behaved client's znode. That client owns it too, because deletes check the parent's ACL. */
 const NEIGHBOUR_PARENT = '/neighbour';
 const NEIGHBOUR_PATH = '/neighbour/own';
 const NEIGHBOUR_EVERY = 500;
@@ -84,7 +84,7 @@ export class FuzzedMember {
   chunkOrConnect(): void {
     const { random } = this;
     if (random.oneIn(4_000)) {
-      // Let sessions expire. The neighbour sends a request first, as a real client would send pings.
+      // Let sessions expire. The well-behaved client sends a request first, to keep its own session alive.
       this.neighbourWorks();
       this.pass(15_000);
     } else if (random.oneIn(20)) {
@@ -94,7 +94,7 @@ export class FuzzedMember {
     else this.send(random.pick(this.live));
   }
 
-  /** Closes every connection except the neighbour's and lets their sessions expire. */
+  /** Closes all fuzzing connections and lets their sessions expire. The well-behaved client stays connected. */
   calm(): void {
     for (const connection of this.live.splice(0)) {
       this.step({ type: 'clientGone', connection, cause: 'the client left' });
@@ -206,7 +206,7 @@ export class FuzzedMember {
     }
   }
 
-  /** Reads the neighbour's node and writes to it again. Only the neighbour may change it, so every answer is known. */
+  /** The well-behaved client reads and rewrites its znode. Nobody else may change it, so every reply is predictable. */
   private neighbourWorks(): void {
     const read = this.neighbourAsks(
       OpCode.getData,

@@ -31,7 +31,7 @@ export class SharedClient {
     if (isAnswered) this.accept();
   }
 
-  /** Takes the answer to the handshake. */
+  /** Consumes the ConnectResponse; throws if there is none. */
   accept(): void {
     if (this.take().length === 0) throw new Error('no session');
   }

@@ -15,7 +15,7 @@ import {
 import { type Dial, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
-/** A release check sets more frames and another seed. */
+/** Number of frames to fuzz with. Release checks raise it, and change the seed, through the environment. */
 const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 100_000);
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_MEMBER = 2_000;

@@ -40,7 +40,7 @@ function membership(voters: number): Membership {
   return { members, version: 0, groups: null };
 }
 
-/** A member and its simulated disk, which completes every order at once. */
+/** A member and its simulated disk, which completes every request at once. */
 export class Seat {
   readonly sid: number;
   readonly member: EnsembleMember;
@@ -49,7 +49,7 @@ export class Seat {
   listening = false;
   /** Reasons for which the member closed links, newest last. */
   readonly causes: string[] = [];
-  /** Zxids to which its log was truncated. */
+  /** Zxids to which the member's log was truncated. */
   readonly cuts: Zxid[] = [];
   /** Simulates a disk that has no space for a snapshot. */
   isFull = false;
@@ -148,9 +148,9 @@ export class Seat {
  */
 export class QuorumNet {
   readonly seats = new Map<number, Seat>();
-  /** Bytes that members sent to the attacker, by seat and link. */
+  /** Bytes that members sent to the attacker, keyed by server id and link. */
   readonly toAttacker = new Map<string, Uint8Array[]>();
-  /** Reasons for closed links, by seat and link. */
+  /** Why each link was closed, keyed by server id and link. */
   readonly closed = new Map<string, string>();
   onDial: (dial: Dial) => boolean = () => false;
   nowMs = 1_000_000;

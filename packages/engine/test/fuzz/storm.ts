@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { FuzzedMember } from './fuzzed-member.ts';
 
-/** A release check sets more frames and another seed. */
+/** Number of frames to fuzz with. Release checks raise it, and change the seed, through the environment. */
 export const STORM_FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 250_000);
 export const STORM_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 20_231);
 export const STORM_TIMEOUT_MS = 600_000;

@@ -13,7 +13,7 @@ export function goldenBytes(name: string): Uint8Array {
 export interface GoldenNode {
   readonly path: string;
   readonly dataHex: string;
-  /** The eleven fields in the order of the protocol. */
+  /** The eleven fields of the znode's Stat, in wire order. */
   readonly stat: string;
   readonly acl: unknown;
 }

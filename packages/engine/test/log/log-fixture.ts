@@ -2,7 +2,7 @@ import { ByteWriter, fileHeader, LOG_MAGIC, type Zxid } from '@vivarium/jute';
 import { type LogFileEnd, TxnLogReader } from '../../src/log/txn-log-reader.ts';
 import { appendRecord } from '../../src/log/txn-record.ts';
 
-/** Creates an entry: a TxnHeader with this zxid and `bytes` more, without a zero byte. */
+/** Creates a log entry of non-zero filler: a TxnHeader with this zxid, followed by a body of `bytes` bytes. */
 export function entryOf(zxid: number, bytes = 20): Uint8Array {
   const entry = new Uint8Array(32 + bytes).fill(1 + (zxid % 250));
   new DataView(entry.buffer).setBigInt64(12, BigInt(zxid));
@@ -11,7 +11,7 @@ export function entryOf(zxid: number, bytes = 20): Uint8Array {
 
 export interface LogImage {
   readonly bytes: Uint8Array;
-  /** Offset of each record; the last number is the offset of the next one. */
+  /** File offset of each record, followed by the offset at which the last record ends. */
   readonly offsets: number[];
   readonly entries: Uint8Array[];
 }

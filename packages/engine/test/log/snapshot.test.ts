@@ -169,7 +169,7 @@ describe('a snapshot', () => {
     }
     const firstPart = bytes.length - 33;
     for (let length = 0; length < bytes.length; length++) {
-      // If the file is cut exactly between the parts, it is a valid snapshot without a digest.
+      // A file that is cut just before the digest section is a valid snapshot without a digest.
       if (length === firstPart) expect(load(bytes.slice(0, length), 50).content.digest).toBe(null);
       else expect(failure(() => load(bytes.slice(0, length), 50)).code).toMatch(/truncated|seal/);
     }

@@ -100,7 +100,7 @@ describe('reading a log after an interrupted write', () => {
           sizes.map((size, i) => entryOf(i + 1, size)),
           padding,
         );
-        // The group begins with the third record. Earlier records in the same sector were already on disk.
+        // The interrupted group commit starts at the third record. Earlier records in its sector were already durable.
         const groupStart = log.offsets[2] as number;
         const end = log.offsets.at(-1) as number;
         const bytes = log.bytes.slice();

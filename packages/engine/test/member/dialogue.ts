@@ -48,7 +48,7 @@ export const CONFIG: MemberConfig = {
 
 export const START: Instant = { monotonicMs: 1_000_000, wallMs: 1_700_000_000_000 };
 
-/** An input without `at`, which the dialogue adds. */
+/** A member input without the timestamp `at`, which `Dialogue` adds. */
 type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
 
 export interface Reply {

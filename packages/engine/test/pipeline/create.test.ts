@@ -130,7 +130,7 @@ describe('PI3 the order of the checks in create', () => {
     create(client, '/closed', { acl: [{ perms: Perms.read, scheme: 'world', id: 'anyone' }] });
     create(client, '/closed2', { acl: NOBODY });
     create(client, '/e', { flags: 1 });
-    // Each request breaks the rule of its error code and as many of the later rules as possible.
+    // Tests the order of the checks: each request fails the expected check and as many later ones as possible.
     expect(create(client, 'noslash', { acl: [] }).err).toBe(-8);
     expect(create(client, '/nul\0/x', { acl: [] }).err).toBe(-8);
     expect(create(client, '/none//x', { acl: [] }).err).toBe(-114);

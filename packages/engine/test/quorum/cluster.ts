@@ -305,7 +305,7 @@ export class Cluster {
       Math.max(this.nowMs, this.diskBusyUntil.get(key) ?? 0) + Math.floor(this.random() * 4) * 10;
     this.diskBusyUntil.set(key, doneMs);
     const { disk, replica } = seat;
-    // Orders are completed one after the other, so the entries of this append are still in the log.
+    // Disk requests complete in sequence, so the entries of this append are still in the log.
     const entries =
       order.type === 'append'
         ? replica.logged.filter((e) => e.zxid >= order.firstZxid && e.zxid <= order.lastZxid)

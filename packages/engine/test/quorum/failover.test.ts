@@ -4,7 +4,7 @@ import { QuorumNet, type Seat } from '../fuzz/quorum-net.ts';
 import { Cluster } from './cluster.ts';
 
 const SEEDS = 40;
-/** Simulated time. Links take 10 to 30 ms; each of the three disk operations takes up to 30 ms. */
+/** Limit for the median failover, in simulated time. Links take 10 to 30 ms, each of three disk operations up to 30. */
 const MEDIAN_MAX_MS = 230;
 
 function failoverMs(seed: number): number {

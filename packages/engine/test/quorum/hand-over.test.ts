@@ -16,7 +16,7 @@ import { QuorumNet, type Seat } from '../fuzz/quorum-net.ts';
 import { Led } from './led.ts';
 
 const ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }];
-/** Longest time without an acknowledged write. */
+/** Longest pause in writes that a leader hand-over may cause. */
 const GAP_MAX_MS = 50;
 const ANY = { joiningServers: null, leavingServers: null, newMembers: 'nextLeader=any', curConfigId: -1 };
 
@@ -41,7 +41,7 @@ describe('a hand-over among three members', () => {
     const before = net.nowMs;
     net.step(old, { type: 'handOverWanted', to });
     expect(net.runUntil(() => isReady() && net.leader()?.sid === to, 10_000)).toBe(true);
-    // Simulated time, in which links and disks take none.
+    // This is simulated time; links and disks have no latency.
     expect(net.nowMs - before).toBeLessThan(GAP_MAX_MS);
   });
 

@@ -24,9 +24,9 @@ const epoch = 1;
 export class Led {
   readonly leader: Leader;
   readonly said: string[] = [];
-  /** Packets sent to learner 2 until it serves, and the moments at which the leader's disk had finished. */
+  /** Trace of the startup: packets sent to learner 2 until it serves, mixed with the leader's disk completions. */
   readonly beginning: string[] = [];
-  /** Counters of the transactions that the leader applied. */
+  /** Zxid counters of the transactions that the leader applied. */
   readonly applied: number[] = [];
   private next = makeZxid(epoch, 0);
   private tickets = 0;
@@ -115,8 +115,8 @@ export class Led {
   }
 
   /**
-   * Like `comeBackOn`, with any last zxid. Returns the ticket of the leader's latest disk order, which may be a read of
-   * its log.
+   * Reconnects a learner whose log ends at `lastZxid`. Returns the id (ticket) of the leader's latest disk request, so
+   * that a test can complete the log read if the leader started one.
    */
   comeBackWith(link: number, sid: number, lastZxid: Zxid): number {
     this.leader.linkAccepted(link, turn);

@@ -4,9 +4,9 @@ import { Cluster } from './cluster.ts';
 
 /** Makes initLimit last a minute, so that a test which waits for it fails clearly. */
 const LONG_INIT_LIMIT_TICKS = 300;
-/** Longest pause between two notifications (2 s), plus an election and a synchronization (1 s). */
+/** Time allowed for rejoining: 2 s for the next election notification, plus 1 s to elect and synchronize. */
 const PROMPT_MS = 2000 + 1000;
-/** Adds the time in which a leader without a quorum asks the others for their votes (500 ms) and gives up (1 s). */
+/** `PROMPT_MS` plus the time for a leader without a quorum to poll the others' votes (500 ms) and give up (1 s). */
 const PASSED_OVER_MS = PROMPT_MS + 500 + 1000;
 
 function cluster(voters: number, seed: number): Cluster {

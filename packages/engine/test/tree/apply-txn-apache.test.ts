@@ -30,7 +30,7 @@ describe("Apache 3.8.0's log", () => {
     const tree = new DataTree();
     const { compared, errors } = replay(tree);
     expect(compared).toBeGreaterThan(30);
-    // The last two are a multi that was rolled back and a delete of a missing node.
+    // The last two transactions are a multi that was rolled back and a delete of a missing node.
     expect(errors.slice(-2)).toEqual([-101, -101]);
     expect(tree.lastProcessedZxid).toBe(0x26);
   });

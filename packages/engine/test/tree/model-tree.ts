@@ -166,7 +166,7 @@ export class ModelTree {
   }
 }
 
-/** Returns the same for a real tree. */
+/** Returns the visible state of a real tree, in the format of `ModelTree.picture`. */
 export function pictureOf(tree: DataTree): unknown {
   const nodes = [...tree.subtree(tree.find('/'))].map((node) => ({
     path: tree.path(node),

@@ -51,7 +51,7 @@ export function runBoth(tree: DataTree, model: ModelTree, command: Command, zxid
   switch (kind) {
     case 'create': {
       const cversion = version % 2 === 0 ? -1 : version % 50;
-      // Skip this: a transaction never creates a node that exists.
+      // Skip existing paths: a transaction never creates a node that exists.
       if (model.nodes.has(path)) return true;
       const node = tree.create(path, bytes, acl, owner, cversion, zxid as Zxid, timeMs);
       return node >= 0 === model.create(path, bytes, acl, owner, cversion, zxid, timeMs);

@@ -2,7 +2,7 @@ import { WatcherType } from '@vivarium/jute';
 
 type Mode = 'addData' | 'addChild' | 'addPersistent' | 'addRecursive';
 
-/** Watches as two plain lists, for data and children. Slow, but obviously correct. */
+/** Reference model of the watch table: one plain list of watches. Slow, but obviously correct. */
 export class NaiveWatches<W extends { readonly name: string }> {
   private held: { path: string; watcher: W; mode: Mode }[] = [];
 

@@ -38,7 +38,7 @@ export async function openAdminServer(
   const web = await webServers(config, (request, response) => {
     answer(config, limited, context(), request, response);
   });
-  // It finds out what a client speaks, and passes the connection on.
+  // A plain TCP server owns the port and hands each connection to the HTTP or the HTTPS server.
   const open = new Set<Socket>();
   const server = createPortServer((socket) => {
     open.add(socket);
@@ -58,7 +58,7 @@ export async function openAdminServer(
   return { port: address.port, close };
 }
 
-/** Commands that need a login. */
+/** Handlers of the commands that need a login. */
 interface Protected {
   readonly snapshots: SnapshotCommand;
   readonly restores: RestoreCommand;
@@ -66,7 +66,7 @@ interface Protected {
 
 type WebServer = HttpServer | HttpsServer;
 
-/** Creates the servers that answer HTTPS and HTTP; null for one that is not wanted. They never listen. */
+/** Creates the HTTPS and HTTP servers; null for a disabled one. They never listen: the caller hands them sockets. */
 async function webServers(
   { idleTimeoutMs, tls }: AdminConfig,
   handle: RequestListener,
@@ -82,7 +82,7 @@ async function webServers(
   return { secure, plain };
 }
 
-/** Passes a connection to one of the servers by its first byte. */
+/** Hands a connection to the HTTPS server if its first byte starts a TLS handshake, otherwise to the HTTP server. */
 function sort(socket: Socket, secure: WebServer, plain: WebServer, idleMs: number): void {
   firstByteWithin(idleMs, socket).then(
     (first) => {

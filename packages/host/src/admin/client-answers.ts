@@ -25,7 +25,7 @@ function connection(view: ConnectionView, brief: boolean): JsonObject {
   const { session } = view;
   const counts = {
     remote_socket_address: javaSocketAddress(view.address, view.port).slice(1),
-    // The server always waits for input on this socket; 1 = input.
+    // 1 = Java's SelectionKey.OP_READ: the server always waits for input on this socket.
     interest_ops: 1,
     outstanding_requests: view.queued,
     packets_received: view.received,

@@ -4,7 +4,7 @@ import type { WordContext } from '../four-letter-words/context.ts';
 import type { AdminContext } from './admin-commands.ts';
 import type { Json, JsonObject } from './json-text.ts';
 
-/** Names the leader. A standalone server has none, which Apache reports as an error. */
+/** Answers the `leader` command. A standalone server has no leader, which Apache reports as an error. */
 export function leader({ quorum }: WordContext): JsonObject {
   const view = quorum();
   if (view === null) return { error: 'server is not initialized' };
@@ -32,7 +32,7 @@ export function votingView(context: WordContext): JsonObject {
   return { current_config: new Map(listed) };
 }
 
-/** Returns the state of the protocol between members. */
+/** Answers the `zabstate` command: this member's role, addresses and ZAB state. */
 export function zabState(context: AdminContext): JsonObject {
   const { zxid, serving } = context.member.view();
   const view = context.quorum();
@@ -62,7 +62,7 @@ export function observers({ quorum, linkAddress, observersAtReset }: AdminContex
       remote_socket_address: `/${linkAddress(each.link)}`,
       sid: each.sid,
       established: each.establishedMs,
-      // Packets to an observer in sync go to its socket at once.
+      // Always 0: packets for a synced observer are written directly to its socket.
       queued_packets: 0,
       queued_packets_size: 0,
       packets_received: each.received - (observersAtReset.get(each.link)?.received ?? 0),
@@ -88,7 +88,7 @@ function isVoter({ role }: MemberAddress): boolean {
   return role === 'participant';
 }
 
-/** Without a client address in its server line, only this member knows its own. */
+/** Returns the client address from the server line. If it has none: our own port for this member, "" for others. */
 function clientAddress({ sid, client }: MemberAddress, { config, clientPort }: WordContext): string {
   if (client !== null) return at(client.host, client.port);
   if (sid !== config.ensemble?.sid || clientPort < 0) return '';
@@ -99,7 +99,7 @@ function at(host: string, port: number): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** Java's description of a member's address. Each member has one here, although Apache allows several. */
+/** Formats a member's address as Apache's JSON does. Apache allows several addresses per member; we have one. */
 function addresses(host: string, port: number): JsonObject {
   const only = at(host, port);
   return {

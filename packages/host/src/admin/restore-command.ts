@@ -20,7 +20,7 @@ const SEED_LIMIT = 2 ** 31;
 const ONLY_STANDALONE =
   'A member of an ensemble cannot restore alone: stop all members, and start them from the same snapshot';
 
-/** Replaces the tree by a snapshot from a client of the AdminServer, not more often than the configuration allows. */
+/** Handles the AdminServer's rate-limited `restore` command, which replaces the tree with an uploaded snapshot. */
 export class RestoreCommand {
   private readonly config: AdminConfig;
   private readonly limit: RateLimit;
@@ -31,7 +31,7 @@ export class RestoreCommand {
     this.limit = new RateLimit(config.limitIntervalMs);
   }
 
-  /** Returns the last zxid in the snapshot when the server serves its tree. */
+  /** Restores the uploaded snapshot. Resolves with its last zxid once the server serves the restored tree. */
   async answer(
     request: IncomingMessage,
     response: ServerResponse,
@@ -68,7 +68,7 @@ async function readUpload(request: IncomingMessage): Promise<RecoveredState> {
   return { tree, sessions: timeouts, lastZxid: lastProcessedZxid ?? newestIn(tree) };
 }
 
-/** Returns the newest zxid of all znodes. Snapshots from before 3.9 contain no other. */
+/** Returns the highest mzxid or pzxid in the tree. Snapshots before 3.9 do not record their last zxid. */
 function newestIn(tree: DataTree): Zxid {
   let newest: Zxid = ZERO_ZXID;
   for (const node of tree.subtree(tree.find('/')))
@@ -79,7 +79,7 @@ function newestIn(tree: DataTree): Zxid {
 async function replaceTree(restored: RecoveredState, context: AdminContext): Promise<void> {
   const { config, logger, member, replaceMember } = context;
   const folders = storageFolders(config.dataDir, config.dataLogDir);
-  /** Clients remember the last zxid that they have seen, so it must not decrease. */
+  /** Returns the zxid for the restored tree. It must exceed `zxid`, because clients remember the last zxid seen. */
   const after = (zxid: Zxid): Zxid => (restored.lastZxid > zxid ? restored.lastZxid : nextZxid(zxid));
   const known = new Set(member.sessionViews().map(({ id }) => id));
   try {

@@ -12,13 +12,13 @@ import type { AdminContext } from './admin-commands.ts';
 import { RateLimit } from './rate-limit.ts';
 import { sentSize, snapshotBytes } from './snapshot-file.ts';
 
-/** An answer without data. Apache's status says what went wrong; `error` only explains logins. */
+/** A response without data. As in Apache, the HTTP status says what failed; `error` is an optional explanation. */
 export interface Refusal {
   readonly status: number;
   readonly error: string | null;
 }
 
-/** Checks the login that `snapshot` and `restore` need. Returns null if it has every permission on the root. */
+/** Authorizes a `snapshot` or `restore` request. Returns null if the caller has every permission on the root. */
 export function refuseLogin(request: IncomingMessage, { member }: AdminContext): Refusal | null {
   const header = request.headers.authorization;
   if (header === undefined) return { status: 401, error: 'Auth info is missing for the command' };
@@ -30,7 +30,7 @@ export function refuseLogin(request: IncomingMessage, { member }: AdminContext):
   return result === 'denied' ? { status: 403, error: 'Not authorized' } : null;
 }
 
-/** Takes snapshots for clients of the AdminServer, not more often than the configuration allows. */
+/** Handles the AdminServer's rate-limited `snapshot` command. */
 export class SnapshotCommand {
   private readonly config: AdminConfig;
   private readonly limit: RateLimit;
@@ -88,7 +88,7 @@ async function stored(response: ServerResponse, { takeSnapshot }: AdminContext):
   }
 }
 
-/** Lets work on a large tree take longer than `admin.idleTimeout`. */
+/** Disables the socket's `admin.idleTimeout` while `work` runs, because a large tree can take longer. */
 export async function withoutIdleLimit<T>({ socket }: ServerResponse, work: () => Promise<T>): Promise<T> {
   const idleMs = socket?.timeout ?? 0;
   socket?.setTimeout(0);

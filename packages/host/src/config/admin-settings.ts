@@ -7,7 +7,7 @@ export interface AdminConfig {
   readonly host: string;
   /** 0 = any free port. */
   readonly port: number;
-  /** Path before the names of the commands, without a slash at the end. */
+  /** URL path prefix of all commands, without a trailing slash. */
   readonly commandUrl: string;
   readonly idleTimeoutMs: number;
   readonly snapshotEnabled: boolean;
@@ -25,9 +25,9 @@ export interface AdminTls {
 }
 
 /**
- * Reads the keys of the AdminServer. Null if there is none.
+ * Reads the AdminServer's settings; null if it is disabled.
  *
- * @param byDefault whether there is one unless `admin.enableServer` decides
+ * @param byDefault default of `admin.enableServer`
  */
 export function readAdminConfig(settings: Settings, byDefault: boolean): AdminConfig | null {
   const enabled = settings.boolean('admin.enableServer', byDefault);
@@ -47,7 +47,7 @@ export function readAdminConfig(settings: Settings, byDefault: boolean): AdminCo
   if (!forced && !unified) return { ...config, tls: null };
   const key = forced ? 'admin.forceHttps' : 'admin.portUnification';
   if (settings.text('ssl.quorum.keyStore.location') === null) {
-    // As in Apache. Without the certificates the port must not answer HTTP either.
+    // As in Apache: without a key store, disable the AdminServer instead of falling back to HTTP.
     settings.warnIfSet(key, 'it needs ssl.quorum.keyStore.location, so there is no AdminServer');
     return null;
   }

@@ -55,7 +55,7 @@ export function buildZooConfig(
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
     metrics: readMetrics(settings),
-    // A program that builds a configuration often runs several members, and has its own views of them.
+    // Without a zoo.cfg the AdminServer is off by default: embedders often run several members and query them directly.
     admin: readAdminConfig(settings, file !== null),
     storage: readStorage(settings),
     member: { ...readMemberConfig(settings), ...(ensemble === null ? {} : { sid: ensemble.sid }) },
@@ -92,7 +92,7 @@ function readServers(settings: Settings, readSettings: ReadSettings): ServerList
   return dynamic === null ? list : { ...list, version: versionIn(dynamic) };
 }
 
-/** Returns the version at the end of the name, as in `zoo.cfg.dynamic.10000000a`; 0 if there is none. */
+/** Parses the hex version in a file name such as `zoo.cfg.dynamic.10000000a`; 0 if there is none. */
 function versionIn(dynamic: string): number {
   const digits = /\.([0-9a-fA-F]{1,16})$/.exec(dynamic)?.[1];
   return digits === undefined ? 0 : Number.parseInt(digits, 16);
@@ -138,7 +138,7 @@ function specificAddress(address: string | null): string | null {
   return address === null || canonical(address) === '0.0.0.0' || canonical(address) === '::' ? null : address;
 }
 
-/** True unless both are IP addresses and differ. A host name could resolve to either. */
+/** Whether two hosts may be the same. False only for two different IP addresses, as names are not resolved. */
 function mayBeSame(one: string, other: string): boolean {
   return isIP(one) === 0 || isIP(other) === 0 || canonical(one) === canonical(other);
 }

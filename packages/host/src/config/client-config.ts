@@ -65,7 +65,7 @@ async function openStores(settings: Settings): Promise<ReadStore> {
 
 function settingsOf(env: Environment, file: string | null): Settings {
   const settings = new Map<string, Setting>();
-  // Apache's scripts put them on the command line in this order; the last one has priority.
+  // Apache's scripts pass these variables to the JVM in this order, so JVMFLAGS has priority.
   for (const place of ['CLIENT_JVMFLAGS', 'JVMFLAGS'])
     for (const [key, value] of systemProperties(env[place] ?? ''))
       settings.set(withoutPrefix(key), { value: value.trim(), place });

@@ -2,21 +2,21 @@ import type { SecretSource } from './declared-ensemble.ts';
 
 export type DestinationKind = 'webhook' | 'slack' | 'alertmanager';
 
-/** A receiver of messages. */
+/** A destination for alert notifications. */
 export interface DeclaredDestination {
   readonly kind: DestinationKind;
-  /** The address, or where it is if it is secret. */
+  /** The URL itself or, if it is secret, the file or environment variable that holds it. */
   readonly url: SecretSource | { readonly text: string };
-  /** Key in the file, for messages about it. */
+  /** YAML path of this entry, for error messages. */
   readonly place: string;
 }
 
-/** A rule with its own limits; null for the default. */
+/** An alert rule. Null in `forMs` or `limit` selects the rule's default. */
 export interface DeclaredRule {
   readonly when: string;
   readonly forMs: number | null;
   readonly limit: number | null;
-  /** Names of ensembles, or `tag:` and a tag; empty for all. */
+  /** Ensembles that the rule applies to, by name or as `tag:<tag>`; empty for all. */
   readonly on: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** Location of a secret; never in the configuration file itself. */
+/** The file or environment variable that holds a secret. The configuration file never contains secrets. */
 export type SecretSource = { readonly file: string } | { readonly env: string };
 
 export type DeclaredLogin =
@@ -14,7 +14,7 @@ export interface DeclaredTls {
   readonly cert: string | null;
   readonly key: string | null;
   readonly password: SecretSource | null;
-  /** Name in the servers' certificates if it differs from the dialled one. */
+  /** Host name to expect in the servers' certificates, if it differs from the host that we connect to. */
   readonly serverName: string | null;
   /** If false, accept any name in a certificate that the CA signed. */
   readonly checkName: boolean;
@@ -40,7 +40,7 @@ export interface DeclaredEnsemble {
     readonly zookeeperAudit: readonly string[];
   };
   readonly writes: {
-    /** The least strict mode that the page may select. */
+    /** The least strict write mode that users may select in the dashboard. */
     readonly mode: 'open' | 'review' | 'locked' | null;
     readonly protect: readonly string[];
     readonly isReasonRequired: boolean;

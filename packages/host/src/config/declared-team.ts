@@ -10,18 +10,18 @@ export interface DeclaredTeam {
   readonly alerts: DeclaredAlerts | null;
 }
 
-/** Address and protection of the server. Changes need a restart. */
+/** The `server:` section: the dashboard server's addresses, TLS and data folder. Changes need a restart. */
 export interface DeclaredServer {
   readonly listen: { readonly host: string; readonly port: number };
-  /** Address in the browser: its host, port and path. Default: the one that it listens on. */
+  /** URL at which browsers reach the server. Default: the listen address. */
   readonly publicUrl: URL;
   /** PEM files; null without TLS. */
   readonly tls: { readonly cert: string; readonly key: string } | null;
-  /** Addresses or networks of proxies whose headers count. */
+  /** Addresses or networks of proxies whose headers are trusted. */
   readonly trustedProxies: readonly string[];
-  /** Address for Prometheus and probes, without a login; null for none. */
+  /** Listen address for Prometheus scrapes and health probes, which need no login; null if disabled. */
   readonly metrics: { readonly host: string; readonly port: number } | null;
-  /** Networks that "test a server" may contact. */
+  /** Networks that the dashboard's "test a server" feature may connect to. */
   readonly reach: readonly string[];
   readonly dataDir: string;
 }
@@ -33,12 +33,15 @@ export interface DeclaredSignIn {
     readonly clientId: string;
     readonly clientSecret: SecretSource | null;
     readonly groupsClaim: string;
-    /** Name of the provider on the button; null for its host. */
+    /** Name of the OIDC provider on the sign-in button; null shows the provider's host name. */
     readonly title: string | null;
   } | null;
-  /** Whether accounts of this server can sign in. */
+  /** Whether users can sign in with local accounts, which Vivarium stores itself. */
   readonly local: boolean;
-  /** Headers in which a trusted proxy names the person; `secret` is in the header `X-Vivarium-Proxy-Secret`. */
+  /**
+   * Sign-in through a trusted proxy. `user` and `groups` are header names; the proxy must send `secret` in
+   * `X-Vivarium-Proxy-Secret`.
+   */
   readonly proxy: {
     readonly user: string;
     readonly groups: string | null;
@@ -49,15 +52,15 @@ export interface DeclaredSignIn {
 
 export type Role = 'viewer' | 'editor' | 'operator' | 'admin';
 
-/** One line of the section `access:`. */
+/** One rule of the section `access:`. */
 export interface DeclaredAccess {
   readonly role: Role;
-  /** `user:ada@example.com`, `group:sre`, `local:ada` or `token:ci`. */
+  /** Who gets the role, for example `user:ada@example.com`, `group:sre`, `local:ada` or `token:ci`. */
   readonly to: readonly string[];
-  /** Names of ensembles, `tag:PROD`, or `*`. */
+  /** Ensembles that the rule applies to: names, tags such as `tag:PROD`, or `*`. */
   readonly on: readonly string[];
   /** Paths at and below which the role may write; empty for everywhere. */
   readonly below: readonly string[];
-  /** Line in the file, for explanations. */
+  /** Line number of the rule in vivarium.yaml, for messages that cite the rule. */
   readonly line: number;
 }

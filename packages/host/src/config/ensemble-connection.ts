@@ -46,7 +46,7 @@ export async function connectionOf(
   options.tls?.();
   options.sasl?.password();
   for (const { scheme, auth: secret } of options.auth ?? []) {
-    // ZooKeeper would close the session without a reason.
+    // Reject a malformed digest secret here, because ZooKeeper would close the session without saying why.
     if (scheme === 'digest' && !secret().includes(':'))
       throw new ConfigError(`${name}: auth: the secret of scheme digest is user:password`);
     secret();

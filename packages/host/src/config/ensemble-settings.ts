@@ -13,11 +13,11 @@ export interface EnsembleConfig {
   /** Members ordered by id, as Apache prints them. */
   readonly membership: Membership;
   readonly times: QuorumTimes;
-  /** quorumListenOnAllIPs: both ports listen on all addresses instead of only the one in the server line. */
+  /** quorumListenOnAllIPs: bind the quorum and election ports to all addresses, not only that of the server line. */
   readonly listenOnAllAddresses: boolean;
-  /** standaloneEnabled: a configuration needs at least two voters. Default true. */
+  /** standaloneEnabled: if true (the default), a reconfiguration must leave at least two voters. */
   readonly standaloneEnabled?: boolean;
-  /** Null or missing if members do not log in at each other. */
+  /** Null or missing if members do not authenticate to each other. */
   readonly sasl?: QuorumSaslConfig | null;
   /** Null or missing if members connect without TLS. */
   readonly tls?: MemberTls | null;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from './config-error.ts';
 
-/** One login module of a section. */
+/** One login module in a section of a JAAS file. */
 export interface JaasModule {
   /** Name of the Java class. */
   readonly name: string;
@@ -20,7 +20,7 @@ interface Token {
 }
 
 /**
- * Reads a file of logins for Java programs. Source of the syntax: the documentation of
+ * Reads a JAAS login configuration file. Source of the syntax: the documentation of
  * javax.security.auth.login.Configuration.
  *
  * @param location the path, or a file URL; Java also allows a `=` in front
@@ -114,7 +114,7 @@ class Sections {
     if (!this.skip(sign)) throw this.wrong(sign);
   }
 
-  /** Names only what is missing, because what stands there may be a password. */
+  /** Returns a syntax error that names the expected token but not the actual one, which may be a password. */
   private wrong(expected: string, at = this.at): ConfigError {
     const line = this.tokens[at]?.line ?? this.tokens.at(-1)?.line ?? 1;
     return new ConfigError(`${this.file} line ${line}: ${expected} is missing`);

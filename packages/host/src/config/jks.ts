@@ -5,7 +5,7 @@ const MAGIC = 0xfeedfeed;
 const PRIVATE_KEY = 1;
 const TRUSTED_CERTIFICATE = 2;
 const DIGEST_BYTES = 20;
-/** Java adds these words to the checksum of the file. */
+/** Fixed string that Java hashes into the file's checksum. */
 const SEASONING = 'Mighty Aphrodite';
 
 export interface JksContents {
@@ -57,7 +57,7 @@ export function readJks(file: Buffer, password: string | null): JksContents {
   return { keys, chains, trusted };
 }
 
-/** Removes the protection by Sun's KeyProtector: salt, then the key combined with a chain of hashes, then a checksum. */
+/** Decrypts a key in the format of Sun's KeyProtector: salt, key XORed with a SHA-1 chain, checksum. */
 function decrypted(info: Buffer, secret: Buffer): KeyObject {
   const [, protectedKey] = partsOf(partsOf(info)[0] as Buffer);
   if (protectedKey === undefined) throw new Error('a private key is damaged');

@@ -19,7 +19,7 @@ interface Parsed {
  * changed.
  */
 export class KeyStores {
-  /** Loaded only if there is a PKCS#12 file, because it takes longer than the rest of the startup. */
+  /** The node-forge module; null without a PKCS#12 file, because importing it takes longer than the rest of startup. */
   private readonly forge: Forge | null;
   private readonly parsed = new Map<string, Parsed>();
 
@@ -27,7 +27,7 @@ export class KeyStores {
     this.forge = forge;
   }
 
-  /** Prepares to `read` these files. */
+  /** Creates a reader for these files. Imports node-forge only if one of them needs it. */
   static async open(paths: readonly string[]): Promise<KeyStores> {
     const isNeeded = paths.some((path) => {
       const bytes = bytesOf(path, null);
@@ -36,7 +36,11 @@ export class KeyStores {
     return new KeyStores(isNeeded ? (await import('node-forge')).default : null);
   }
 
-  /** `key` is the setting that names the file. @throws ConfigError with the setting and the file */
+  /**
+   * Reads a key or trust store. `key` is the setting that names the file.
+   *
+   * @throws ConfigError with the setting and the file
+   */
   read(path: string, password: string | null, key: string): StoreContents {
     const state = `${stateOf(path)} ${password}`;
     const before = this.parsed.get(path);
@@ -84,7 +88,7 @@ function bytesOf(path: string, key: string | null): Buffer {
   }
 }
 
-/** Returns a text that changes with the file. */
+/** Returns a fingerprint (inode, size, mtime) for detecting changes to a file. */
 export function stateOf(path: string): string {
   const stat = statSync(path, { throwIfNoEntry: false });
   return stat === undefined ? 'missing' : `${stat.ino} ${stat.size} ${stat.mtimeMs}`;

@@ -5,12 +5,12 @@ import type { KnownRules } from './read-alerts.ts';
 import { type Environment, readSecret } from './read-secret.ts';
 import { isWebAddress } from './web-address.ts';
 
-/** Path at which Alertmanager takes alerts; may be left out of its address. */
+/** Path of Alertmanager's alerts API, used if the configured URL has no path. */
 const ALERTMANAGER_PATH = '/api/v2/alerts';
 
 /**
- * Reads the section `alerts:` of a YAML file, and each secret address once, so that mistakes show at startup.
- * `known` are the rules that exist.
+ * Reads the section `alerts:` of a YAML file, and each secret address once, so that mistakes show at startup. `known`
+ * lists the supported alert rules.
  *
  * @throws ConfigError with file, line, column and how to fix it
  */
@@ -23,9 +23,9 @@ export async function loadAlerts(path: string, known: KnownRules): Promise<Decla
 }
 
 /**
- * Returns the address of a destination. Reads a secret one again for each call, so that a new one takes effect.
+ * Returns the URL of an alert destination. Rereads a secret URL on each call, so that a rotated secret takes effect.
  *
- * @throws ConfigError if it cannot be read or is no address; never contains the secret
+ * @throws ConfigError if the secret is unreadable or not a URL; the message never contains the secret
  */
 export function destinationAddress(
   { kind, url, place }: DeclaredDestination,

@@ -46,7 +46,7 @@ export function readSaslConfig(settings: Settings): SaslConfig | null {
 }
 
 /**
- * Returns how members log in at each other; null if they do not. Source: Apache's QuorumPeerConfig.
+ * Returns the SASL settings between members; null if quorum SASL is off. Source: Apache's QuorumPeerConfig.
  *
  * @throws ConfigError
  */
@@ -76,7 +76,7 @@ export function readQuorumSaslConfig(settings: Settings): QuorumSaslConfig | nul
   return { passwords, isRequired, user: logsIn ? { name, password } : null };
 }
 
-/** Returns the passwords of a section's users; null if it is for Kerberos or another login than by password. */
+/** Returns the passwords in a JAAS section by user; null if it uses Kerberos or another login without passwords. */
 export function usersOf(modules: readonly JaasModule[]): Map<string, string> | null {
   const passwords = new Map<string, string>();
   for (const { name, options } of modules) {
@@ -87,7 +87,7 @@ export function usersOf(modules: readonly JaasModule[]): Map<string, string> | n
   return passwords;
 }
 
-/** Returns true if new ACLs may name users of SASL. Warns about plug-ins that cannot run here. */
+/** Reads `authProvider.*`; returns true if new ACLs may use the `sasl` scheme. Warns about unsupported JVM plug-ins. */
 export function readAuthProviders(settings: Settings): boolean {
   let hasSasl = false;
   for (const [key, { value }] of settings.withPrefix('authProvider.')) {
@@ -98,7 +98,7 @@ export function readAuthProviders(settings: Settings): boolean {
   return hasSasl;
 }
 
-/** Returns the logins that a client needs before its first request. */
+/** Reads whether clients must authenticate before their first request, and with which schemes. */
 export function readEnforcedAuth(
   settings: Settings,
   hasSaslProvider: boolean,

@@ -11,7 +11,7 @@ export interface MemberTls {
   readonly acceptsPlain: boolean;
   /** ssl.quorum.hostnameVerification: members that we dial need a certificate for their host or address. */
   readonly checksDialled: boolean;
-  /** ssl.quorum.clientHostnameVerification: so do members that dial us. */
+  /** ssl.quorum.clientHostnameVerification: members that connect to us need a certificate for their host or address. */
   readonly checksAccepted: boolean;
 }
 

@@ -6,7 +6,7 @@ import { ConfigError } from './config-error.ts';
  */
 const MARK = '\u00ef\u00bb\u00bf';
 
-/** How to fix text that Java misreads. */
+/** Advice in messages about a file whose encoding Java would misread. */
 export const SAVE_PLAIN = 'save the file as UTF-8 without BOM';
 
 export interface PlainText {

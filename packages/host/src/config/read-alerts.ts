@@ -10,7 +10,7 @@ import { SKIPPED_SECTIONS } from './team-sections.ts';
 import { isWebAddress } from './web-address.ts';
 import { YamlFields, YamlFile } from './yaml-fields.ts';
 
-/** Names of rules, with whether each has a limit. */
+/** Maps the name of each supported alert rule to whether the rule takes a `limit`. */
 export type KnownRules = ReadonlyMap<string, boolean>;
 
 const KINDS: readonly DestinationKind[] = ['webhook', 'slack', 'alertmanager'];
@@ -32,7 +32,8 @@ export function readAlerts(path: string, text: string, known: KnownRules): Decla
 }
 
 /**
- * Reads the content of `alerts:`. Relative paths begin at `folder`. `names` are what rules can be about; null for anything.
+ * Reads the content of `alerts:`. Relative paths are resolved against `folder`. `names` lists the ensembles and tags
+ * that a rule may refer to; null allows any.
  *
  * @throws ConfigError
  */
@@ -54,7 +55,7 @@ function destinationIn(file: YamlFile, node: Node, place: string, folder: string
   const found = KINDS.flatMap((kind) => {
     const value = entry.node(kind);
     if (value === null) return [];
-    // Whoever knows the address of a Slack webhook can write to its channel.
+    // A Slack webhook URL must be given as a secret, because anyone who knows it can post to the channel.
     const isText = isScalar(value) && kind !== 'slack';
     const text = isText ? (entry.text(kind) as string) : null;
     if (text !== null && !isWebAddress(text))
@@ -69,7 +70,7 @@ function destinationIn(file: YamlFile, node: Node, place: string, folder: string
   return first;
 }
 
-/** Returns null for `default`. */
+/** Reads `alerts.rules`. Returns null, meaning the default rules, if the key is missing or is `default`. */
 function rulesIn(
   file: YamlFile,
   alerts: YamlFields,

@@ -10,7 +10,7 @@ const DEFAULT_DATA_DIR = '.vivarium';
 const PORT_MAX = 65_535;
 const ADDRESS = /^(?:\[([^\]]+)\]|([^:\s]+)):(\d{1,5})$/;
 
-/** Further needs of a server that others can reach. */
+/** Whether sign-in and access rules are configured, which a server reachable from other machines needs. */
 export interface Protection {
   readonly isSignInDeclared: boolean;
   readonly hasAccess: boolean;
@@ -96,7 +96,7 @@ function addressIn(fields: YamlFields, key: string): DeclaredServer['listen'] | 
   return { host, port: Number(port) };
 }
 
-/** Returns the address with a path that ends with a slash. */
+/** Reads `server.publicUrl` and adds a trailing slash to its path if needed; null if it is not set. */
 function publicUrlIn(section: YamlFields): URL | null {
   const text = section.text('publicUrl');
   if (text === null) return null;

@@ -5,7 +5,7 @@ import type { YamlFields } from './yaml-fields.ts';
 const DEFAULT_IDLE_MS = 30 * 60_000;
 const DEFAULT_LONGEST_MS = 12 * 3_600_000;
 
-/** Reads `login:`; null if the section is missing, which is nobody but the holder of the printed address. */
+/** Reads `login:`. If the section is missing (null), the only way to sign in is the URL that the server prints. */
 export function signInOf(login: YamlFields | null, folder: string): DeclaredSignIn {
   const session = login?.fields('session');
   const found: DeclaredSignIn = {

@@ -10,16 +10,16 @@ import { TEAM_SECTIONS } from './team-sections.ts';
 import { YamlFields, YamlFile } from './yaml-fields.ts';
 
 const VERSION = '1';
-/** Lower case only, because the name is also that of a folder. */
+/** Valid ensemble name. Lower case only, because it is also used as a folder name. */
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
-/** Means the first ensemble in addresses of the API, and the embedded members in the data folder. */
+/** No ensemble may use this name: it means the first ensemble in API URLs, and embedded members in the data folder. */
 const RESERVED_NAME = 'local';
 const ROLES: readonly Role[] = ['viewer', 'editor', 'operator', 'admin'];
 const SUBJECT = /^(?:user|group|local|token):\S/;
 
 export interface TeamParsers {
   readonly parseConnect: ParseConnect;
-  /** Rules for alerts that exist. */
+  /** The supported alert rules. */
   readonly rules: KnownRules;
 }
 
@@ -109,7 +109,7 @@ function isEnsemble(text: string, ensembles: readonly DeclaredEnsemble[]): boole
   return text === '*' || namesOf(ensembles).includes(text);
 }
 
-/** Returns what a line of `access:` or a rule can name, except `*`. */
+/** Returns the ensemble names and tags that access and alert rules may refer to, besides `*`. */
 function namesOf(ensembles: readonly DeclaredEnsemble[]): string[] {
   const tags = new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [`tag:${tag}`])));
   return [...ensembles.map(({ name }) => name), ...tags];

@@ -10,8 +10,8 @@ import type { ZooConfig } from './zoo-config.ts';
 
 const PREFIX = 'zookeeper.';
 /**
- * System properties for which a JVM flag overrides the file. Apache's server cannot set them in zoo.cfg; ours
- * can. Names are without prefix.
+ * System properties for which a JVM flag overrides the file. Apache's server cannot set them in zoo.cfg; ours can.
+ * Names omit the `zookeeper.` prefix.
  */
 const FLAG_WINS = new Set([
   'jute.maxbuffer',
@@ -20,7 +20,7 @@ const FLAG_WINS = new Set([
   'znode.container.maxPerMinute',
   'znode.container.maxNeverUsedIntervalMs',
 ]);
-/** System properties that Apache reads with or without the prefix. */
+/** System properties that Apache reads with or without the `zookeeper.` prefix. */
 const BARE_KNOBS = new Set([...FLAG_WINS, 'fsync.warningthresholdms']);
 
 /**
@@ -34,7 +34,7 @@ export function readZooConfig(
   env: Readonly<Record<string, string | undefined>> = process.env,
 ): ZooConfig {
   const settings = new Map<string, Setting>();
-  // Apache's script puts them on the command line in this order; the last one has priority.
+  // Apache's script passes these variables to the JVM in this order, so JVMFLAGS has priority.
   for (const name of ['SERVER_JVMFLAGS', 'JVMFLAGS'])
     for (const [key, value] of systemProperties(env[name] ?? ''))
       if (key.startsWith(PREFIX) || BARE_KNOBS.has(key) || key === JAAS_FILE)

@@ -10,13 +10,13 @@ interface HostPort {
 export interface ServerLine {
   readonly sid: number;
   readonly role: 'participant' | 'observer';
-  /** More than one only with multiAddress.enabled. */
+  /** The member's addresses; more than one only with multiAddress.enabled. */
   readonly addresses: readonly {
     readonly host: string;
     readonly quorum: number;
     readonly election: number;
   }[];
-  /** The part after the semicolon, if any. */
+  /** Client address, which follows the semicolon in the line; null if there is none. */
   readonly client: HostPort | null;
 }
 
@@ -26,7 +26,7 @@ export interface ServerList {
   readonly observers: readonly ServerLine[];
   /** Weight of each member of each group, from group.G and weight.N; null for a plain majority. */
   readonly groups: ReadonlyMap<number, ReadonlyMap<number, number>> | null;
-  /** Version in the name of dynamicConfigFile; absent if the lines have none. */
+  /** Configuration version from the file name of dynamicConfigFile; absent if the server lines are in zoo.cfg. */
   readonly version?: number;
 }
 

@@ -2,10 +2,10 @@ import type { KeyObject, X509Certificate } from 'node:crypto';
 
 /** Content of a certificate or key file, as PEM. */
 export interface StoreContents {
-  /** The certificates of the private key, its own one first; without a private key, all of the file. Null if there is none. */
+  /** The private key's chain, leaf first; without a key, all certificates in the file. Null if there are none. */
   readonly certificates: string | null;
   readonly privateKey: string | null;
-  /** The authorities to trust, where the file also holds a private key. */
+  /** CA certificates to trust. Set only if the file also holds a private key. */
   readonly authorities?: string;
 }
 

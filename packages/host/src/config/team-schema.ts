@@ -18,7 +18,7 @@ function keys(
   return { type: 'object', description, properties, required, additionalProperties: false };
 }
 
-/** A list, or its only item. */
+/** Returns the schema of a list that may also be written as a single item. */
 function list(description: string, items: Schema): Schema {
   return { description, anyOf: [{ type: 'array', items }, items] };
 }

@@ -75,7 +75,7 @@ export function readTlsKeys(
 }
 
 function storePath(settings: Settings, store: string): string | null {
-  // The content decides, as Java's key stores do for JKS and PKCS#12.
+  // Validate the type but ignore it: the format is detected from the content, as Java does for JKS and PKCS#12.
   settings.choice(`${store}.type`, STORE_TYPES, null);
   const location = settings.text(`${store}.location`);
   return location === null ? null : resolve(location);
@@ -87,7 +87,7 @@ export function storePassword(settings: Settings, store: string): string | null 
   return file === null ? direct : passwordIn(file, store);
 }
 
-/** Reads the first line of a file. `store` is the start of the setting that names it. @throws ConfigError */
+/** Reads a password from the first line of `file`, the value of `<store>.passwordPath`. @throws ConfigError */
 export function passwordIn(file: string, store: string): string {
   try {
     return readFileSync(file, 'utf8').split(/\r?\n/)[0]!;

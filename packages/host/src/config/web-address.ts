@@ -1,4 +1,4 @@
-/** Whether a text is an address of HTTP or HTTPS. */
+/** Whether `text` is an HTTP or HTTPS URL. */
 export function isWebAddress(text: string): boolean {
   return URL.canParse(text) && /^https?:$/.test(new URL(text).protocol);
 }

@@ -1,6 +1,6 @@
 import type { YAMLParseError } from 'yaml';
 
-/** Texts for messages of the parser whose code means several things. */
+/** Explanations selected by the parser's message, for error codes that cover several mistakes. */
 const BY_MESSAGE: readonly (readonly [RegExp, string])[] = [
   [
     /without - indicator|same column/,
@@ -12,7 +12,7 @@ const BY_MESSAGE: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Texts for codes of the parser. Others keep its message. */
+/** Explanations by the parser's error code. For other codes the parser's own message is shown. */
 const FIXES: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'a tab indents this line: write spaces',
   BAD_ALIAS: "a star begins a reference in YAML: write '*' in quotes",
@@ -25,7 +25,7 @@ const FIXES: Readonly<Record<string, string>> = {
     'this does not fit here: the line above may lack a space after its colon, or has a value already',
 };
 
-/** A character that stops the parser or changes what it reads, and looks like another one. */
+/** Characters that look like ordinary ones but break or change YAML parsing, each with its error message. */
 const LOOKALIKES: readonly (readonly [RegExp, string])[] = [
   [/\0/, 'the file is UTF-16 text without a mark: save it as UTF-8'],
   [/\ufffd/, 'this character is not UTF-8: save the file as UTF-8'],
@@ -42,9 +42,9 @@ export interface YamlMistake {
   readonly message: string;
 }
 
-/** Returns what is wrong with a text before it is parsed; null if nothing is. */
+/** Finds a character from `LOOKALIKES` in YAML text before it is parsed; null if there is none. */
 export function lookalikeIn(text: string): YamlMistake | null {
-  // Comments may contain everything.
+  // Blank out comments, where any character is allowed, without shifting offsets.
   const bare = text.replace(/(?<=^|\s)#.*/gm, (comment) => ' '.repeat(comment.length));
   for (const [pattern, message] of LOOKALIKES) {
     const offset = bare.search(pattern);

@@ -12,9 +12,9 @@ export interface ListenAddress {
 
 /** The settings that the client port (`ssl.*`) and the members (`ssl.quorum.*`) have in common. */
 export interface TlsKeys {
-  /** How the settings begin, for messages. */
+  /** Prefix of the keys, for error messages. */
   readonly prefix: 'ssl' | 'ssl.quorum';
-  /** Files in PEM, PKCS#12 or JKS. */
+  /** Path of the key store. Key and trust stores may be PEM, PKCS#12 or JKS files. */
   readonly keyStorePath: string;
   readonly keyStorePassword: string | null;
   /** File from which the password was read; it may change together with the store. */
@@ -28,7 +28,7 @@ export interface TlsKeys {
   /** OpenSSL or IANA names joined by ":"; null for Node's defaults. */
   readonly ciphers: string | null;
   readonly handshakeTimeoutMs: number;
-  /** Renewed files are used for new connections. */
+  /** Whether to reload changed key and trust stores for new connections. */
   readonly reload: boolean;
 }
 
@@ -60,15 +60,15 @@ export interface MetricsConfig {
 /** Users that may log in with SASL DIGEST-MD5. */
 export interface SaslConfig {
   readonly passwords: ReadonlyMap<string, string>;
-  /** These users pass every ACL. */
+  /** Users that bypass all ACL checks. */
   readonly superUsers: ReadonlySet<string>;
-  /** allowSaslFailedClients: a client whose login fails stays connected, as nobody. */
+  /** allowSaslFailedClients: a client whose login fails stays connected, unauthenticated. */
   readonly keepsFailed: boolean;
 }
 
-/** How members log in at each other with SASL DIGEST-MD5. */
+/** SASL DIGEST-MD5 authentication between members. */
 export interface QuorumSaslConfig {
-  /** Users that may log in here. */
+  /** Passwords by user name, for other members that log in to this one. */
   readonly passwords: ReadonlyMap<string, string>;
   /** quorum.auth.serverRequireSasl: members that do not log in are refused. */
   readonly isRequired: boolean;

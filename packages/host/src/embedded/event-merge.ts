@@ -1,8 +1,8 @@
 import type { MemberEvent } from '../server/event-feed.ts';
 
 /**
- * How long to hold an event for earlier ones of other members, ms. Longer than events wait in their own
- * threads.
+ * Reordering window, ms: how long an event is held in case another member sends an earlier one. Longer than the
+ * batching delay in the member threads.
  */
 const WAIT_MS = 30;
 const LOOK_MS = 10;
@@ -24,7 +24,7 @@ export class EventMerge {
     this.plan();
   }
 
-  /** Delivers events that have waited long enough, or all of them. */
+  /** Delivers the events older than `WAIT_MS` in time order; with `all`, every buffered event. */
   flush(all = false): void {
     const untilMs = all ? Number.POSITIVE_INFINITY : this.nowMs() - WAIT_MS;
     const due = this.waiting.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs);

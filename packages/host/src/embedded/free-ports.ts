@@ -11,7 +11,7 @@ export async function isFree(port: number): Promise<boolean> {
 function canListen(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = createServer();
-    // On a machine without IPv6, no other program can listen there either.
+    // Only EADDRINUSE means taken. On a machine without IPv6, for example, no other program can listen there either.
     probe.once('error', (error: NodeJS.ErrnoException) => resolve(error.code !== 'EADDRINUSE'));
     probe.listen({ host, port, exclusive: true }, () => probe.close(() => resolve(true)));
   });

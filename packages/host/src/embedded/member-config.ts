@@ -24,9 +24,9 @@ export function memberConfig(
     clientPortAddress: HOST,
     tickTime: '2000',
     extendedTypesEnabled: 'true',
-    // The page uses mntr as well as srvr, and the ports are only reachable from this machine.
+    // Allow all four-letter commands: the dashboard needs mntr too, and only this machine can reach the ports.
     '4lw.commands.whitelist': '*',
-    // All clients on this machine have the same address, including the page's own sessions.
+    // No limit per address, because all clients, including the dashboard, connect from the same loopback address.
     maxClientCnxns: '0',
     // Nobody looks after this data folder: delete old snapshots and logs every hour, and keep the logs between
     // snapshots short.

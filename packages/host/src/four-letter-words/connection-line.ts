@@ -18,6 +18,6 @@ export function connectionLine(
     fields.push(`avglat=${Math.floor(session.avgLatencyMs)}`, `maxlat=${Math.round(session.maxLatencyMs)}`);
   }
   const address = javaSocketAddress(connection.address, connection.port);
-  // The number in brackets is what the server waits for on this socket; 1 = input.
+  // The number in brackets is Java's `interestOps` of the socket: 1 while the server reads from it.
   return ` ${address}[${reading ? 1 : 0}](${fields.join(',')})`;
 }

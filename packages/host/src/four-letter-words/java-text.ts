@@ -1,4 +1,4 @@
-/** Created for the first date, because they load calendar data that startup does not need. */
+/** Formatters are created lazily, because they load calendar data that startup does not need. */
 let made: { readonly day: Intl.DateTimeFormat; readonly clock: Intl.DateTimeFormat } | null = null;
 
 function dateFormats() {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
 
-/** First byte of a TLS handshake. No client or member without TLS begins with it. */
+/** First byte of a TLS handshake. No plaintext connection from a client or member starts with this byte. */
 export const TLS_HANDSHAKE = 0x16;
 
 /** Returns the first byte without consuming it; null if the connection ends before. */

@@ -12,7 +12,7 @@ export class TlsHandshakes {
   private readonly options: ClientPortOptions;
   private readonly tls: TlsConfig;
   private readonly files: TlsFiles;
-  /** Never listens: it only does the handshakes. */
+  /** TLS server that never listens: it only performs handshakes on sockets that are handed to it. */
   private readonly server: Server;
   private readonly underWay = new Map<string, Socket>();
 
@@ -55,7 +55,7 @@ export class TlsHandshakes {
     this.server.emit('connection', socket);
   }
 
-  /** Begins a handshake if the client does; calls `plain` if it sends something else. */
+  /** Starts a TLS handshake if the client's first byte indicates TLS; otherwise calls `plain`. */
   beginIfWanted(socket: Socket, plain: () => void): void {
     const ignore = () => {};
     socket.on('error', ignore);

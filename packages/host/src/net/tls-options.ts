@@ -57,8 +57,8 @@ export class TlsFiles {
   }
 
   /**
-   * Returns the content if it has changed since the last call; null if not. If it cannot be used, because it is
-   * half written for example, logs that once and returns null.
+   * Reloads the certificates and key if their files have changed since the last call; otherwise returns null. If the
+   * files are unusable, for example half written, logs that once and returns null.
    */
   renewed(logger: Logger): SecureContextOptions | null {
     const state = this.stateNow();
@@ -88,7 +88,7 @@ export class TlsFiles {
   }
 }
 
-/** Returns how a server uses TLS, apart from its files. */
+/** Returns the TLS server options for client certificates and the handshake timeout. */
 export function handshakeOptions(tls: TlsKeys): TlsOptions {
   return {
     requestCert: tls.clientAuth !== 'none',

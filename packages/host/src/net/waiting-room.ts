@@ -23,7 +23,7 @@ export class WaitingRoom {
     for (const client of this.waiting.splice(0)) if (!client.socket.destroyed) admit(client);
   }
 
-  /** Lets clients wait again, for the next member. */
+  /** Queues new clients again until the next `open`, while the member restarts. */
   hold(): void {
     this.admit = null;
   }

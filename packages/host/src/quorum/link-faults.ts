@@ -3,15 +3,15 @@ import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
 import type { MemberEnd } from './member-socket.ts';
 
-/** Strangers can cause faults too, so forget all of them at this number. */
+/** Clear the set of logged faults at this size, because any host that connects can add entries. */
 const FAULTS_MAX = 1000;
 
 /** Called with the reason when a connection with a member fails, and with null when one succeeds again. */
 export type MemberChecked = (remote: string, reason: Reason | null) => void;
 
 /**
- * Logs why no connection with another member is possible. Members try again and again, so each reason is logged once
- * until a connection succeeds. Reports every failure, unless the address belongs to no member.
+ * Logs why connections with other members fail. Members retry constantly, so each reason is logged once until a
+ * connection succeeds. Every failure is also passed to `checked`, unless the address belongs to no member.
  */
 export class LinkFaults {
   private readonly logger: Logger;
@@ -25,7 +25,7 @@ export class LinkFaults {
     this.checked = checked;
   }
 
-  /** Notes an address of a member. */
+  /** Records that this address belongs to a member, so that its failures are passed to `checked`. */
   dialled(address: string): void {
     this.members.add(address);
   }
@@ -53,6 +53,6 @@ export class LinkFaults {
   }
 }
 
-/** The place of a fault, without the port of the other member if it connected: that port is a new one each time. */
+/** Returns the key prefix for a peer's faults. Omits the source port of inbound connections, which changes. */
 const placeOf = ({ side, port, host }: MemberEnd, remote: string): string =>
   `${side} ${port} ${side === 'dialled' ? remote : host} `;

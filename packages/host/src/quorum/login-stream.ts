@@ -1,12 +1,12 @@
 import { Duplex } from 'node:stream';
 
 type Done = (error?: Error | null) => void;
-/** Writes the first bytes, and logs in at the right moment. Others wait until it is done. */
+/** Handles the first write: sends `first` and logs in at the point that the protocol requires. Later writes wait. */
 export type LoginAfter = (stream: LoginStream, first: Buffer) => Promise<void>;
 
 /**
- * The stream of a connection during and after a login. Until `pass`, it keeps what arrives, so that the login can
- * read it piece by piece.
+ * Wraps a connection during and after a login. Until `pass` is called, input is buffered for the login to read with
+ * `peek` and `skip`.
  */
 export class LoginStream extends Duplex {
   private readonly inner: Duplex;
@@ -30,16 +30,16 @@ export class LoginStream extends Duplex {
       if (this.isPassing) this.push(null);
       this.wake();
     });
-    // Before the login is over, nobody may listen: then the error has reached those who prepare the connection.
+    // Forward the error only if there is a listener. During the login, the connection setup has already received it.
     inner.on('error', (error) => this.destroy(this.listenerCount('error') > 0 ? error : undefined));
     inner.on('close', () => {
-      // After an end, kept bytes may still be unread.
+      // After a clean end, do not destroy the stream, because buffered bytes may still be unread.
       if (!this.hasEnded) this.destroy();
       this.wake();
     });
   }
 
-  /** Resolves with the next bytes, which stay here; null if the stream ends before, or the time is over. */
+  /** Resolves with the next `count` bytes without consuming them; null on end of stream or timeout. */
   async peek(count: number, withinMs: number | null = null): Promise<Buffer | null> {
     let isLate = false;
     const timer =
@@ -57,7 +57,7 @@ export class LoginStream extends Duplex {
     return this.kept.length < count ? null : this.kept.subarray(0, count);
   }
 
-  /** Removes bytes that `peek` has shown. */
+  /** Consumes bytes returned by `peek`. */
   skip(count: number): void {
     this.kept = this.kept.subarray(count);
   }
@@ -67,7 +67,7 @@ export class LoginStream extends Duplex {
     this.inner.write(bytes);
   }
 
-  /** Ends the login: from now on, this stream carries the messages, first `before` and what is kept. */
+  /** Ends the login and switches to pass-through. Emits `before` and the buffered bytes first. */
   pass(before: Uint8Array = Buffer.alloc(0)): this {
     this.isPassing = true;
     const kept = Buffer.concat([before, this.kept]);

@@ -9,7 +9,7 @@ import { ReasonedError, reasonOfError } from '../server/reasoned-error.ts';
 import { LinkFaults, type MemberChecked } from './link-faults.ts';
 import { type MemberEnd, ready, type SocketSteps } from './member-socket.ts';
 
-/** After a send of at least this size, report `linkDrained` when it has left. */
+/** After a write of at least this size, report `linkDrained` once the send buffer is empty. */
 const LARGE_SEND_BYTES = 64 * 1024;
 /** With this many unsent bytes the link is closed, because the member could not be synchronized any more. */
 const UNSENT_MAX_BYTES = 256 * 1024 * 1024;
@@ -25,7 +25,7 @@ export interface PortAddress {
 export interface MemberLinksOptions {
   readonly election: PortAddress;
   readonly quorum: PortAddress;
-  /** How new connections are prepared; null if they carry messages at once. */
+  /** Setup steps (TLS, SASL) for new connections; null if there are none. */
   readonly sockets: SocketSteps | null;
   readonly step: MemberStep;
   readonly checked?: MemberChecked;
@@ -36,7 +36,7 @@ interface Link {
   readonly id: LinkId;
   readonly socket: Socket;
   readonly remote: string;
-  /** Carries the messages: the socket itself, or what its preparation returned. */
+  /** Stream for the link's messages: the socket itself, or its TLS or SASL wrapper. */
   stream: Duplex;
   opened: boolean;
   drainWanted: boolean;
@@ -69,7 +69,7 @@ export class MemberLinks {
     this.electionServer = await this.open('election', this.options.election);
   }
 
-  /** Carries out the link orders of a step, then sends its bytes. */
+  /** Executes the link operations (such as dial) in the member's outbox, then sends the bytes queued there. */
   settle(outbox: Outbox): void {
     const closing: Extract<LinkOrder, { type: 'close' }>[] = [];
     for (const order of outbox.linkOrders.splice(0)) {
@@ -172,7 +172,7 @@ export class MemberLinks {
   private dial({ link: id, to, host, port, timeoutMs }: Extract<LinkOrder, { type: 'dial' }>): void {
     const remote = `${host}:${port}`;
     if (this.cut.has(remote)) {
-      // Report it like a refused connection: after the step that dialled.
+      // Report a cut link like a refused connection: asynchronously, after the member's current step.
       setImmediate(() => {
         const caused = because({ code: 'linkCut', at: remote });
         if (!this.closed)
@@ -182,7 +182,7 @@ export class MemberLinks {
     }
     const socket = createConnection({ host, port, noDelay: true });
     const link = this.add(id, socket, remote);
-    // An address is not looked up.
+    // Record `host` itself too, because an IP address emits no `lookup` event.
     this.faults.dialled(host);
     socket.on('lookup', (_error, address) => this.faults.dialled(address));
     socket.setTimeout(timeoutMs, () => {
@@ -196,7 +196,7 @@ export class MemberLinks {
     });
   }
 
-  /** Opens the link, at once if connections need no preparation. */
+  /** Runs the setup steps (TLS, SASL), if there are any, then starts reading from the link and calls `opened`. */
   private prepare(link: Link, end: MemberEnd, opened: () => void): void {
     const { sockets } = this.options;
     const open = (stream: Duplex) => {
@@ -227,7 +227,7 @@ export class MemberLinks {
     return link;
   }
 
-  /** Reports the end of the link when this stream closes, if it is the one that carries the messages. */
+  /** Reports `linkClosed` when `stream` closes, unless a wrapper has replaced it as the link's stream. */
   private watch(link: Link, stream: Duplex): void {
     const { id } = link;
     let failure: NodeJS.ErrnoException | null = null;
@@ -237,7 +237,7 @@ export class MemberLinks {
     stream.on('close', () => {
       if (this.links.get(id) !== link || link.stream !== stream) return;
       this.links.delete(id);
-      // The member has not seen an accepted link before it is open.
+      // Do not report an inbound link (id > 0) that never opened: the member does not know about it.
       if (!link.opened && id > 0) return;
       const refused = failure?.code === 'ECONNREFUSED';
       const caused = because(failure === null ? { code: 'closedByOther' } : reasonOfError(failure));
@@ -259,7 +259,7 @@ export class MemberLinks {
 
   private tellWhenDrained(link: Link): void {
     link.drainWanted = true;
-    // Not immediately, because the step that sent this is still running.
+    // Defer `linkDrained`, because the member's step that sent the bytes is still running.
     if (link.stream.writableLength === 0) setImmediate(() => this.drained(link));
   }
 

@@ -16,10 +16,10 @@ import { LoginStream } from './login-stream.ts';
 import type { SocketStep } from './member-socket.ts';
 
 const MAGIC_BYTES = 8;
-/** Size of a packet without its token. */
+/** Size of a quorum SASL packet without its token. */
 const PACKET_BYTES = MAGIC_BYTES + 8;
 const TOKEN_BYTES_MAX = 4096;
-/** Part of a greeting before its address: version, sid, length. */
+/** Size of the header of the greeting, the first message on the election port: version, sid, address length. */
 const GREETING_HEAD_BYTES = 20;
 const SID_BYTES = 8;
 const ADDRESS_BYTES_MAX = 2048;
@@ -28,8 +28,8 @@ const LOGIN_BEGINS_MS = 1000;
 const NOTHING = new Uint8Array();
 
 /**
- * Logs members in at each other with SASL DIGEST-MD5. The one that dialled logs in: on the quorum port at once, on the
- * election port after its greeting. Source: Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer.
+ * Authenticates members to each other with SASL DIGEST-MD5. The member that dialled logs in: on the quorum port at
+ * once, on the election port after its greeting. Source: Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer.
  */
 export function memberLogin(config: QuorumSaslConfig | null | undefined): SocketStep | null {
   if (config === null || config === undefined) return null;
@@ -67,7 +67,7 @@ async function logIn(stream: LoginStream, { user }: QuorumSaslConfig): Promise<v
   }
 }
 
-/** Checks the login of a member that dialled. Without a required login, a failed one is only refused, not fatal. */
+/** Authenticates an inbound member. If SASL is optional, a failed login gets an error reply but stays connected. */
 async function letIn(
   stream: LoginStream,
   { passwords, isRequired }: QuorumSaslConfig,
@@ -118,7 +118,7 @@ async function readGreeting(stream: LoginStream): Promise<Uint8Array> {
   return greeting;
 }
 
-/** Returns the length of a greeting, of which at least the head is there. */
+/** Returns the total length of a greeting. `bytes` must contain at least its header. */
 function greetingLength(bytes: Buffer): number {
   if (isSid(bytes)) return SID_BYTES;
   const address = bytes.readInt32BE(GREETING_HEAD_BYTES - 4);
@@ -126,7 +126,7 @@ function greetingLength(bytes: Buffer): number {
   return GREETING_HEAD_BYTES + address;
 }
 
-/** Very old members send only their sid, which is not negative. */
+/** Whether a greeting is a bare sid, as very old members send. Newer ones start with a negative protocol version. */
 function isSid(bytes: Buffer): boolean {
   return bytes.readBigInt64BE() >= 0n;
 }

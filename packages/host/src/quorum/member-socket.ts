@@ -9,7 +9,7 @@ const READY_LIMIT_MS = 5000;
 export interface MemberEnd {
   readonly side: 'dialled' | 'accepted';
   readonly port: MemberPortName;
-  /** The other member: the host that was dialled, or the address of who connected. */
+  /** The peer: the dialled host, or the remote address of an inbound connection. */
   readonly host: string;
 }
 
@@ -25,10 +25,10 @@ export interface MemberEnd {
  */
 export type SocketStep = (stream: Duplex, end: MemberEnd) => Promise<Duplex>;
 
-/** How connections between members are prepared. */
+/** Setup steps (TLS, SASL) that run on each new connection between members. */
 export interface SocketSteps {
   readonly steps: readonly SocketStep[];
-  /** Longest duration of all steps together. */
+  /** Timeout for all steps together. */
   readonly limitMs: number;
 }
 
@@ -45,7 +45,7 @@ export function ready(socket: Socket, end: MemberEnd, { steps, limitMs }: Socket
       () => reject(new ReasonedError({ code: 'dialTimeout', withinMs: limitMs })),
       limitMs,
     );
-    // Later, because a step may know why the connection ended.
+    // Defer the rejection, so that a step can reject first with a more specific reason.
     const closed = () => setImmediate(() => reject(new ReasonedError({ code: 'closedByOther' })));
     socket.once('close', closed);
     const run = async () => {

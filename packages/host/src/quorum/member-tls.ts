@@ -73,7 +73,7 @@ async function accept(
   hostsOf: () => Iterable<string>,
 ): Promise<Duplex> {
   const secure = await new Promise<TLSSocket>((resolve, reject) => {
-    // Never listens. It only does the handshake, and its options are those of this moment.
+    // This server never listens. It is created for one handshake, so it uses the current certificates.
     const server = createServer({ ...context, ...handshakeOptions(keys), rejectUnauthorized: false });
     server.once('secureConnection', resolve);
     server.once('tlsClientError', (error) => reject(explained(error, keys.trustStorePath)));
@@ -113,7 +113,7 @@ function explained(error: NodeJS.ErrnoException, trustStorePath: string | null):
   return new ReasonedError({ code: 'tlsFailed', error: message });
 }
 
-/** `code` is OpenSSL's name of what is wrong with a certificate. */
+/** Converts OpenSSL's certificate verification `code` to an error for the operator. */
 function untrusted(code: string, trustStorePath: string | null): Error {
   if (code === 'CERT_HAS_EXPIRED') return new ReasonedError({ code: 'certificateExpired' });
   if (code === 'CERT_NOT_YET_VALID') return new ReasonedError({ code: 'certificateNotYetValid' });

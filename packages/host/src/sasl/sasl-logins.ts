@@ -3,10 +3,10 @@ import type { SaslLogins } from '@vivarium/engine';
 import { DigestMd5Server, type DigestMd5Tools } from '@vivarium/jute';
 import type { SaslConfig } from '../config/zoo-config.ts';
 
-/** Length of the random part of a login. */
+/** Number of random bytes in a DIGEST-MD5 nonce. */
 const NONCE_BYTES = 30;
 
-/** Returns what one login by DIGEST-MD5 needs. */
+/** Returns the MD5 function and a fresh nonce for one DIGEST-MD5 login. */
 export function digestMd5Tools(): DigestMd5Tools {
   return {
     md5: (bytes) => createHash('md5').update(bytes).digest(),
@@ -14,7 +14,7 @@ export function digestMd5Tools(): DigestMd5Tools {
   };
 }
 
-/** Lets clients log in as the configured users; null if there are none. */
+/** Creates the handler of SASL logins by clients; null if SASL is not configured. */
 export function saslLogins(config: SaslConfig | null | undefined): SaslLogins | null {
   if (config === null || config === undefined) return null;
   const { passwords, superUsers, keepsFailed } = config;

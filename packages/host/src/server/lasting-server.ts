@@ -11,10 +11,7 @@ import type { ReplaceMember, ServerPorts } from './server-ports.ts';
 
 /** How often to check a full disk for space, ms. */
 const LOOK_MS = 1000;
-/**
- * Upper limit of the interval, which doubles if the disk fills up again within a minute. This keeps the
- * ensemble stable.
- */
+/** Backoff limit. The interval doubles if the disk fills up again within a minute, to prevent flapping. */
 const LOOK_MS_MAX = 30_000;
 const LASTED_MS = 60_000;
 
@@ -22,7 +19,7 @@ const LASTED_MS = 60_000;
 export type StartMember = (prepare: (server: MemberServer) => void) => Promise<MemberServer>;
 
 /**
- * A server that outlives its members, which use the same directory and ports one after the other:
+ * A server that can restart its member in-process, with the same directory and ports:
  *
  * - If the disk is full, the member leaves the ensemble and disconnects its clients at once, because it cannot
  *   confirm what it could not write. When there is space again, the next one starts.
@@ -54,7 +51,7 @@ export class LastingServer implements RunningServer {
     this.follow(first);
   }
 
-  /** `events` receives every event from the first one on. */
+  /** Starts the server. `events` is subscribed before the member serves, so it misses no event. */
   static async start(
     ports: ServerPorts,
     logger: Logger,
@@ -141,7 +138,7 @@ export class LastingServer implements RunningServer {
     });
   }
 
-  /** Runs one change of the member after the other. */
+  /** Serializes member replacements: runs `change` after all earlier ones have finished. */
   private inTurn(change: () => Promise<void>): Promise<void> {
     const done = this.returning.then(change);
     this.returning = done.catch(() => {});
@@ -166,11 +163,11 @@ export class LastingServer implements RunningServer {
   }
 
   /**
-   * Waits for space and starts the next member. Until that one serves, the old one still answers four-letter
-   * commands.
+   * Waits for free disk space, then starts a new member instance. Until that serves, the old instance (`left`) still
+   * answers four-letter commands.
    */
   private async returnWithSpace(left: MemberServer): Promise<void> {
-    // The member has been replaced while it left.
+    // Another change has already replaced this member.
     if (this.server !== left) return;
     const lasted = now().monotonicMs - this.sinceMs > LASTED_MS;
     this.lookMs = lasted ? LOOK_MS : Math.min(this.lookMs * 2, LOOK_MS_MAX);
@@ -192,7 +189,7 @@ export class LastingServer implements RunningServer {
     await left.stop();
   }
 
-  /** Starts the next member when there is space; null if the server was stopped meanwhile. */
+  /** Starts a new member instance once the disk has free space; null if the server was stopped meanwhile. */
   private async nextMember(delayMs: number): Promise<MemberServer | null> {
     const { signal } = this.leaving;
     for (let waitMs = delayMs; ; waitMs = this.lookMs) {

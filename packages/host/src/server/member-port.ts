@@ -1,6 +1,6 @@
 import type { Member, MemberInput } from '@vivarium/engine';
 
-/** Passes an input to the member and carries out its orders. */
+/** Passes an input to the member's state machine and executes the I/O that it requests. */
 export type MemberStep = (input: MemberInput) => void;
 
 /**

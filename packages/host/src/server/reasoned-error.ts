@@ -14,7 +14,7 @@ export class ReasonedError extends Error {
   }
 }
 
-/** Returns why an error occurred; its message is quoted where it carries no reason. */
+/** Returns the `Reason` of an error, or wraps its message in one if it has none. */
 export function reasonOfError(error: unknown): Reason {
   if (error instanceof ReasonedError || error instanceof DiskError) return error.reason;
   if (error instanceof StartError && error.reason !== undefined) return error.reason;

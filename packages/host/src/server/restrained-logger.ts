@@ -5,8 +5,8 @@ const WINDOW_MS = 1000;
 const LINES_PER_WINDOW = 50;
 
 /**
- * Logs the first lines of each second and counts the rest. For messages that strangers can cause, so that a
- * flood of connections does not also flood the log.
+ * Returns a rate-limited logger: it logs the first lines of each second and counts the rest. Use it for messages that
+ * any client can trigger, so that a flood of connections does not also flood the log.
  */
 export function restrainedLogger(logger: Logger, nowMs: () => number): Logger {
   let windowStartMs = Number.NEGATIVE_INFINITY;

@@ -25,10 +25,10 @@ export interface RunningServer {
   fourLetterWord(word: string): string;
   /** Returns the number of messages exchanged with each connected learner; empty unless this member leads. */
   traffic(): readonly LearnerTraffic[];
-  /** Prevents this member from dialling exactly these others. No effect on a standalone server. */
+  /** Replaces the set of members that this one must not connect to. No effect on a standalone server. */
   cutFrom(sids: readonly number[]): void;
-  /** Asks this member, if it leads, to hand over to this voter, or to any in sync. */
+  /** If this member leads, asks it to hand leadership to voter `to`, or to any synced voter if `to` is null. */
   handOver(to: number | null): void;
-  /** Stops accepting clients, makes everything durable that was ordered, and closes everything. */
+  /** Stops accepting clients, flushes all pending disk writes, and closes connections, ports and files. */
   stop(): Promise<void>;
 }

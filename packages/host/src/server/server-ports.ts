@@ -10,14 +10,12 @@ import type { Logger } from './logger.ts';
 import { portError } from './start-error.ts';
 
 /**
- * Stops the member, changes its directory, and starts the next member from it. `change` gets the last zxid that the member
- * has stored. If it fails, the next member starts all the same.
+ * Stops the member, calls `change` to modify its data directory, and restarts the member even if `change` fails.
+ * `change` receives the last stored zxid.
  */
 export type ReplaceMember = (change: (lastZxid: Zxid) => Promise<void>) => Promise<void>;
 
-/**
- * The ports of a server, which outlive its member. Clients that connect before a member serves have to wait.
- */
+/** The listening ports of a server, which stay open while its member restarts. Clients wait until the member serves. */
 export class ServerPorts {
   readonly counters: ConnectionCounters = {
     rejected: 0,
@@ -36,7 +34,7 @@ export class ServerPorts {
   adminContext: AdminContext | null = null;
   /** Returns the content of the metrics page; empty before the server serves. */
   renderMetrics: () => string = () => '';
-  /** Starts the next member after a change of the directory; set by the server. */
+  /** Restarts the member with a modified data directory, for `restore`. Throws until the server sets it. */
   replaceMember: ReplaceMember = async () => {
     throw new Error('the server does not serve yet');
   };
@@ -78,7 +76,7 @@ export class ServerPorts {
     await this.openAdmin();
   }
 
-  /** Opens the AdminServer. Without its port the server starts all the same, because it is the usual one of proxies. */
+  /** Opens the AdminServer. A failure is only a warning, because proxies often occupy its default port, 8080. */
   private async openAdmin(): Promise<void> {
     const { admin } = this.config;
     if (admin === null) return;
@@ -102,7 +100,7 @@ export class ServerPorts {
   }
 }
 
-/** Adds the configuration key to a system error, which does not name it. */
+/** Runs `open`. If the port cannot be opened, throws an error that names the zoo.cfg `key` of that port. */
 async function naming<T>(key: string, at: ListenAddress, open: () => Promise<T>): Promise<T> {
   try {
     return await open();

@@ -15,7 +15,7 @@ export class SnapshotRequests {
   private readonly order: () => void;
   private run: Run | null = null;
 
-  /** `order` asks the member for a snapshot, which calls `started` before it returns unless the member is busy. */
+  /** `order` asks the member for a snapshot. Unless the member is busy, `started` is called before `order` returns. */
   constructor(order: () => void) {
     this.order = order;
   }
@@ -42,7 +42,7 @@ export class SnapshotRequests {
       resolve = whenStored;
       reject = whenFailed;
     });
-    // Most snapshots were not requested, so nobody waits for them.
+    // Avoid an unhandled rejection: most snapshots are automatic, so nobody awaits this promise.
     stored.catch(() => {});
     this.run = { stored, resolve, reject };
   }

@@ -20,7 +20,7 @@ import { StandaloneServer } from './standalone-server.ts';
 /** Options besides the configuration. */
 export interface ServerOptions {
   readonly logger: Logger;
-  /** Receives every event from the first one on. */
+  /** Listener for the member's timeline events, subscribed before the first one is emitted. */
   readonly events?: EventListener;
 }
 
@@ -50,7 +50,7 @@ export async function startServer(
   }
 }
 
-/** Returns the steps before the messages between members, in their order. @throws ConfigError */
+/** Returns the setup steps (TLS, SASL) for connections between members, in order. @throws ConfigError */
 async function prepareMemberSockets(
   { ensemble }: ZooConfig,
   configuration: ConfigurationFiles | null,

@@ -11,10 +11,10 @@ import { writeSynced } from './write-synced.ts';
 
 type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
-/** Knowledge of a member about its ensemble at its start. */
+/** The ensemble configuration that a member starts with. */
 export interface KnownConfiguration {
   readonly membership: Membership;
-  /** A later configuration that is not in force; null if there is none. */
+  /** A newer configuration that was proposed but is not committed; null if there is none. */
   readonly proposed: Membership | null;
 }
 
@@ -27,7 +27,7 @@ const CLIENT_ADDRESS = /^clientPort(?:Address)?$/;
  * Apache's, zoo.cfg keeps its comments and the order of its lines.
  */
 export class ConfigurationFiles {
-  /** The configuration as it is on disk, or would be if it could be written. */
+  /** The latest committed and proposed configuration. Updated even if writing the files fails. */
   known: KnownConfiguration;
   private readonly file: string | null;
   private readonly sid: number;
@@ -41,7 +41,7 @@ export class ConfigurationFiles {
     this.logger = logger;
   }
 
-  /** Reads what an earlier run has left. Writes only if the ensemble may change, as Apache does. */
+  /** Loads the configuration of an earlier run. As in Apache, changes are written only with `reconfigEnabled`. */
   static async open(
     config: ZooConfig,
     ensemble: EnsembleConfig,
@@ -49,13 +49,13 @@ export class ConfigurationFiles {
   ): Promise<ConfigurationFiles> {
     const { file, member } = config;
     const { sid, membership } = ensemble;
-    // Without a version zoo.cfg has its own list, and the file of an earlier ensemble must not change it.
+    // Version 0 means that zoo.cfg lists the servers itself, so ignore a `.next` file left by an earlier ensemble.
     const next = file === null || membership.version === 0 ? null : await readIfThere(`${file}.dynamic.next`);
     const known = { membership, proposed: next === null ? null : readMembership(next) };
     return new ConfigurationFiles(member.reconfigEnabled ? file : null, sid, known, logger);
   }
 
-  /** Never rejects: a member also serves if its configuration is read-only. */
+  /** Writes a proposed or committed configuration. Never rejects: a member must also serve with read-only files. */
   async store(order: StoreOrder): Promise<void> {
     const membership = readMembership(order.text);
     if (order.name === 'proposed') this.known = { ...this.known, proposed: membership };
@@ -85,7 +85,7 @@ export class ConfigurationFiles {
     await replaceFile(dynamic, sorted(text, false));
     const before = await readFile(file, 'latin1');
     if (!/^\s*dynamicConfigFile\b/m.test(before)) await replaceFile(`${file}.bak`, before);
-    // The client address stands either in zoo.cfg or in the line of this server.
+    // If this member's server line has a client address, remove clientPort and clientPortAddress from zoo.cfg.
     const hasClient = (members.get(this.sid)?.client ?? null) !== null;
     const rest = withoutKeys(
       before,
@@ -104,13 +104,13 @@ async function readIfThere(file: string): Promise<string | null> {
   });
 }
 
-/** Returns the lines as Apache writes them. The version is part of the name of a file in force. */
+/** Sorts the lines like Apache. A committed configuration has no `version=` line: the version is in its file name. */
 function sorted(text: string, withVersion: boolean): string {
   const lines = text.split('\n').filter((line) => withVersion || !line.startsWith('version='));
   return lines.sort().join('\n');
 }
 
-/** Replaces a file at once, so that a crash leaves the old or the new one. Follows a symbolic link. */
+/** Replaces a file atomically, so that a crash leaves the old or the new one. Follows a symbolic link. */
 async function replaceFile(file: string, text: string): Promise<void> {
   const target = await access(file).then(
     () => realpath(file),

@@ -10,13 +10,13 @@ const VERSION_FOLDER = 'version-2';
 /** With less free space the server does not start. */
 const FREE_BYTES_MIN = 1024 * 1024;
 
-/** The two version-2 folders; equal unless dataLogDir is set. */
+/** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */
 export interface StorageFolders {
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
 }
 
-/** A member's folders, locked for it. */
+/** A member's snapshot and log folders, locked against use by another member. */
 export interface DataDirectory extends StorageFolders {
   release(): Promise<void>;
 }
@@ -93,7 +93,7 @@ function notOurs(directory: string, names: readonly string[]): StorageError {
   );
 }
 
-/** True for names that are expected next to version-2. */
+/** Whether a file name is expected in a data directory beside the `version-2` folder, such as `myid`. */
 function isBesideData(name: string): boolean {
   if (name.startsWith('.') || name.startsWith('vivarium')) return true;
   if (['myid', 'initialize', 'lost+found', 'logs', 'log', 'conf', 'data'].includes(name)) return true;

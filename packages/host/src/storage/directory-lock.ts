@@ -23,7 +23,7 @@ function socketPath(directory: string, directoryFd: number, file: string): strin
 
 function listen(address: string): Promise<Server> {
   return new Promise((resolve, reject) => {
-    // A connection only checks whether this process is alive.
+    // Close connections at once: other processes connect only to check that the lock's owner is alive.
     const server = createServer((socket) => socket.destroy());
     server.once('error', reject);
     server.listen(address, () => {
@@ -43,7 +43,7 @@ function isAlive(address: string): Promise<boolean> {
     });
     socket.once('error', (error) => {
       if (codeOf(error) === 'ECONNREFUSED' || codeOf(error) === 'ENOENT') resolve(false);
-      // The backlog is full: a suspended process listens.
+      // EAGAIN means a full backlog: the lock's owner is alive but suspended.
       else if (codeOf(error) === 'EAGAIN') resolve(true);
       else reject(error);
     });

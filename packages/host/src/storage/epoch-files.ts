@@ -9,15 +9,15 @@ import { writeSynced } from './write-synced.ts';
 type EpochName = keyof Epochs;
 
 /**
- * Writes the two files with the accepted and the current epoch: decimal text, replaced as a whole.
+ * Writes the acceptedEpoch and currentEpoch files: decimal text, replaced atomically.
  *
- * A new epoch is announced on disk before its first transaction: 1. While a member is being synchronized, it
- * logs transactions of epochs after its currentEpoch, which is updated only when all of them are there. 2. A
- * crash in between leaves a last zxid whose epoch is above currentEpoch, which is also how a directory with
- * mixed-up files looks.
+ * A new epoch is recorded on disk before its first transaction:
+ * 1. While a member syncs, it logs transactions of later epochs, and updates currentEpoch only when it has them all.
+ * 2. A crash in between leaves a last zxid whose epoch is above currentEpoch, as mixed-up data files would.
  * 3. So the later epoch is first written durably to currentEpoch's temporary file, which tells the two cases
- *    apart at the next start, as in Apache. 4. The member may then only claim the epoch of its last zxid,
- *    because it has no more of its leader's history than an ordinary follower of that epoch.
+ *    apart at the next start, as in Apache.
+ * 4. After such a crash the member may only claim the epoch of its last zxid, because it has no more of its
+ *    leader's history than an ordinary follower of that epoch.
  */
 export class EpochFiles {
   private readonly directory: string;
@@ -52,7 +52,7 @@ export class EpochFiles {
 
   private inOrder(run: () => Promise<void>): Promise<void> {
     this.tail = this.tail.then(run);
-    // Callers handle the failure; the stored promise must not end the process.
+    // Avoid an unhandled rejection, which would end the process. Callers handle the failure.
     this.tail.catch(() => {});
     return this.tail;
   }

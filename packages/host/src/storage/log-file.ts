@@ -4,9 +4,9 @@ import path from 'node:path';
 import { ByteWriter, FILE_HEADER_BYTES, fileHeader, LOG_MAGIC } from '@vivarium/jute';
 import { isDiskFull } from './storage-error.ts';
 
-/** Zeros are written and synced in pieces of this size, so that they never delay a group for long. */
+/** Preallocation writes and syncs zeros in chunks of this size, so that it never delays a group commit for long. */
 const ZERO_PIECE_BYTES = 1024 * 1024;
-/** Most zeros to keep ready after the last record. A file with few writes has fewer. */
+/** Maximum preallocated space after the last record. A file with few writes preallocates less. */
 const ZERO_WINDOW_BYTES_MAX = 16 * 1024 * 1024;
 const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
 /** Name of the prepared next log. Apache does not recognise it as a log. */
@@ -30,9 +30,8 @@ export interface LogFileOptions {
 }
 
 /**
- * A log file that is being written, with zeros after its records. The zeros are durable before records
- * overwrite them, so the sync of a group only writes data in place and need not wait for the file system's
- * journal.
+ * A transaction log file that is being written, preallocated with zeros. The zeros are durable before records overwrite
+ * them, so a group commit only writes data in place and need not wait for the file system's journal.
  */
 export class LogFile {
   private readonly fd: number;
@@ -43,9 +42,9 @@ export class LogFile {
   private window: number;
   /** Offset of the next record. */
   private end = FILE_HEADER_BYTES;
-  /** End of the last durable group. */
+  /** Offset up to which the records are durable. */
   private durableEnd = FILE_HEADER_BYTES;
-  /** End of the zeros. */
+  /** Offset at which the preallocated zeros end. */
   private zeroEnd = FILE_HEADER_BYTES;
   private zeroing = false;
   private zeroFailure: Error | null = null;
@@ -99,7 +98,7 @@ export class LogFile {
     }
     const to = this.end + bytes.length;
     if (to > this.zeroEnd) {
-      // Zeros that are still being written must not overwrite records.
+      // Wait for a running preallocation, whose zeros could otherwise overwrite these records.
       if (this.zeroing) {
         this.whenZeroed.push(() => this.append(bytes, done));
         return;
@@ -163,10 +162,7 @@ export class LogFile {
     });
   }
 
-  /**
-   * Writes the next piece of zeros if less than half the window is left, until a window of twice the size is
-   * filled.
-   */
+  /** Once less than half of the preallocated window is left, doubles the window (up to `windowMax`) and refills it. */
   private zeroAhead(): void {
     if (this.zeroing || this.isZeroingOver) return;
     if (this.zeroEnd - this.end >= this.window / 2) return;

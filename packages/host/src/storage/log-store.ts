@@ -26,14 +26,11 @@ import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;
 
-/**
- * Report for the member. For a failure, `isFull` tells whether the disk is full, because space may be freed
- * later.
- */
+/** Result of a disk operation. `isFull` marks failures due to a full disk, which may have space again later. */
 export type DiskReport = Exclude<MemberReport, Failure> | (Failure & Caused & { readonly isFull: boolean });
 
 export interface LogStoreOptions extends LogFileOptions {
-  /** The version-2 folders; equal unless dataLogDir is set. */
+  /** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
   /** The epochs at startup; null for a standalone member. */
@@ -47,15 +44,15 @@ export interface LogStoreOptions extends LogFileOptions {
   readonly logSizeLimitBytes: number;
   /** Stores the configuration of the ensemble. Must not reject. */
   readonly storeConfiguration?: (order: StoreConfiguration) => Promise<void>;
-  /** Never called within `execute`. */
+  /** Receives the results of disk operations. Never called synchronously from `execute`. */
   readonly report: (report: DiskReport) => void;
-  /** Called with the time that each group took to become durable, ms. */
+  /** Called after each group commit with its duration in ms and its size. */
   readonly synced?: (elapsedMs: number, bytes: number) => void;
 }
 
 type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
-/** Records that become durable together. */
+/** A batch of log records that are written and synced together (group commit). */
 interface Group {
   readonly bytes: ByteWriter;
   firstZxid: Zxid;
@@ -65,23 +62,23 @@ interface Group {
   readonly rolls: boolean;
 }
 
-/** An operation between two groups. Nothing is written while it runs. */
+/** A disk operation, such as a truncation, that runs between two group commits. No records are written meanwhile. */
 interface Errand {
   readonly what: StorageAction;
   readonly run: () => Promise<void>;
 }
 
 const FIRST_BUFFER_BYTES = 64 * 1024;
-/** Keep a grown buffer only while groups fill at least this share of it. */
+/** Reuse an enlarged write buffer only while batches of records fill at least this fraction of it. */
 const FILLED_SHARE_MIN = 1 / 8;
 const SPARES_MAX = 8;
 /** Start a new group at this size, so earlier writes are acknowledged while the next group is written. */
 const FULL_GROUP_BYTES = 896 * 1024;
 
 /**
- * Carries out the disk orders of a member. Runs one sync at a time; whatever arrives meanwhile forms the next
- * group. After a failure it writes nothing more and reports nothing more as durable: a failed sync cannot be
- * repeated, because the kernel has dropped the pages that it could not write.
+ * Executes a member's disk operations. Runs one sync at a time; records that arrive meanwhile form the next group
+ * commit. After a failure it writes nothing more and reports nothing more as durable: a failed sync cannot be repeated,
+ * because the kernel has dropped the pages that it could not write.
  */
 export class LogStore {
   private readonly options: LogStoreOptions;
@@ -118,7 +115,7 @@ export class LogStore {
     this.next = this.prepareNext();
   }
 
-  /** Queues orders. The buffers of records can be reused when this returns. */
+  /** Queues disk operations. The caller may reuse the records' buffers as soon as this returns. */
   execute(orders: readonly DiskOrder[]): void {
     if (this.isClosed) return;
     for (const order of orders) {
@@ -139,7 +136,7 @@ export class LogStore {
     } else if (order.type === 'truncate') {
       this.queue.push({ what: 'cutLog', run: () => this.truncate(ticket, order.zxid) });
     } else {
-      // Runs after all earlier orders, but later orders do not wait for it.
+      // The log read starts after all earlier disk operations, but later ones do not wait for it.
       this.queue.push({
         what: 'readLog',
         run: async () => {
@@ -178,7 +175,7 @@ export class LogStore {
     return this.epochs;
   }
 
-  /** Resolves when everything ordered so far is durable (or has failed) and the files are closed. */
+  /** Resolves when all queued writes are durable (or have failed) and the files are closed. */
   async close(): Promise<void> {
     this.isClosed = true;
     if (this.writing || this.queue.length > 0) {
@@ -283,7 +280,7 @@ export class LogStore {
       this.options.synced?.(performance.now() - startMs, group.bytes.length);
       if (this.spares.length < SPARES_MAX && isWorthKeeping(group.bytes))
         this.spares.push(group.bytes.reset());
-      // Start the next write first, so that it runs in parallel with the effects of the report.
+      // Start the next write before reporting `flushed`, so that the disk works while the member handles the report.
       if (group.lastZxid !== null) this.durable = group.lastZxid;
       this.pump();
       if (group.lastZxid !== null) this.options.report({ type: 'flushed', zxid: group.lastZxid });
@@ -311,7 +308,7 @@ export class LogStore {
 
   private async becomeCurrent(name: string): Promise<LogFile> {
     const file = await this.next;
-    // Recovery leaves no file with this name, so an existing one contains unknown records.
+    // Never overwrite a log. Recovery leaves no file with this name, so an existing one holds unknown records.
     if (fs.existsSync(name)) throw Object.assign(new Error('the file exists already'), { code: 'EEXIST' });
     await rename(path.join(this.options.logDirectory, NEXT_LOG_NAME), name);
     if (this.options.forceSync) await syncDirectory(this.options.logDirectory);
@@ -321,7 +318,7 @@ export class LogStore {
 
   private prepareNext(): Promise<LogFile> {
     const next = LogFile.prepare(this.options.logDirectory, this.options);
-    // The failure is reported when the file is needed.
+    // Avoid an unhandled rejection. A failure is reported when `becomeCurrent` awaits the file.
     next.catch(() => {});
     return next;
   }

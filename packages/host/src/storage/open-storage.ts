@@ -18,25 +18,25 @@ export interface StorageOptions {
   readonly trustEmptySnapshot: boolean;
   /** Default true. */
   readonly forceSync?: boolean;
-  /** See DataTree. Random for each start by default. */
+  /** Seed of the tree's name hashes; see DataTree. Default: random for each start. */
   readonly hashSeed?: number;
-  /** True for a member of an ensemble. */
+  /** Whether to keep the acceptedEpoch and currentEpoch files; true for a member of an ensemble. */
   readonly hasEpochs?: boolean;
   /** Stores the configuration of the ensemble. Must not reject. */
   readonly storeConfiguration?: LogStoreOptions['storeConfiguration'];
-  /** Never called before `openStorage` has returned, nor within `execute`. */
+  /** Receives the results of disk operations. Never called before `openStorage` returns, nor from within `execute`. */
   readonly report: (report: DiskReport) => void;
   /** Called with the time that each group of records took to become durable, ms. */
   readonly synced?: (elapsedMs: number, bytes: number) => void;
 }
 
-/** A member's recovered state, and the store for its disk orders. */
+/** A member's recovered state, and the store that executes its disk operations. */
 export interface Storage {
   readonly recovered: Recovered;
   /** Null for a standalone member. */
   readonly epochs: Epochs | null;
   readonly store: LogStore;
-  /** Finishes all orders, closes the files and releases the lock. */
+  /** Finishes all queued disk operations, closes the files and releases the lock. */
   close(): Promise<void>;
 }
 

@@ -6,8 +6,8 @@ import { syncDirectory } from './sync-directory.ts';
 import { isSealed } from './verify-snapshot.ts';
 
 /**
- * Deletes the files that autopurge may delete; see planPurge. Counts a snapshot as kept only after checking
- * its seal. Returns the names of the deleted files. Throws errors of the file system.
+ * Deletes the files that autopurge may delete; see planPurge. Counts a snapshot as kept only after checking its
+ * checksum. Returns the names of the deleted files. Throws errors of the file system.
  */
 export async function purgeDirectory(folders: StorageFolders, retain: number): Promise<string[]> {
   const { snapshotDirectory, logDirectory } = folders;
@@ -20,7 +20,7 @@ export async function purgeDirectory(folders: StorageFolders, retain: number): P
     if (isSound) verified.add(name);
   }
   const plan = planPurge(snapshots, await readdir(logDirectory), verified, wanted);
-  // Logs first: a snapshot may be the only evidence of a gap in a log.
+  // Delete logs before snapshots: a snapshot may be the only evidence of a gap in a log.
   for (const name of plan.logs) await rm(path.join(logDirectory, name), { force: true });
   if (plan.logs.length > 0) await syncDirectory(logDirectory);
   for (const name of plan.snapshots) await rm(path.join(snapshotDirectory, name), { force: true });

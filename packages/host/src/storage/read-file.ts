@@ -44,7 +44,7 @@ async function readSnappy(file: string, visit: Visit): Promise<void> {
   unpacker.finish();
 }
 
-/** Fails if the file's own checksum is wrong. */
+/** Decompresses a gzip file in chunks. Rejects if the gzip checksum is wrong. */
 async function readGzip(file: string, visit: Visit): Promise<void> {
   const source = createReadStream(file);
   const unpacked = createGunzip({ chunkSize: CHUNK_BYTES });

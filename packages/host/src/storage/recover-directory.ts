@@ -23,9 +23,9 @@ export interface RecoverOptions {
    * (snapshot.trust.empty).
    */
   readonly trustEmptySnapshot: boolean;
-  /** See DataTree. */
+  /** Seed of the tree's name hashes; see DataTree. */
   readonly hashSeed?: number;
-  /** Skip later transactions, to see what a truncation would leave. `logs` is not usable then. */
+  /** Stop replaying after this zxid, to preview a truncation. `Recovered.logs` is not usable then. */
   readonly until?: Zxid;
 }
 
@@ -37,7 +37,7 @@ interface RecoveredLog extends LogFileEnd {
 /** State of a member as recovered from its files. */
 export interface Recovered {
   readonly tree: DataTree;
-  /** Timeouts in ms. */
+  /** Timeout of each open session, in ms. */
   readonly sessions: Map<SessionId, number>;
   readonly lastZxid: Zxid;
   /** The first transaction that was skipped because of `until`. */
@@ -46,9 +46,9 @@ export interface Recovered {
   readonly replayed: number;
   /** File name of the snapshot; null if there was none. */
   readonly snapshot: string | null;
-  /** Point at which to cut the directory before the first write, see Replacement; usually null. */
+  /** Zxid to truncate to before the first write, if a SNAP sync was interrupted (see Replacement); usually null. */
   readonly cutAt: Zxid | null;
-  /** Oldest first. */
+  /** The log files that were read, oldest first. */
   readonly logs: readonly RecoveredLog[];
   /** Messages for the operator: skipped snapshots, removed incomplete writes. */
   readonly notes: readonly string[];

@@ -7,13 +7,13 @@ import { codeOf } from './storage-error.ts';
 import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
-/** Resolves when the note and the names of all files in the directory are durable. */
+/** Writes the marker file of a `Replacement` (a leader's snapshot replaces our history) and syncs the directory. */
 export async function noteReplacement(directory: string, replacement: Replacement): Promise<void> {
   await writeSynced(path.join(directory, REPLACEMENT_NAME), replacementText(replacement));
   await syncDirectory(directory);
 }
 
-/** Reads the note; see unfinishedCut. Throws errors of the file system. */
+/** Reads the marker file and returns the zxid of an unfinished truncation, or null. Throws file system errors. */
 export async function readUnfinishedCut(folders: StorageFolders): Promise<Zxid | null> {
   const { snapshotDirectory, logDirectory } = folders;
   const text = await readNote(path.join(snapshotDirectory, REPLACEMENT_NAME));
@@ -22,9 +22,7 @@ export async function readUnfinishedCut(folders: StorageFolders): Promise<Zxid |
   return unfinishedCut([...names], text);
 }
 
-/**
- * Call when the cut is durable. Resolves when the note is durably deleted; do not log anything before that.
- */
+/** Durably deletes the marker file. Call once the truncation is durable, and log no transaction until this resolves. */
 export async function forgetReplacement(directory: string): Promise<void> {
   await rm(path.join(directory, REPLACEMENT_NAME), { force: true });
   await syncDirectory(directory);

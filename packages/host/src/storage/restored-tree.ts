@@ -25,7 +25,7 @@ import { writeTree } from './write-tree.ts';
 
 const TREE_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}restored`;
 const NOTE_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}restored-zxid`;
-/** Folder for the files of a replaced tree, named after the zxid that follows them. */
+/** Prefix of the folder that keeps the data files from before a restore. The restored snapshot's zxid follows it. */
 const ASIDE_PREFIX = 'before-restore-';
 
 /** Writes a tree that is to replace the one in use. The server may serve meanwhile. */
@@ -36,12 +36,12 @@ export async function storeRestored(
   await writeTree(path.join(snapshotDirectory, TREE_NAME), state);
 }
 
-/** Deletes the stored tree, if it was not adopted. */
+/** Deletes the temporary file of `storeRestored`, unless `adoptRestored` has renamed it. */
 export async function discardRestored({ snapshotDirectory }: StorageFolders): Promise<void> {
   await rm(path.join(snapshotDirectory, TREE_NAME), { force: true });
 }
 
-/** Makes the stored tree the newest snapshot. `zxid` must be later than everything on disk. */
+/** Makes the file of `storeRestored` the newest snapshot. `zxid` must be later than everything on disk. */
 export async function adoptRestored({ snapshotDirectory }: StorageFolders, zxid: Zxid): Promise<void> {
   await writeSynced(path.join(snapshotDirectory, NOTE_NAME), zxid.toString(16));
   await syncDirectory(snapshotDirectory);
@@ -50,7 +50,7 @@ export async function adoptRestored({ snapshotDirectory }: StorageFolders, zxid:
 }
 
 /**
- * Moves the files from before a restored tree aside. Call before the directory is read.
+ * After a restore, moves the older snapshots and logs to a backup folder. Call before the directory is read.
  *
  * @throws DiskError
  */

@@ -23,7 +23,7 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
   const { snapshotDirectory, logDirectory } = folders;
   const { cutAt } = recovered;
   try {
-    // Do this before deleting temporary files, which show that a tree has not been renamed yet.
+    // Delete the replacement marker before the temporary files, which prove that its snapshot was never renamed.
     if (cutAt === null) await forgetReplacement(snapshotDirectory);
     for (const directory of new Set([snapshotDirectory, logDirectory])) {
       for (const name of await readdir(directory)) {

@@ -32,7 +32,7 @@ export class SnapshotStore {
   private draft: Draft | null = null;
   private tail: Promise<void> = Promise.resolve();
 
-  /** `beforeNaming` resolves when a snapshot with this zxid may get its name. */
+  /** `beforeNaming` is awaited before a snapshot is renamed to its final name. */
   constructor(
     directory: string,
     report: (report: DiskReport) => void,

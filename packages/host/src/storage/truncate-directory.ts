@@ -25,7 +25,7 @@ export async function truncateDirectory(
   await syncDirectory(snapshotDirectory);
   for (const name of plan.logs) {
     await rm(path.join(logDirectory, name));
-    // Otherwise a crash could remove an older log and keep a newer one.
+    // Sync after each deletion; otherwise a crash could remove an older log and keep a newer one.
     await syncDirectory(logDirectory);
   }
   if (plan.cut !== null) {

@@ -5,8 +5,8 @@ import { readUnpacked } from './read-file.ts';
 const SEAL_BYTES = 13;
 
 /**
- * True if the last seal matches the file. Each seal covers everything before it, so the last one covers the
- * whole file. Does not load the snapshot.
+ * True if a snapshot's last seal (checksum) matches its content. Each seal covers everything before it, so the last one
+ * covers the whole file. Does not load the snapshot.
  */
 export async function isSealed(file: string): Promise<boolean> {
   let sum = 1;

@@ -1,9 +1,6 @@
 import type { MemberEvent } from '../server/event-feed.ts';
 
-/**
- * Most commits to report individually per batch. Of the others only the last is reported, which shows the
- * progress.
- */
+/** Maximum number of commit events per batch. Beyond it, only the latest commit is added, to show the progress. */
 const COMMITS_MAX = 20;
 
 /**

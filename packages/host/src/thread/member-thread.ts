@@ -106,12 +106,12 @@ export class MemberThread {
     };
   }
 
-  /** Prevents this member from dialling exactly these others. */
+  /** Replaces the set of members that this one must not connect to. */
   async cutFrom(sids: readonly number[]): Promise<void> {
     await this.call('cutFrom', sids);
   }
 
-  /** Asks this member, if it leads, to hand over to this voter, or to any in sync. */
+  /** If this member leads, asks it to hand leadership to voter `to`, or to any synced voter if `to` is null. */
   async handOver(to: number | null): Promise<void> {
     await this.call('handOver', to);
   }
@@ -154,7 +154,7 @@ export class MemberThread {
   }
 
   private wantEvents(): void {
-    // A thread that has ended sends no events anyway.
+    // Ignore the rejection if the thread has ended: it sends no events anyway.
     this.call('wantEvents', this.listeners.size > 0).catch(() => {});
   }
 

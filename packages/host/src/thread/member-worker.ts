@@ -46,7 +46,7 @@ function eventSender(): EventListener {
   };
 }
 
-/** @returns a function that stops it */
+/** Periodically sends the message counts per learner to the parent thread. Returns a function that stops the timer. */
 function sendTraffic(server: RunningServer): () => void {
   const meter = new TrafficMeter();
   const timer = setInterval(() => {
@@ -56,7 +56,7 @@ function sendTraffic(server: RunningServer): () => void {
   return () => clearInterval(timer);
 }
 
-/** Suspends the thread. It reads, answers and times nothing, but its sockets stay open. */
+/** Blocks the thread: no I/O handlers or timers run, but its sockets stay open. */
 function standStill(forMs: number | null): void {
   Atomics.wait(gateWord, 0, 1, forMs ?? Number.POSITIVE_INFINITY);
   Atomics.store(gateWord, 0, 0);

@@ -31,7 +31,7 @@ export interface Calls {
   wantTraffic: { argument: boolean; answer: null };
   /** Sets the members that this one must not reach. */
   cutFrom: { argument: readonly number[]; answer: null };
-  /** Asks this member, if it leads, to hand over to a voter, or to any if null. */
+  /** If this member leads, asks it to hand leadership to the given voter, or to any voter if null. */
   handOver: { argument: number | null; answer: null };
   /** Suspends the thread for a time in ms, or until it is resumed if null. The answer is sent just before. */
   pause: { argument: number | null; answer: null };
@@ -64,7 +64,7 @@ export type ThreadMessage =
       readonly reason: Reason;
     }
   | { readonly type: 'answer'; readonly id: number; readonly value: Calls[CallName]['answer'] }
-  /** `atMs` uses the machine's clock. */
+  /** A batch of timeline events. Their `atMs` uses the monotonic clock that all threads share. */
   | { readonly type: 'events'; readonly events: readonly MemberEvent[] }
   /** Message counts between a leader and its learners since the last message. */
   | { readonly type: 'traffic'; readonly learners: readonly LearnerTraffic[] }

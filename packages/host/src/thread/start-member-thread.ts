@@ -5,7 +5,7 @@ import type { ServerOptions } from '../server/start-server.ts';
 import { MemberThread, onThisClock } from './member-thread.ts';
 import type { ThreadMessage, ThreadStart } from './messages.ts';
 
-/** Always the compiled file, because a thread needs plain JavaScript. */
+/** Entry point of the worker. Always the compiled file, because a worker thread needs plain JavaScript. */
 const WORKER_FILE = new URL('../../dist/thread/member-worker.js', import.meta.url);
 
 /**

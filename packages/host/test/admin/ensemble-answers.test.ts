@@ -26,7 +26,7 @@ it('the AdminServer of each member names the leader, the voters and the observer
     expect(Object.keys(voters as object)).toEqual(['1', '2']);
     expect(await ask(sid, 'zabstate')).toMatchObject({ myid: sid, voting: sid !== 3, zabstate: 'broadcast' });
   }
-  // The fields of Apache 3.9.6.
+  // The expected fields are those that Apache 3.9.6 returns.
   expect(await ask(leader, 'observers')).toMatchObject({
     synced_observers: 1,
     observers: [

@@ -35,7 +35,7 @@ async function client(): Promise<RawClient> {
   return opened;
 }
 
-/** Returns the data of both nodes; null for one that does not exist. */
+/** Returns the data of /kept and /later; null for a node that does not exist. */
 async function nodes(): Promise<(string | null)[]> {
   const reader = await client();
   return [await reader.get('/kept'), await reader.get('/later')];

@@ -11,7 +11,7 @@ import { KeyStores } from '../../src/config/key-store.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'key-store-'));
 const at = (name: string) => join(folder, name);
-/** Made by keytool: an expired certificate, one of an authority, and that authority as a trusted one. */
+/** Path of a store made by keytool, with an expired certificate, a CA-signed one, and that CA as a trusted entry. */
 const made = (name: string) => fileURLToPath(new URL(`key-stores/${name}`, import.meta.url));
 
 beforeAll(() => {

@@ -61,7 +61,7 @@ alerts:
   rules: default
 `;
 
-/** The whole file with one part of it replaced. */
+/** Returns the complete sample configuration with `from` replaced by `to`. */
 function changed(from: string, to: string): string {
   expect(WHOLE).toContain(from);
   return WHOLE.replace(from, to);

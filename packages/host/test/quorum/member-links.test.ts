@@ -18,7 +18,7 @@ afterEach(() => {
   for (const { links } of opened.splice(0)) links.close();
 });
 
-/** Sends a word and expects the same one. */
+/** Creates a connection setup step that sends `word` and expects the peer to send the same text. */
 function exchange(word: string, seen: MemberEnd[] = []): SocketStep {
   return async (stream: Duplex, end: MemberEnd) => {
     seen.push(end);

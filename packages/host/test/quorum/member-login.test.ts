@@ -37,7 +37,7 @@ afterEach(() => {
   for (const { links } of opened.splice(0)) links.close();
 });
 
-/** Connects, greets and sends a message at once, as an elector does. */
+/** Connects, sends the greeting and then a message without waiting, as a member does during an election. */
 async function meet(
   dialler: QuorumSaslConfig | null,
   acceptor: QuorumSaslConfig | null,

@@ -64,7 +64,7 @@ async function openLinks(
 async function expectExchange(one: LinksFixture, two: LinksFixture): Promise<void> {
   one.dial(-1, two);
   await vi.waitFor(() => expect(one.types()).toContain('linkOpened'), UNTIL);
-  // Longer than a TLS record, and followed at once by the end of the link.
+  // The message is longer than one TLS record, and the link is closed right after it is sent.
   const text = 'vote'.repeat(50_000);
   one.send(-1, text);
   one.hangUp(-1);

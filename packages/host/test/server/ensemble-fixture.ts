@@ -8,7 +8,7 @@ import type { RunningServer } from '../../src/server/running-server.ts';
 import { startServer } from '../../src/server/start-server.ts';
 import { RawClient } from './raw-client.ts';
 
-/** Longer than any busy machine needs, and shorter than the limit of a test, whose error would not show the log. */
+/** Wait timeout. Long enough for a busy machine, but below the test timeout, whose error would not show the log. */
 const PATIENCE_MS = 120_000;
 
 /** Members of one ensemble in this process, each with its own sockets and files. */

@@ -164,7 +164,7 @@ describe('truncating the log', () => {
     const before = dataFiles(directory);
     expect((await truncate(session, makeZxid(2, 7))).recovered.lastZxid).toBe(makeZxid(2, 11));
     expect(dataFiles(directory)).toEqual(before);
-    // This cut succeeds: snapshot.0 and log.1 still contain everything up to zxid 2.
+    // This truncation succeeds: snapshot.0 and log.1 still contain everything up to zxid 2.
     expect((await truncate(session, 2)).recovered.lastZxid).toBe(2);
     await session.storage.close();
   });

@@ -48,7 +48,7 @@ export function entryOf(zxid: number, bytes = 10): Uint8Array {
   return writer.copy();
 }
 
-/** Collects reports and lets a test wait for one of them. */
+/** Collects the results of disk operations and lets a test wait for one of them. */
 export class Reports {
   readonly all: DiskReport[] = [];
   private waiting: (() => void)[] = [];

@@ -3,15 +3,13 @@ import type { LeaderPhase } from '../quorum-view.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 import type { Notification } from './notification.ts';
 
-/**
- * A leader gives up after a quorum was out of reach for this long, ms. Its followers may still be connecting.
- */
+/** Grace period before a leader without a possible quorum gives up, ms, because followers may still be connecting. */
 const GRACE_MS = 1000;
 
-/** How often to ask voters that have neither connected nor refused which leader they support, ms. */
+/** Interval for polling the votes of voters that have not connected to this leader, ms. */
 const ASK_EVERY_MS = 500;
 
-/** The leader that is judged. */
+/** The parts of the local leader that `Dissent` uses. */
 interface Leading {
   readonly phase: LeaderPhase;
   traffic(): readonly { readonly sid: number }[];
@@ -29,16 +27,15 @@ interface Ended {
 }
 
 /**
- * Tracks which leader the other members support. Without this, an elected leader that a quorum no longer
- * supports, because a better vote arrived a moment later, would wait for the whole initLimit.
+ * Tracks which leader the other members support. An elected leader can lose its quorum to a better vote that arrives
+ * a moment later; without this class it would wait for the whole initLimit.
  *
- * Example with five voters: 1 to 4 elect 4, then 5 appears with a better vote and 1 to 3 follow it. 4 learns
- * that here and gives up.
+ * Example with five voters: 1 to 4 elect 4, then 5 appears with a better vote and 1 to 3 follow it. 4 detects that
+ * here and gives up.
  *
- * A lost link may have lost a vote, and a member with a leader does not announce it by itself. So until a
- * quorum has connected, this repeats our winning vote to the missing voters: a member with a leader answers
- * with it, a member that is behind adopts our round (FastLeaderElection does both), and a member that was cut
- * off hears from us again.
+ * A vote can be lost when a link breaks, and a member that has a leader names it only when asked. So until a quorum
+ * has connected, we resend our winning vote to the missing voters: a member with a leader replies with that leader, a
+ * member in an older round adopts ours (FastLeaderElection does both), and a partitioned member hears from us again.
  *
  * Giving up is safe: a leader without a quorum in its epoch has not promised anything to anyone.
  */
@@ -92,9 +89,9 @@ export class Dissent {
   }
 
   /**
-   * True if no quorum has been possible for a while. Before a quorum has connected, a reachable voter that
-   * named no other leader may still be connecting. Afterwards, a voter that disconnected has started a new
-   * election.
+   * True if no quorum has been possible for `GRACE_MS`. Until a quorum has connected, reachable voters that support
+   * no other leader count, because they may still connect. Afterwards only connected voters count, because one that
+   * disconnected has started a new election.
    */
   private isHopeless(learners: ReadonlySet<number>, hasQuorumCome: boolean, nowMs: number): boolean {
     const { self } = this;

@@ -48,10 +48,10 @@ export function readNotification(bytes: Uint8Array): Notification {
   const leader = reader.i64();
   const zxid = reader.i64() as Zxid;
   const round = reader.i64();
-  // If we adopted it, we could not count up any more.
+  // Reject a round so large that we could not keep incrementing it after adopting it.
   if (round > ROUND_MAX) throw new JuteError('malformed', `round ${round}`, 20);
   const peerEpoch = bytes.length === BYTES_WITHOUT_PEER_EPOCH ? Math.floor(zxid / TWO_32) : reader.i64();
-  // No later epoch could follow it, and no vote could beat it.
+  // Reject an epoch that is too large: no later epoch could follow it, and no vote could beat it.
   if (peerEpoch >= 0 && !isEpoch(peerEpoch)) throw new JuteError('malformed', `epoch ${peerEpoch}`, 28);
   const version = bytes.length <= BYTES_WITHOUT_VERSION ? 0 : reader.i32();
   const config = version > 1 ? reader.string() : '';

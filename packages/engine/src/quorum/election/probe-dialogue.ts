@@ -9,8 +9,8 @@ import {
 } from './notification.ts';
 
 /**
- * First value of a greeting with one address, where old versions sent a sid. Source: Apache's
- * QuorumCnxManager.
+ * Protocol version that starts an election port handshake with one address; old servers sent their sid here. Source:
+ * Apache's QuorumCnxManager.
  */
 const ONE_ADDRESS = -65536;
 const LENGTH_BYTES = 4;
@@ -34,7 +34,7 @@ const FILLER_BYTES = 4;
  * nothing.
  */
 export class ProbeDialogue {
-  /** First bytes to send. */
+  /** Handshake to send first on a new connection to the election port. */
   readonly greeting: Uint8Array;
   private asked: Uint8Array;
   private config = '';

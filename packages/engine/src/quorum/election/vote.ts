@@ -3,15 +3,15 @@ import type { Zxid } from '@vivarium/jute';
 /** The leader that a member supports, with the values that decide between candidates. */
 export interface Vote {
   readonly leader: number;
-  /** Last logged zxid of that leader. */
+  /** Last logged zxid of the proposed leader. */
   readonly zxid: Zxid;
-  /** currentEpoch of that leader or, once it leads, the epoch that it established. */
+  /** currentEpoch of the proposed leader or, once it leads, the epoch that it established. */
   readonly peerEpoch: number;
 }
 
 /**
- * Marks the vote of a member that may not vote: Java's smallest long. As a power of two it is exact as a
- * number.
+ * Placeholder in the vote of a member that may not vote: Java's Long.MIN_VALUE. It is a power of two, so a JavaScript
+ * number holds it exactly.
  */
 export const NEVER = -(2 ** 63);
 

@@ -1,6 +1,6 @@
 import type { StandingFault } from '@vivarium/timeline';
 
-/** Returns one sentence for the operator: what is wrong and what would be right. */
+/** Describes a configuration problem in one sentence for the operator. */
 export function faultSentence(fault: StandingFault): string {
   switch (fault.kind) {
     case 'evenVoters':

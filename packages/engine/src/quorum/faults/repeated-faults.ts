@@ -1,6 +1,6 @@
 import type { StandingFault } from '@vivarium/timeline';
 
-/** Most faults of one kind. Only made-up ids and addresses could exceed this. */
+/** Maximum number of faults of one kind. Only forged ids and addresses could exceed this. */
 const FAULTS_MAX = 64;
 
 interface Report<Fault> {
@@ -9,13 +9,16 @@ interface Report<Fault> {
   readonly fault: Fault;
 }
 
-/** Faults that count after several reports, each soon after the last one, until no more come. */
+/**
+ * Filters out transient faults. A fault becomes active after `least` reports that are at most `spanMs` apart, and
+ * expires `spanMs` after the last report.
+ */
 export class RepeatedFaults<Key, Fault extends StandingFault> {
   private readonly least: number;
   private readonly spanMs: number;
   private readonly reports = new Map<Key, Report<Fault>>();
 
-  /** @param least number of reports from which a fault counts */
+  /** @param least number of reports that make a fault active */
   constructor(least: number, spanMs: number) {
     this.least = least;
     this.spanMs = spanMs;
@@ -25,13 +28,13 @@ export class RepeatedFaults<Key, Fault extends StandingFault> {
     return [...this.reports.values()].filter(({ count }) => count >= this.least).map(({ fault }) => fault);
   }
 
-  /** Returns a fault if it counts. */
+  /** Returns the fault with this key if it is active. */
   get(key: Key): Fault | undefined {
     const known = this.reports.get(key);
     return known !== undefined && known.count >= this.least ? known.fault : undefined;
   }
 
-  /** `isCertain` means that one report is enough. */
+  /** Counts one occurrence of a fault. With `isCertain`, the fault becomes active at once. */
   report(key: Key, fault: Fault, nowMs: number, isCertain = false): void {
     const known = this.reports.get(key);
     if (known === undefined && this.reports.size >= FAULTS_MAX) return;
@@ -44,7 +47,7 @@ export class RepeatedFaults<Key, Fault extends StandingFault> {
     this.reports.delete(key);
   }
 
-  /** Forgets what was not reported again; returns whether there was any. */
+  /** Removes expired faults; returns true if there were any. */
   tick(nowMs: number): boolean {
     const before = this.reports.size;
     for (const [key, { lastMs }] of this.reports) if (nowMs - lastMs > this.spanMs) this.reports.delete(key);

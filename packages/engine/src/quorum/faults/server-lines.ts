@@ -46,8 +46,8 @@ function isSame(one: ServerLine, other: ServerLine): boolean {
 }
 
 /**
- * A machine can have several names, and may use a wildcard address for itself. Only report hosts that cannot
- * be the same.
+ * False only if two host strings clearly name different machines. Lenient, because a machine can have several names and
+ * may use a wildcard address for itself.
  */
 function mayBeSameHost(one: string, other: string): boolean {
   if (one === other || EVERYWHERE.has(one) || EVERYWHERE.has(other)) return true;

@@ -3,18 +3,18 @@ import type { Membership } from '../membership.ts';
 import { RepeatedFaults } from './repeated-faults.ts';
 import { firstDifference } from './server-lines.ts';
 
-/** Most members whose server lists are stored. Only made-up server ids could exceed this. */
+/** Maximum number of members whose server lists are stored. Only forged server ids could exceed this. */
 const LISTS_MAX = 64;
-/** Longest accepted server list. A longer one is not real. */
+/** Maximum length of a server list; no real list is longer. */
 const LIST_CHARS_MAX = 64 * 1024;
-/** A server id counts as used twice after this many claims while another link with the same id is open. */
+/** Report a duplicate server id once this many links have claimed it while another link with that id was open. */
 const CLAIMS = 3;
-/** Longest time between two such claims. This long after the last one, the fault counts as resolved. */
+/** Window for counting duplicate uses of a server id. The fault clears this long after the last duplicate. */
 const CLAIM_SPAN_MS = 30_000;
 
-/** A member counts as refused after this many failures without a success in between. */
+/** Number of consecutive certificate or login failures with a member after which a fault is reported. */
 const REFUSALS = 2;
-/** This long after the last failure, the fault counts as resolved. Members try again at least once a minute. */
+/** A certificate or login fault clears this long after the last failure. Members retry at least once a minute. */
 const REFUSAL_SPAN_MS = 150_000;
 
 type FaultOf<Kind extends StandingFault['kind']> = StandingFault & { readonly kind: Kind };
@@ -39,7 +39,7 @@ export class StandingFaults {
     this.standing = this.even;
   }
 
-  /** Checks everything again with a new configuration. */
+  /** Re-checks the voter count and the other members' server lists against a new configuration. */
   reconfigured(membership: Membership): void {
     this.membership = membership;
     this.even = evenVoters(membership);
@@ -66,12 +66,12 @@ export class StandingFaults {
     if (fault !== null || (known !== undefined && known.fault !== null)) this.settle();
   }
 
-  /** Call when someone claims the id of this server or of a member with an open link. */
+  /** Call when a new connection presents our own server id, or that of a member that is already connected. */
   claimed(sid: number, address: string | null, nowMs: number): void {
     if (!this.membership.members.has(sid)) return;
-    // Both servers claim the id in turn. Keep the first address.
+    // Two servers with the same id connect alternately. Keep the address reported first, so that the fault is stable.
     const fault = this.twice.get(sid) ?? ({ kind: 'sidTwice', sid, address } as const);
-    // One claim to our own server id is already a conflict; other ids need several.
+    // One connection that presents our own server id proves a duplicate; other ids must be reported several times.
     this.twice.report(sid, fault, nowMs, sid === this.self);
     this.settle();
   }
@@ -94,7 +94,7 @@ export class StandingFaults {
   }
 
   private compared(sid: number, text: string): StandingFault | null {
-    // A server that has yet to join a dynamic ensemble, or has left it, has a list of its own.
+    // Skip servers outside a dynamic ensemble: before joining or after leaving, their lists are expected to differ.
     if (this.membership.version > 0 && !this.membership.members.has(sid)) return null;
     const difference = firstDifference(this.membership, text);
     return difference === null ? null : { kind: 'listsDiffer', by: sid, ...difference };

@@ -11,31 +11,31 @@ import type { MemberAddress, Membership } from '../membership.ts';
 import { Carry } from './carry.ts';
 
 /**
- * First value of a greeting with one or with several addresses. Negative, because very old versions sent
- * their sid here.
+ * Protocol versions that start an election port handshake with one or with several addresses. They are negative because
+ * very old servers sent their sid here.
  */
 const ONE_ADDRESS = -65536;
 const SEVERAL_ADDRESSES = -65535;
 /** Longest address text. Source: Apache's QuorumCnxManager. */
 const ADDRESS_BYTES_MAX = 2048;
 const LENGTH_BYTES = 4;
-/** Most links whose other end has not identified itself. One more closes the oldest. */
+/** Maximum number of links whose other end has not identified itself. Above this the oldest is closed. */
 const NAMELESS_LINKS_MAX = 64;
-/** After this silence a link may be dead, so a new greeting replaces it. */
+/** A connection that was idle this long may be dead, so a new handshake from the same member replaces it. */
 const STALE_MS = 500;
 /** Redial a link that was silent this long during an election; TCP may take much longer to retransmit. */
 const SILENT_MS = 3000;
 /**
- * Time for a member with a larger sid to dial back. After that we greet it again: our greeting may have
- * reached a server that was about to stop.
+ * How long to wait for a member with a larger sid to connect back. After that we repeat our handshake, because the
+ * first one may have reached a server that was about to stop.
  */
 const DIAL_BACK_MS = 30;
-/** Most sids outside the configuration that are remembered. One more removes the oldest. */
+/** Maximum number of remembered sids outside the configuration. Above this the oldest is evicted. */
 const STRANGERS_MAX = 256;
 
 interface ElectionLink {
   readonly link: LinkId;
-  /** Known at once if we dialled, otherwise from the greeting. */
+  /** Server id of the other end; null on an incoming connection until its handshake arrives. */
   sid: number | null;
   readonly dialled: boolean;
   open: boolean;
@@ -51,7 +51,7 @@ interface Address {
   readonly port: number;
 }
 
-/** The members, and the address of this one. */
+/** Addresses of all ensemble members, and this server's own address. */
 type Known = Pick<Membership, 'members'> & { readonly own: MemberAddress | undefined };
 
 export interface ElectionLinkPorts {
@@ -60,7 +60,7 @@ export interface ElectionLinkPorts {
   dial(host: string, port: number): LinkId;
   send(link: LinkId, bytes: Uint8Array): void;
   close(link: LinkId, reason: Reason): void;
-  /** Called when someone claims the sid of this server or of a member with an open link. */
+  /** Called when a new connection presents our own server id, or that of a member that is already connected. */
   claimed(sid: number, address: string | null): void;
   received(sid: number, notification: Notification): void;
 }
@@ -80,9 +80,9 @@ export class ElectionLinks {
   /** The newest message for each member, and whether it was sent. */
   private readonly latest = new Map<number, { readonly bytes: Uint8Array; sent: boolean }>();
   private readonly refusing = new Set<number>();
-  /** The round in which a member was last redialled. */
+  /** Election round in which each member was last redialled, by sid. */
   private readonly redialled = new Map<number, number>();
-  /** Members with a larger sid that we greeted, and when. They have to dial back. */
+  /** When we last sent our handshake to each member with a larger sid, which then has to connect back. */
   private readonly told = new Map<number, number>();
   /** Addresses of members outside the configuration that contacted us; null if unknown. */
   private readonly strangers = new Map<number, Address | null>();
@@ -103,7 +103,7 @@ export class ElectionLinks {
     } else this.dial(sid);
   }
 
-  /** True if a message was sent, so that dialling everybody again would not help. */
+  /** True unless all queued notifications are still unsent. Only in that case is it worth redialling every member. */
   haveDelivered(): boolean {
     return this.latest.size === 0 || [...this.latest.values()].some((each) => each.sent);
   }
@@ -158,7 +158,7 @@ export class ElectionLinks {
     this.refusing.delete(each.sid);
     this.ports.send(link, this.greeting());
     if (each.sid > this.self) {
-      // The member with the larger sid has to dial. It knows now that we are here.
+      // The member with the larger sid has to dial. Close the link; our greeting makes that member dial back.
       this.told.set(each.sid, this.ports.nowMs());
       this.drop(each, { code: 'largerSidDials' });
       return;
@@ -166,7 +166,7 @@ export class ElectionLinks {
     this.establish(each, each.sid);
   }
 
-  /** Call when a link is closed. Returns the member's sid if it was the link in use. */
+  /** Call when a link is closed. Returns the remote sid if this was the active link to that member, otherwise null. */
   closed(link: LinkId, refused: boolean): number | null {
     const each = this.links.get(link);
     if (each === undefined) return null;
@@ -228,7 +228,7 @@ export class ElectionLinks {
     return writer.copy();
   }
 
-  /** Returns false if the greeting is incomplete or the link is not to be used. */
+  /** Parses the handshake of an incoming link. Returns false if it is incomplete or the link is not to be used. */
   private takeGreeting(each: ElectionLink): boolean {
     const reader = new ByteReader(each.carry.view());
     if (reader.remaining() < 8) return false;
@@ -305,7 +305,7 @@ export class ElectionLinks {
     }
   }
 
-  /** Replaces an older link of the same member. First resends the last message, which may be lost. */
+  /** Makes `each` the active link to `sid` and closes older ones. Resends the last message, which may be lost. */
   private establish(each: ElectionLink, sid: number): void {
     const older = this.bySid.get(sid);
     if (older !== undefined && older !== each) this.noteClaim(older, sid, null);

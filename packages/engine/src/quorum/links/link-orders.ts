@@ -5,12 +5,12 @@ import type { LinkOrder } from '../../ports/outbox.ts';
 /** Longest wait for a connection to a leader. Source: Apache's cnxTimeout. */
 const DIAL_TIMEOUT_MS = 5000;
 
-/** The orders of a peer for its links to other members. */
+/** Queues the commands that open and close connections to other members. */
 export class LinkOrders {
   private readonly orders: () => LinkOrder[];
   private nextLink = -1;
 
-  /** `orders` returns the link orders of the current step. */
+  /** `orders` returns the queue of network commands in the current outbox. */
   constructor(orders: () => LinkOrder[]) {
     this.orders = orders;
   }

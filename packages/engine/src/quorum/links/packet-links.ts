@@ -66,7 +66,7 @@ export class PacketLinks {
     }
   }
 
-  /** Returns false if there is nothing to pass on now. */
+  /** Delivers one packet, or snapshot bytes, to the receiver. Returns false if nothing more can be delivered now. */
   private handOn(link: LinkId, stream: PacketStream): boolean {
     const takes = this.receiver.takes(link);
     if (takes === 'nothing') return false;

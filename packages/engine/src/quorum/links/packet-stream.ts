@@ -3,7 +3,7 @@ import { ByteReader, JuteError, type QuorumPacket, quorumPacket } from '@vivariu
 /** Size of a packet without data and authinfo. */
 const FIXED_BYTES = 20;
 const NULL = -1;
-/** Most ids in a forwarded request, and the limit of their total size. */
+/** Limits for the auth identities in a forwarded request: their number and their total size. */
 const AUTHINFO_MAX = 1024;
 const AUTHINFO_BYTES_MAX = 1024 * 1024;
 const FIRST_CAPACITY_BYTES = 4096;
@@ -25,7 +25,7 @@ export class PacketStream {
     this.dataBytesMax = dataBytesMax;
   }
 
-  /** Bytes that are not handled yet. */
+  /** Number of buffered bytes that are not parsed yet. */
   get held(): number {
     return this.end - this.start;
   }

@@ -12,8 +12,8 @@ function weightOf(group: VoterGroup): number {
 }
 
 /**
- * Requires a majority of the groups with a weight above 0, each by more than half of its weight. Source:
- * Apache's QuorumHierarchical.
+ * Hierarchical quorum: needs more than half of the weight in a majority of the groups. Groups with a total weight of 0
+ * are ignored. Source: Apache's QuorumHierarchical.
  */
 export class HierarchicalVerifier implements QuorumVerifier {
   readonly voters: ReadonlySet<number>;

@@ -1,6 +1,6 @@
 import type { QuorumVerifier } from './verifier.ts';
 
-/** Requires a quorum of each of two configurations, as long as the later one is not committed. */
+/** Quorum rule during a reconfig: needs a quorum in both the committed and the proposed configuration. */
 export class JointVerifier implements QuorumVerifier {
   readonly voters: ReadonlySet<number>;
   private readonly current: QuorumVerifier;

@@ -3,20 +3,20 @@ import type { Reason } from '@vivarium/timeline';
 import type { LearnerHandler } from './learner-handler.ts';
 import type { QuorumIdentity } from './role-ports.ts';
 
-/** Most learners that are not voters. */
+/** Maximum number of non-voting learners. */
 const LEARNERS_MAX = 1024;
 
 /** LearnerInfo of servers before 3.5: a server id and a protocol version, without a version of the configuration. */
 const OLD_INFO_BYTES = 12;
 
-/** Reads the greeting of a learner. One from 3.4 has no configuration that could be later than ours. */
+/** Reads a LearnerInfo. A 3.4 learner sends no configuration version and gets 0, which is never newer than ours. */
 export function readLearnerInfo(data: Uint8Array): TypeOf<typeof learnerInfo> {
   const reader = new ByteReader(data);
   if (data.length !== OLD_INFO_BYTES) return learnerInfo.read(reader);
   return { sid: reader.i64(), protocolVersion: reader.i32(), configVersion: 0 };
 }
 
-/** Returns why to reject a learner with this greeting; null to accept it. */
+/** Validates a learner's FOLLOWERINFO or OBSERVERINFO. Returns the reason to reject it, or null to accept it. */
 export function refusalOf(
   { sid, voters, configVersion }: QuorumIdentity,
   info: TypeOf<typeof learnerInfo>,
@@ -25,10 +25,10 @@ export function refusalOf(
   handlers: Iterable<LearnerHandler>,
 ): Reason | null {
   if (info.configVersion > configVersion) return { code: 'laterConfiguration' };
-  // Its acknowledgements would count as those of our own disk.
+  // Reject a learner with our sid, because its acknowledgements would count as our own.
   if (info.sid === sid) return { code: 'learnerHasOurSid' };
   const isVoter = voters.has(info.sid);
-  // A member with an earlier configuration learns from us that it is a voter now.
+  // A voter may connect as an observer only if its configuration is outdated; we then send it the current one.
   if (isVoter && isObserver && info.configVersion >= configVersion)
     return { code: 'voterAsObserver', server: info.sid };
   if (!isEpoch(acceptedEpoch)) return { code: 'badAcceptedEpoch', epoch: acceptedEpoch };

@@ -9,7 +9,7 @@ import { packet } from './packets.ts';
 import type { Proposals } from './proposals.ts';
 import type { RolePorts } from './role-ports.ts';
 
-/** The leader that hands over. */
+/** The parts of `Leader` that a hand-over uses. */
 interface Leading {
   readonly phase: LeaderPhase;
   readonly over: Reason | null;
@@ -22,17 +22,16 @@ interface Leading {
 }
 
 /**
- * An orderly change of the leader. First a successor has to answer a ping, which also proves that it has received
- * everything proposed before. Only then does the leader stop taking writes, and waits until all open proposals are
- * committed.
+ * Graceful leadership transfer. First a successor must answer a ping, which proves that it has received all earlier
+ * proposals. Then the leader stops accepting writes and waits until all outstanding proposals are committed.
  */
 export class HandOver {
-  /** Whether it has begun. If it fails, the leader continues to lead. */
+  /** True while a hand-over is in progress. If it fails, this member stays the leader. */
   isRunning = false;
   private readonly leader: Leading;
-  /** Null until a candidate has answered. */
+  /** The follower chosen as the next leader; null until a candidate has answered its ping. */
   private successor: LearnerHandler | null = null;
-  /** The ping that each candidate has to answer. */
+  /** Sequence number of the ping that each candidate must answer to become the successor. */
   private readonly pings = new Map<LearnerHandler, number>();
   /** When to give up, monotonic ms. */
   private untilMs = 0;
@@ -41,7 +40,7 @@ export class HandOver {
     this.leader = leader;
   }
 
-  /** Begins to hand over to this voter, or to any if `to` is null. Returns an error if none can take over. */
+  /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
   begin(to: number | null, turn: Turn): ErrorCode {
     const { phase, ports, handlers, lastProposed } = this.leader;
     const { sid, voters, times } = ports.identity;
@@ -58,7 +57,7 @@ export class HandOver {
     return ErrorCode.ok;
   }
 
-  /** Continues with leading if time is up or the successor is gone. */
+  /** Aborts the hand-over and resumes writes on timeout or if the successor is gone. */
   tick(turn: Turn): void {
     if (!this.isRunning || (turn.at.monotonicMs < this.untilMs && this.isPossible)) return;
     const { ports, requests } = this.leader;
@@ -70,7 +69,7 @@ export class HandOver {
     requests.takeWaiting(turn);
   }
 
-  /** Continues as far as possible. Learners receive all commits before the name of the next leader. */
+  /** Advances the hand-over if possible. The successor is announced only after all commits have been sent. */
   consider(): void {
     const { over, ports, handlers, requests, proposals, lastCommitted } = this.leader;
     if (!this.isRunning || over !== null) return;
@@ -84,7 +83,7 @@ export class HandOver {
     if (!this.isPossible || proposals.size > 0) return;
     if (successor.acceptsHandOver) {
       const named = handOverPacket(successor.sid, lastCommitted);
-      // The successor first, so that it listens when the others connect.
+      // Notify the successor first, so that it is listening when the others connect.
       const others = [...handlers.values()].filter((each) => each !== successor);
       for (const each of [successor, ...others])
         if (each.phase === 'active' && each.acceptsHandOver) each.send(named);
@@ -106,8 +105,8 @@ export class HandOver {
 }
 
 /**
- * Returns the followers that may lead next. Apache's followers cannot be told whom to follow, so one of them is taken
- * only if no other remains and the user named none: then the one that their election prefers.
+ * Returns the followers that may lead next. Apache's followers do not understand `handOver`, so they are a fallback
+ * if there is no other candidate and the user named none. The fallback is the highest sid, which an election prefers.
  */
 function successorsAmong(
   handlers: Iterable<LearnerHandler>,

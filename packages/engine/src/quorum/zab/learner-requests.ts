@@ -55,7 +55,7 @@ export class LearnerRequests {
     }
   }
 
-  /** Extends the sessions that the answer to a ping lists as used. */
+  /** Restarts the timeout of each session that a learner lists as active in its ping reply. */
   touched(data: Uint8Array | null, turn: Turn): void {
     const reader = new ByteReader(data ?? NO_BYTES);
     while (reader.remaining() > 0) {

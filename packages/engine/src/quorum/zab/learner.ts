@@ -55,26 +55,23 @@ export interface SnapshotSink {
   push(bytes: Uint8Array): Uint8Array | null;
 }
 
-/** Additional callbacks of a learner. */
+/** Callbacks that a learner needs in addition to `RolePorts`. */
 export interface LearnerPorts extends RolePorts {
-  /** The protocol version to send: LEARNER_VERSION if `succeededBy` works. */
+  /** The protocol version to send: LEARNER_VERSION if this learner supports hand-overs (`succeededBy`). */
   readonly learnerVersion: number;
-  /** Starts to receive a whole tree at `zxid`, which replaces ours once it is complete. */
+  /** Starts receiving the leader's snapshot at `zxid`, which replaces our tree once it is complete. */
   receiveSnapshot(zxid: Zxid): SnapshotSink;
   /** Replaces our tree by the received one and makes it durable. */
   installSnapshot(): Ticket;
   readonly change: {
-    /**
-     * Epoch whose leader asked us to go back further than our files allow. That leader has to send its whole
-     * tree.
-     */
+    /** Epoch whose leader sent a TRUNC that reaches further back than our files. We ask that leader for a SNAP. */
     treeWantedIn: number | null;
   };
 }
 
 /**
- * States in which the next step waits for our disk. After receiving a tree, nothing may be logged before the
- * tree is durable.
+ * Phases in which the learner waits for its own disk and handles no packets. In particular, nothing may be logged until
+ * a received snapshot is durable.
  */
 const BUSY: ReadonlySet<LearnerPhase> = new Set(['accepting', 'truncating', 'installing', 'storing']);
 const NO_BYTES = new Uint8Array(0);
@@ -97,11 +94,11 @@ export class Learner {
   private readonly replica: Replica;
   private readonly history: CommittedLog;
   private heardMs: number;
-  /** Disk orders that the next step waits for. */
+  /** Ids of the disk requests that must complete before the learner enters its next phase. */
   private readonly awaited = new Set<Ticket>();
   private ackEpochBody = -1;
   private snapshot: SnapshotSink | null = null;
-  /** Logged proposals without a commit, and those without an acknowledgement, in order. */
+  /** Logged proposals that the leader has not committed yet, and zxids that we have not acknowledged yet. */
   private readonly uncommitted = new Fifo<LoggedEntry>();
   private readonly unacknowledged = new Fifo<Zxid>();
   private flushedTo = NO_ZXID;
@@ -174,7 +171,7 @@ export class Learner {
 
   tick(turn: Turn): void {
     const { tickTimeMs, initLimitTicks, syncLimitTicks } = this.ports.identity.times;
-    // We are waiting for our own disk, not for the leader.
+    // Do not count the time spent waiting for our own disk towards the leader's timeout.
     if (this.isBusy) this.heardMs = turn.at.monotonicMs;
     const isSettled = this.phase === 'waiting' || this.phase === 'serving';
     const ticks = isSettled ? syncLimitTicks : initLimitTicks;
@@ -219,7 +216,7 @@ export class Learner {
     if (this.epoch < accepted) {
       this.giveUp({ code: 'epochTooLow', epoch: this.epoch, accepted });
     } else if (this.epoch === accepted) {
-      // We have accepted this epoch before. Accepting it twice could make one voter count as two.
+      // We have accepted this epoch before. Reply with -1, so that our acceptance is not counted twice.
       this.ackEpochBody = -1;
       this.acknowledgeEpoch();
     } else {
@@ -232,7 +229,7 @@ export class Learner {
   private acknowledgeEpoch(): void {
     const body = new ByteWriter(4);
     body.i32(this.ackEpochBody);
-    // Zxid 0 makes the leader send everything. This leader already learned our real zxid in this epoch.
+    // To force a SNAP, report zxid 0. This leader already learned our real zxid earlier in this epoch.
     const zxid = this.wantsTree ? ZERO_ZXID : this.replica.lastLogged;
     this.send(packet(PacketType.ackEpoch, zxid, body.copy()));
     this.phase = 'choosing';
@@ -273,8 +270,8 @@ export class Learner {
   }
 
   /**
-   * Called after the history was replaced. If the disk could not restore the earlier state, it has cut
-   * nothing, and this learner gives up; Apache's ends its process.
+   * Called after a truncation or snapshot installation. If the earlier state could not be restored, the log is
+   * unchanged and this learner gives up; Apache's learner exits the process in that case.
    */
   private replaced(turn: Turn): void {
     const { lastLogged } = this.replica;
@@ -378,7 +375,7 @@ export class Learner {
     this.phase = 'storing';
     this.announced = data === null ? null : readConfiguration(data);
     if (this.announced !== null) this.ports.reconfiguration?.propose(this.announced);
-    // The disk works in order: first the history and the configuration, then the epoch that says we have them.
+    // Disk writes complete in order, so currentEpoch becomes durable only after the history and the configuration.
     this.awaited.add(this.ports.storeEpoch('current', this.epoch));
   }
 
@@ -395,7 +392,7 @@ export class Learner {
     this.phase = 'serving';
     this.send(packet(PacketType.ack, makeZxid(this.epoch, 0)));
     const { announced } = this;
-    // An Apache leader also announces a configuration that is not committed yet. Wait for its commit.
+    // An Apache leader may send an uncommitted configuration in NEWLEADER. Activate it only if it is committed.
     const isCommitted =
       announced !== null &&
       (counterOf(announced.version as Zxid) === 0 || announced.version <= this.replica.lastApplied);

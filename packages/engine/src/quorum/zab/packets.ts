@@ -15,7 +15,7 @@ export const PROTOCOL_VERSION = 0x10000;
  * every version from 0x10000 on alike.
  */
 export const LEARNER_VERSION = 0x10001;
-/** Follows a snapshot on the wire. */
+/** Marker that a leader sends after the snapshot in a SNAP sync. */
 export const SNAPSHOT_SIGNATURE = 'BenWasHere';
 
 export function packet(type: number, zxid: Zxid, data: Uint8Array | null = null): QuorumPacket {
@@ -35,7 +35,7 @@ export function writePacket(writer: ByteWriter, each: QuorumPacket): void {
 export const UP_TO_DATE = packet(PacketType.upToDate, -1 as Zxid);
 export const SYNC = packet(PacketType.sync, ZERO_ZXID);
 
-/** SNAPSHOT_SIGNATURE as it is sent. */
+/** SNAPSHOT_SIGNATURE encoded as a jute string. */
 export const SNAPSHOT_END = encodedText(SNAPSHOT_SIGNATURE);
 
 function encodedText(text: string): Uint8Array {

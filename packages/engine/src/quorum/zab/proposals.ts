@@ -5,7 +5,7 @@ import type { QuorumVerifier } from '../verifier/verifier.ts';
 
 interface Outstanding extends LoggedEntry {
   readonly proposedMs: number;
-  /** A few server ids at most, so an array is cheaper than a set. */
+  /** Ids of the servers that acknowledged this proposal. There are few, so an array is cheaper than a set. */
   readonly acks: number[];
 }
 
@@ -74,7 +74,7 @@ export class Proposals {
     return first;
   }
 
-  /** Returns the time of the oldest proposal that this member has not acknowledged; null if there is none. */
+  /** Returns when the oldest proposal that server `sid` has not acknowledged was made; null if there is none. */
   oldestWithout(sid: number): number | null {
     for (const each of this.queue) if (!each.acks.includes(sid)) return each.proposedMs;
     return null;

@@ -2,15 +2,15 @@ import type { Zxid } from '@vivarium/jute';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 
-/** A sync that waits until a quorum has answered a ping sent after it. */
+/** A `sync` request that waits until a quorum has answered a ping sent after the request arrived. */
 interface Barrier {
   readonly pings: Map<LearnerHandler, number>;
-  /** Everything up to this zxid has to be committed first. */
+  /** The `sync` is answered only after all transactions up to this zxid are committed. */
   readonly upTo: Zxid;
   readonly reached: () => void;
 }
 
-/** The running syncs of a leader. */
+/** Tracks the `sync` requests that wait for a quorum to confirm that this server still leads. */
 export class SyncBarriers {
   private barriers: Barrier[] = [];
 
@@ -28,7 +28,7 @@ export class SyncBarriers {
     this.barriers.push(barrier);
   }
 
-  /** Also pings a learner that became active, because those pinged earlier may be gone. */
+  /** Pings a newly active learner for each pending `sync`, because the learners pinged earlier may be gone. */
   joined(handler: LearnerHandler, lastProposed: Zxid): void {
     for (const barrier of this.barriers) ask(barrier, handler, lastProposed);
   }

@@ -29,8 +29,8 @@ export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, on
   const max = committed.zxids.at(-1) ?? lastProcessed;
   const isFreshEpoch = counterOf(peer) === 0;
   if (peer > max && !isFreshEpoch) {
-    // The learner may have received its tree at the start of its epoch. It then has nothing older to return
-    // to.
+    // Use TRUNC only within an epoch: a learner that received a snapshot at the start of its epoch has no older state
+    // to roll back to.
     return epochOf(peer) === epochOf(max) ? { type: 'trunc', zxid: max, from: max } : SNAP;
   }
   if (peer >= min && peer <= max) return planFrom(peer, committed.zxids, max);
@@ -55,7 +55,7 @@ function joinHistories(older: readonly Zxid[], newer: readonly Zxid[], max: Zxid
   return last < first && follows(last, first) ? [...older, ...newer] : null;
 }
 
-/** True if no transaction can exist between the two. */
+/** True if `after` directly follows `before`: the next counter, or the first transaction of a later epoch. */
 function follows(before: Zxid, after: Zxid): boolean {
   return after === before + 1 || (epochOf(after) > epochOf(before) && counterOf(after) === 1);
 }
@@ -65,8 +65,7 @@ function planFrom(peer: Zxid, zxids: readonly Zxid[], max: Zxid): SyncPlan {
   let before: Zxid | undefined;
   for (const zxid of zxids) {
     if (zxid > peer) {
-      // The learner cannot cut across the boundary of an epoch, nor where we do not know the previous
-      // transaction.
+      // Use SNAP if TRUNC would cross an epoch boundary, or if we do not know the transaction to truncate to.
       if (before === undefined || epochOf(zxid) !== epochOf(peer)) return SNAP;
       return { type: 'trunc', zxid: before, from: before };
     }
