@@ -52,7 +52,7 @@ function nameFault(path: string, start: number, end: number): string | null {
   return '"." and ".." are not names here. Write the path from the root.';
 }
 
-/** Explains why `path` cannot be deleted below a chroot; null when it can. */
+/** Returns an error message if `path` is "/", which a client with a chroot must not delete; otherwise null. */
 export function rootFault(path: string): string | null {
   return path === '/' ? 'The root cannot be deleted. Name a node below it.' : null;
 }

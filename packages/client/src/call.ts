@@ -3,7 +3,7 @@ import type { Request, RequestShape, WatchRegistration } from './machine/request
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 export interface CallOptions {
-  /** Ends the wait with the signal's reason. A write that was already sent may still be applied. */
+  /** On abort, the call rejects with the signal's reason. A write that was already sent may still be applied. */
   readonly signal?: AbortSignal;
   /** Overrides the client's `requestDeadlineMs`; Infinity for none. */
   readonly deadlineMs?: number;
@@ -28,10 +28,9 @@ export interface CallShape<T> extends RequestShape {
 type Resolve<T> = (value: T | PromiseLike<T>) => void;
 
 /**
- * Settles promises in the order of the calls, but stores only their `resolve` functions: storing `reject` as well would
- * add a tenth to the memory of every outstanding request. A failure is therefore a rejected promise passed to
- * `resolve`, which takes effect a few microtasks later. Successes that follow a failure use the same route until it has
- * taken effect.
+ * Settles promises in call order using only their `resolve` functions, because storing `reject` too would add 10 % to
+ * the memory of each outstanding request. A call fails by resolving to a rejected promise, which takes a few microtasks
+ * longer; successes during that time are wrapped in a promise too, so that they cannot overtake it.
  */
 export class Turn {
   /** Removes the chroot from a server path. */
@@ -96,7 +95,7 @@ export class Call<T = unknown> implements Request {
     return 'request';
   }
 
-  /** Settles the promise. Called once, when the machine returns the request. */
+  /** Settles the promise. Called once, when the connection state machine has finished the request. */
   settle(turn: Turn): void {
     this.detach();
     const { shape, err } = this;
@@ -130,7 +129,7 @@ export class Call<T = unknown> implements Request {
       const words = 'There was no connection within the deadline of the request; it was not sent.';
       return new ZooKeeperError(err, path, false, words);
     }
-    // For a request that was not sent, the machine stores the reason in `body`.
+    // If the server is too old for the request, the state machine does not send it and stores the reason in `body`.
     const reason = err === ErrorCode.unimplemented && typeof this.body === 'string' ? this.body : null;
     return new ZooKeeperError(err, path, local && left, reason);
   }

@@ -1,6 +1,6 @@
 import type { Endpoint } from './machine/host-list.ts';
 
-/** `not-offered`: the server does not support this kind of login. */
+/** Why a login was refused: wrong `credentials`, or the server does not support this kind of login (`not-offered`). */
 export type LoginRefusal = 'credentials' | 'not-offered';
 
 /** Session and server of a live connection. */

@@ -50,7 +50,7 @@ export function formatConnectString({ hosts, chroot }: ConnectString): string {
 
 function split(text: string): { readonly servers: string; readonly chroot: string } {
   let rest = text.replace(INVISIBLE, '').trim();
-  // Remove `zookeeper.connect=…`, as in Kafka's configuration, and quotes.
+  // Strip a leading key such as Kafka's `zookeeper.connect=`, surrounding quotes and trailing separators.
   rest = rest
     .replace(/^[\w.-]+\s*=\s*/, '')
     .replace(/^(["'])(.*)\1$/s, '$2')

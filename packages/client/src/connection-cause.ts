@@ -2,7 +2,7 @@ import type { PeerCertificate } from 'node:tls';
 import { formatEndpoint } from './connect-string.ts';
 import type { Endpoint } from './machine/host-list.ts';
 
-/** Progress of a connection when it ended. */
+/** How far a connection had got when it ended; used to diagnose the failure. */
 export interface Progress {
   readonly server: Endpoint;
   readonly isTls: boolean;
@@ -31,7 +31,7 @@ export type ConnectionFaultCode =
   | 'handshake'
   /** Our own key store or private key cannot be used. */
   | 'own-key'
-  /** Closed before the first answer, as a TLS port does when it receives plain text. */
+  /** The server closed the connection without replying, as a TLS port does when it receives plain text. */
   | 'unanswered'
   | 'closed'
   | 'other';
@@ -74,7 +74,7 @@ export function connectionFault(error: Error | null, progress: Progress): Connec
 
 function tlsFault({ code = '', message, cert }: CodedError, host: string): ConnectionFault | null {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-    // The requested name is the host, unless the TLS options override it.
+    // Take the expected name from the error message: it is the host name, unless the TLS options override it.
     const asked = /Host: (.+?)\. is not/.exec(message)?.[1] ?? /IP: (\S+) is not/.exec(message)?.[1] ?? host;
     return { code: 'wrong-name', about: namesIn(cert), asked };
   }

@@ -20,14 +20,14 @@ import {
   watchedRequest,
 } from '@vivarium/jute';
 
-/** One operation of a multi or multiRead, as it is encoded. */
+/** One operation of a multi or multiRead, in its wire format. */
 export interface WireOp {
   readonly op: number;
   readonly path: string;
   readonly body: unknown;
 }
 
-/** One result of a multi or multiRead, as it is encoded. */
+/** One result of a multi or multiRead, in its wire format. */
 export type WireResult =
   | { readonly op: typeof OpCode.error; readonly err: number }
   | { readonly op: number; readonly err: 0; readonly body: unknown };
@@ -84,7 +84,7 @@ export const plainMultiRequest: Codec<readonly WireOp[]> = {
   },
 };
 
-/** Returns the most recent operation of a transaction, which decides which servers support it. */
+/** Returns the operation of a transaction that needs the newest server version. */
 export function newestOp(ops: readonly WireOp[]): number {
   const has = (wanted: number) => ops.some(({ op }) => op === wanted);
   const recent = [OpCode.createTTL, OpCode.createContainer, OpCode.create2];
@@ -128,7 +128,7 @@ export interface CreateOptions {
   readonly ttlMs?: number;
 }
 
-/** 40 bits. Source: Apache's EphemeralType.TTL. */
+/** Maximum TTL, which must fit in 40 bits. Source: Apache's EphemeralType.TTL. */
 const LONGEST_TTL_MS = 0xff_ffff_ffff;
 
 export const OPEN_ACL: readonly Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
@@ -148,8 +148,8 @@ export function isSequential(mode: CreateModeName = 'persistent'): boolean {
 }
 
 /**
- * Creates the operation for a node of this mode. Containers and TTL nodes need their own operation; the flag alone is
- * not enough.
+ * Builds the create operation for the mode in `options`. Containers and TTL nodes need their own op code; the mode flag
+ * alone is not enough.
  */
 export function createOp(path: string, data: NodeData, options: CreateOptions): WireOp {
   const mode = options.mode ?? 'persistent';
@@ -172,7 +172,7 @@ export function createOp(path: string, data: NodeData, options: CreateOptions): 
 
 /** Result of each operation of a committed multi. */
 export type MultiResult =
-  /** Null from older servers, which return a stat only for containers and TTL nodes. */
+  /** `stat` is null from older servers, which return a stat only for containers and TTL nodes. */
   | { readonly type: 'created'; readonly path: string; readonly stat: Stat | null }
   | { readonly type: 'dataSet'; readonly stat: Stat }
   | { readonly type: 'deleted' }

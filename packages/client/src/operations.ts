@@ -30,7 +30,7 @@ import type { CallShape } from './call.ts';
 
 // One constant per operation of the client protocol: its number, the codecs of body and reply, and its result.
 
-/** Stat of a node that was deleted before its stat could be read. */
+/** Placeholder stat for a node that was deleted before its stat could be read. */
 export const NO_STAT: Stat = {
   czxid: ZERO_ZXID,
   mzxid: ZERO_ZXID,
@@ -79,7 +79,7 @@ export interface Identity {
 const nothing = () => undefined;
 const theStat = (reply: { stat: Stat }) => reply.stat;
 
-/** Servers before 3.5 return only the path, so the stat is read afterwards. */
+/** Fallback `create` for servers before 3.5: they return only the path, so the stat is read afterwards. */
 const CREATE_AND_READ: CallShape<Created> = {
   op: OpCode.create,
   bodyCodec: createRequest,
@@ -107,7 +107,10 @@ export const CREATE: Readonly<Record<number, CallShape<Created>>> = {
 
 const thePath = ({ path }: { path: string }, strip: Strip): string => strip(path);
 
-/** Creates without a stat: persistent and ephemeral nodes then use an operation that every server supports. */
+/**
+ * Variants of `create` that return only the path, so that persistent and ephemeral nodes can use the op code that every
+ * server supports.
+ */
 export const CREATE_NODE: Readonly<Record<number, CallShape<string>>> = {
   [OpCode.create2]: {
     op: OpCode.create,

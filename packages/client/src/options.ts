@@ -20,7 +20,7 @@ export interface ZooKeeperOptions {
    * `auth-failed`.
    */
   readonly auth?: readonly AuthCredentials[];
-  /** Login by SASL DIGEST-MD5, also before any request. */
+  /** Credentials for a SASL DIGEST-MD5 login, which runs on every connection before any request. */
   readonly sasl?: SaslCredentials;
   /** Longest accepted reply. Default: 64 MiB. */
   readonly maxReplyBytes?: number;
@@ -28,7 +28,7 @@ export interface ZooKeeperOptions {
   readonly maxRequestBytes?: number;
   /** Number of requests that may wait or be in flight; the next one fails with THROTTLEDOP. Default: 262,144. */
   readonly maxOutstanding?: number;
-  /** Called before each read, which is sent when the promise resolves; at once without one. Default: none. */
+  /** Called before each read. If it returns a promise, the read is sent when that resolves. Default: none. */
   readonly beforeRead?: () => Promise<void> | undefined;
   /** Random numbers in [0, 1), used to shuffle the servers and spread reconnects. Default: Math.random. */
   readonly random?: () => number;
@@ -52,11 +52,11 @@ export type RemovableWatch = 'data' | 'children' | WatchMode | 'any';
 
 /** A change of the ensemble's members, in the syntax of zoo.cfg: some join and leave, or the list is replaced. */
 export interface Reconfiguration {
-  /** `server.5=host:2888:3888;2181`; separate several with commas. */
+  /** Servers to add, such as `server.5=host:2888:3888;2181`; separate several with commas. */
   readonly joining?: string;
-  /** Server ids, separated by commas. */
+  /** Ids of the servers to remove, separated by commas. */
   readonly leaving?: string;
-  /** The complete new list; cannot be combined with the other two. */
+  /** The complete new list of servers; cannot be combined with `joining` or `leaving`. */
   readonly members?: string;
   /** The request fails unless the current configuration has this version. Default: any version. */
   readonly fromConfig?: number;

@@ -11,7 +11,7 @@ export const KINDS_OF: Record<RemovableWatch, readonly WatchKind[]> = {
   any: ['data', 'exist', 'child', 'persistent', 'persistentRecursive'],
 };
 
-/** Protocol number of each type. */
+/** Wire protocol number of each watch type in a removeWatches request. */
 export const TYPE_OF: Record<RemovableWatch, number> = {
   data: WatcherType.data,
   children: WatcherType.children,

@@ -1,11 +1,11 @@
 import { ServerAbilities } from './machine/server-abilities.ts';
 
-/** How long a reported version stays valid: a server changes it only by a restart, so ask again after this time. */
+/** How long a server's version is cached. It can change when the server restarts. */
 const VERSION_FRESH_MS = 60_000;
-/** How long a refusal stays valid: it may have been a crash, or the server may have been upgraded since. */
+/** How long an operation is cached as unsupported: the server may only have crashed, or been upgraded since. */
 const REFUSALS_FRESH_MS = 600_000;
 
-/** Facts that this process has learned about servers, by the address at which they were reached. */
+/** Cache of the servers' versions and unsupported operations, by address. */
 export class ServerMemory {
   private readonly servers = new Map<
     string,
@@ -13,7 +13,7 @@ export class ServerMemory {
   >();
   private readonly asked = new WeakMap<ServerAbilities, Promise<void>>();
 
-  /** Returns the abilities of a server for a new connection. */
+  /** Returns the cached record of what a server supports, or a blank one if there is none or it has expired. */
   abilitiesOf(address: string, nowMs: number): ServerAbilities {
     const known = this.servers.get(address);
     const freshMs = known?.abilities.hasRefused === true ? REFUSALS_FRESH_MS : VERSION_FRESH_MS;

@@ -17,8 +17,8 @@ import { watchEventName } from './watch-event.ts';
 
 const TICK_MS = 50;
 /**
- * Write at once when this much is buffered, instead of at the end of the turn, so that a burst does not grow one huge
- * buffer.
+ * Write at once when this much is buffered, instead of at the end of the event loop turn, so that a burst does not grow
+ * one huge buffer.
  */
 const LONG_WRITE_BYTES = 64 * 1024;
 const KEPT_BUFFER_BYTES = 512 * 1024;
@@ -27,7 +27,7 @@ const FRESH_BUFFER_BYTES = 16 * 1024;
 /** Four-letter command that a member answers with `ro` or `rw`. */
 const IS_READ_ONLY = new TextEncoder().encode('isro');
 
-/** Shared by all clients of this process, so that each server is asked only once. */
+/** Cache of server versions, shared by all clients of this process so that each server is asked only once. */
 const memory = new ServerMemory();
 
 export interface DriverOptions {
@@ -129,8 +129,8 @@ export class SessionDriver {
   }
 
   /**
-   * Asks the server at the other end of this connection, by its address: one name may stand for servers of different
-   * versions.
+   * Asks the connected server for its version. Uses its IP address, because a host name may resolve to servers of
+   * different versions.
    */
   private async askVersion(): Promise<void> {
     const { abilities, connection } = this;
@@ -146,7 +146,7 @@ export class SessionDriver {
     if (this.connection === connection) this.step({ type: 'versionAsked' });
   }
 
-  /** Sends one probe at a time; a new one replaces a probe that is still waiting. */
+  /** Asks a server with `isro` whether it has a quorum. Cancels the previous probe if that is still waiting. */
   private probe(server: Endpoint): void {
     this.probing?.hangUp();
     let answer = '';
@@ -163,7 +163,7 @@ export class SessionDriver {
     this.probing = connection;
   }
 
-  /** Schedules one write per turn, after all pending callbacks and promise reactions have added their requests. */
+  /** Schedules one socket write per tick, after all pending callbacks and promise handlers have added requests. */
   private planFlush(): void {
     if (this.flushPlanned) return;
     this.flushPlanned = true;
@@ -243,7 +243,7 @@ export class SessionDriver {
       if (this.ticking !== null) clearInterval(this.ticking);
       this.ticking = null;
       this.probing?.hangUp();
-      // The client ended before `start`: prevent a later `start` from beginning the ticks.
+      // If the client ended before `start`, a later `start` must not start the tick timer.
       this.started = true;
     }
     this.options.onState(state);

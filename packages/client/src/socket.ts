@@ -4,7 +4,7 @@ import { isStranger } from './claimed-ports.ts';
 import { causeOf } from './connection-cause.ts';
 import type { Endpoint } from './machine/host-list.ts';
 
-/** Time to try one of several addresses of a name before trying the next one. */
+/** Connect timeout per IP address if a host name resolves to several; then the next address is tried. */
 const ADDRESS_TIMEOUT_MS = 1_000;
 
 /** Options of node:tls, or a function that is called for each connection; null for plain TCP. */

@@ -13,7 +13,7 @@ export async function statOfMade(
 ): Promise<Stat> {
   for (;;) {
     try {
-      // Null: another client has already deleted the node. Only an upper limit of its czxid is known.
+      // If another client has already deleted the node, return a placeholder with an upper bound of its czxid.
       return (await read()) ?? { ...NO_STAT, czxid: session.lastZxidSeen };
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;

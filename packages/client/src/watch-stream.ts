@@ -3,8 +3,8 @@ import type { WatchEvent, WatchLoss } from './watch-event.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
- * Largest number of events that wait for a slow reader. Beyond it they are replaced by one `restored`, which also means
- * "read again".
+ * Maximum number of events buffered for a slow reader. On overflow they are replaced by one `restored` event, which
+ * tells the reader to read the nodes again.
  */
 export const MAX_WAITING_EVENTS = 10_000;
 
@@ -24,7 +24,7 @@ export class WatchStream implements AsyncIterableIterator<WatchEvent> {
     this.removeFromServer = removeFromServer;
   }
 
-  /** Callback that receives the client's events. */
+  /** Watch callback through which the client feeds events into this stream. */
   readonly watch = (event: WatchEvent): void => {
     if (this.ended !== null) return;
     if (event.type === 'lost') {

@@ -289,7 +289,7 @@ export class ZooKeeper {
 
   // Identity
 
-  /** Adds credentials, also after every reconnect. If the server refuses them, the client ends as `auth-failed`. */
+  /** Sends credentials now and on every reconnect. If the server refuses them, the client ends as `auth-failed`. */
   addAuth(scheme: string, auth: Uint8Array | string, options: CallOptions = {}): Promise<void> {
     this.credentials.push({ scheme, auth });
     const body = { type: 0, scheme, auth: toBytes(auth) };
@@ -354,7 +354,7 @@ export class ZooKeeper {
     return this.call(shape, path, body, options);
   }
 
-  /** Servers before 3.9 can remove persistent watches only with the type "any". */
+  /** Removes a watch on the server. Falls back to the type "any", which persistent watches need before 3.9. */
   private async removeAtServer(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
     const remove = (wireType: number) =>
       this.call(operations.REMOVE_WATCHES, path, { path: this.server(path), type: wireType }, options);
@@ -378,7 +378,7 @@ export class ZooKeeper {
     try {
       await this.removeAtServer(path, mode, {});
     } catch (error) {
-      // Without a connection or a watch there is nothing to remove: the watch is not restored either.
+      // Ignore errors such as CONNECTIONLOSS and NOWATCHER: the server's watch is gone and will not be restored.
       if (!(error instanceof ZooKeeperError)) throw error;
     }
   }
@@ -430,7 +430,7 @@ export class ZooKeeper {
     });
   }
 
-  /** Rounds to whole milliseconds: a fraction would be stored as a separate heap object in every request. */
+  /** Returns the absolute deadline in whole ms: a fraction would cost a separate heap object in every request. */
   private deadlineAt(deadlineMs: number): number {
     return Math.ceil(this.driver.nowMs() + deadlineMs);
   }

@@ -5,7 +5,7 @@ import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@viv
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClientState, oneShotWatch, ZooKeeper, type ZooKeeperOptions } from '../src/index.ts';
 
-// Tests the client against one of our own members, with real sockets and files.
+// Tests the client against a Vivarium server, with real sockets and files.
 
 let folder: string;
 const ends: (() => Promise<unknown>)[] = [];

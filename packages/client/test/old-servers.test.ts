@@ -127,6 +127,6 @@ it('connects less and less often to a server that closes every connection after 
   };
   const endMs = performance.now() + 1_500;
   while (performance.now() < endMs) await codeOf(client.getData('/a', { deadlineMs: 1_500 }));
-  // The delays are 75, 150, 300, 600 ms and so on. Without them there would be thousands of connections.
+  // The reconnect delays are 75, 150, 300, 600 ms and so on. Without them there would be thousands of connections.
   expect(server.connections.length).toBeLessThan(10);
 });

@@ -41,7 +41,7 @@ describe('a client request', () => {
     const wrong = { code: ErrorCode.badArguments, codeName: 'BADARGUMENTS', outcomeUnknown: false };
     await expect(client.getData('a')).rejects.toMatchObject({ ...wrong, path: 'a' });
     await expect(client.create('/a//b')).rejects.toMatchObject(wrong);
-    // The server would delete /app.
+    // The client must reject this itself, because the server would delete the chroot /app.
     await expect(client.delete('/')).rejects.toMatchObject(wrong);
     await expect(client.addWatch('/a/', 'persistent')).rejects.toMatchObject(wrong);
     await expect(client.setData('/a', null, { version: 0.5 })).rejects.toMatchObject(wrong);

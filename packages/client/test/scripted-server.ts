@@ -97,7 +97,7 @@ export class ScriptedServer {
     return `127.0.0.1:${(this.server.address() as { port: number }).port}`;
   }
 
-  /** Resolves when `condition` is true. Checks it after all received data. */
+  /** Resolves when `condition` is true. Checks it again whenever data arrives or a connection closes. */
   async until(condition: () => boolean): Promise<void> {
     while (!condition()) await new Promise<void>((resolve) => this.arrivals.push(resolve));
   }

@@ -38,7 +38,7 @@ async function serverWith(script: Script = () => undefined): Promise<ScriptedSer
 }
 
 function clientOf(connectString: string, options: ZooKeeperOptions = {}): ZooKeeper {
-  // This random number keeps the order of the hosts.
+  // This fixed `random` value leaves the hosts unshuffled.
   const client = new ZooKeeper(connectString, { random: () => 0.999, ...options });
   open.push(() => client.close({ deadlineMs: 100 }));
   return client;
@@ -136,7 +136,7 @@ describe('ZooKeeper', () => {
     expect(second.connections[0]?.greeting?.sessionId).toBe(5n);
     expect([...(second.connections[0]?.greeting?.password ?? [])]).toEqual(Array(16).fill(7));
     expect(client.state).toMatchObject({ name: 'connected', reattached: true });
-    // Only the caller may repeat a write.
+    // The client must not resend the write after reconnecting; only the caller may retry it.
     expect(second.ops).not.toContain(OpCode.setData);
   });
 

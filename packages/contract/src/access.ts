@@ -5,10 +5,10 @@ import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 
-/** A question: may somebody do something? Without a right, only what they may do is returned. */
+/** Asks whether a user has a right. Without `right`, the response only lists the user's rights. */
 export const accessQuery = Type.Object(
   {
-    /** As the configuration file names them, such as `local:ada`. Default: the author of the request. */
+    /** User id as in the configuration file, such as `local:ada`. Default: the requesting user. */
     who: Type.Optional(name),
     right: Type.Optional(right),
     /** Name of an ensemble. */
@@ -20,29 +20,29 @@ export const accessQuery = Type.Object(
 );
 export type AccessQuery = Static<typeof accessQuery>;
 
-/** One step of an answer; the last step that is not met says why somebody may not do it. */
+/** One step of an access check. The last step that is not met is the reason for a denial. */
 export const accessStep = Type.Union([
-  /** The name or group by which the file means them; null if no line does. */
+  /** The user name or group by which an access rule matches the user; null if no rule does. */
   Type.Object({ kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) }, closed),
-  /** The line that gives them a role on the ensemble; null if there is none. */
+  /** Role and line number of the rule that gives the user a role on the ensemble; null if there is none. */
   Type.Object(
     { kind: Type.Literal('line'), isMet: Type.Boolean(), role: orNull(role), line: orNull(Type.Integer()) },
     closed,
   ),
-  /** The lowest role that has the right. */
+  /** The lowest role that grants the requested right. */
   Type.Object({ kind: Type.Literal('role'), isMet: Type.Boolean(), role }, closed),
-  /** The paths to which the line limits writes. */
+  /** The paths to which the user's access rule limits writes. */
   Type.Object({ kind: Type.Literal('path'), isMet: Type.Boolean(), below: Type.Array(znodePath) }, closed),
 ]);
 export type AccessStep = Static<typeof accessStep>;
 
-/** Somebody who can do what another person may not. */
+/** A person who has the right that the user lacks. */
 export const accessHelper = Type.Object(
   {
     id: Type.String(),
     name: Type.String(),
     role,
-    /** Time at which they last used a page; null if that is unknown, or hidden from the reader. */
+    /** When this person last used the dashboard; null if unknown, or hidden from the requesting user. */
     seenMs: orNull(wallMs),
     isHere: Type.Boolean(),
   },
@@ -54,21 +54,21 @@ export const accessAnswer = Type.Object(
   {
     isAllowed: Type.Boolean(),
     steps: Type.Array(accessStep),
-    /** People who are signed in come first. Empty if it is allowed. */
+    /** People who have the right, those who are signed in first. Empty if `isAllowed` is true. */
     helpers: Type.Array(accessHelper),
   },
   closed,
 );
 export type AccessAnswer = Static<typeof accessAnswer>;
 
-/** Ensembles on which somebody has the same rights through the same lines. */
+/** Ensembles on which a user has the same rights through the same rules. */
 export const accessRow = Type.Object(
   {
     ensembles: Type.Array(
       Type.Object({ name: Type.String(), title: orNull(Type.String()), tag: orNull(Type.String()) }, closed),
     ),
     role: orNull(role),
-    /** Names and groups that give the role. */
+    /** User names and groups through which the access rules give the user this role. */
     through: Type.Array(Type.String()),
     rights: Type.Array(right),
     /** Paths to which writes are limited; empty for everywhere. */
@@ -80,22 +80,24 @@ export type AccessRow = Static<typeof accessRow>;
 
 export const accessPage = Type.Object(
   {
-    /** Null for the session of a printed address, which no line concerns. */
+    /**
+     * The user whose access is shown; null if they signed in with the URL printed at startup, to which no rule applies.
+     */
     who: orNull(
       Type.Object(
         {
           id: Type.String(),
           name: Type.String(),
-          /** Groups that a line names. */
+          /** The user's groups that appear in a rule. */
           groups: Type.Array(Type.String()),
-          /** Groups that no line names: the usual reason for an empty list of ensembles. */
+          /** The user's groups that appear in no rule: the usual reason for an empty list of ensembles. */
           unusedGroups: Type.Array(Type.String()),
         },
         closed,
       ),
     ),
     rows: Type.Array(accessRow),
-    /** Lines of the configuration file that name them. */
+    /** Access rules of the configuration file that match the user. */
     lines: Type.Array(
       Type.Object(
         {
@@ -108,11 +110,11 @@ export const accessPage = Type.Object(
         closed,
       ),
     ),
-    /** Null without a question. */
+    /** Result of the access check; null if the query has no `right`. */
     answer: orNull(accessAnswer),
-    /** Their last actions in the audit log, newest first. */
+    /** The user's latest actions in the audit log, newest first. */
     actions: Type.Array(auditRecord),
-    /** People whom the reader may ask about; empty unless the reader is an admin. */
+    /** People whose access the requesting user may look up; empty except for admins. */
     people: Type.Array(Type.Object({ id: Type.String(), name: Type.String() }, closed)),
   },
   closed,

@@ -7,7 +7,7 @@ export const aclBody = Type.Object(
   {
     path: znodePath,
     acl: Type.Array(aclView, { minItems: 1, maxItems: 100 }),
-    /** The `aversion` and the creation zxid that the author saw. */
+    /** The znode's `aversion` and creation zxid as the user last read them, to detect concurrent changes. */
     aversion: version,
     czxid: hex64,
     guard: Type.Optional(writeGuard),
@@ -20,7 +20,7 @@ export const aclResult = Type.Object({ stat: statView, undo: orNull(undoOffer) }
 export type AclResult = Static<typeof aclResult>;
 
 /**
- * Credentials for the dashboard's own session. They are passed on, never stored or logged, and end with the
+ * Credentials for the dashboard's own session. They are sent to ZooKeeper, never stored or logged, and end with the
  * session.
  */
 export const authBody = Type.Object(

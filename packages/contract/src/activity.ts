@@ -3,12 +3,12 @@ import { alertView } from './alerts.ts';
 import { noticeFacts } from './notice.ts';
 import { closed, hex64, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
-/** Largest number of entries, and of single writes, in one answer. */
+/** Page size of the activity list: maximum number of entries, or of individual writes, in one response. */
 export const ACTIVITY_PAGE = 200;
 
 const alias = Type.String({ pattern: '^s-[0-9a-f]{8}$' });
 const moment = Type.String({ pattern: '^[0-9]{1,15}$' });
-/** Position of a row in the index, which counts from its beginning. */
+/** Row number in the activity index, counted from the start of the index. */
 const position = Type.String({ pattern: '^[0-9]{1,15}$' });
 
 export const activityKind = Type.Union([
@@ -21,9 +21,9 @@ export const activityKind = Type.Union([
 export type ActivityKind = Static<typeof activityKind>;
 
 const filters = {
-  /** At or below this path. */
+  /** Only activity at or below this znode path. */
   path: Type.Optional(znodePath),
-  /** Alias of a session. */
+  /** Only activity of the session with this alias (the name shown in place of the secret session id). */
   session: Type.Optional(alias),
   /** Beginning of a client's address, such as `10.2.0.41`. */
   client: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
@@ -33,12 +33,12 @@ const filters = {
 
 export const activityQuery = Type.Object(
   {
-    /** Both inclusive, in ms since 1970. */
+    /** Time range of the query, in ms since 1970; both ends are inclusive. */
     from: moment,
     to: moment,
     ...filters,
     kind: Type.Optional(activityKind),
-    /** The newest entries instead of the first ones. */
+    /** Return the newest entries of the time range instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
   },
   closed,
@@ -49,11 +49,11 @@ export type ActivityQuery = Static<typeof activityQuery>;
 export const activityClient = Type.Object(
   {
     alias,
-    /** The session id for users who may end sessions, because it is a credential; else the alias. */
+    /** The session's alias or id. Only users who may end sessions get the id, because the id is a credential. */
     session: sessionName,
-    /** Null if nobody saw the session at a member. */
+    /** Network address of the client; null if no member was ever seen to have its connection. */
     address: orNull(Type.String()),
-    /** Its role in a recognised application, such as broker 3. */
+    /** The client's role in a recognised application, such as broker 3. */
     role: orNull(Type.Object({ role: Type.String(), name: Type.String(), certainty: Type.String() }, closed)),
     /** Whether this dashboard opened the session. */
     own: Type.Boolean(),
@@ -62,12 +62,12 @@ export const activityClient = Type.Object(
 );
 export type ActivityClient = Static<typeof activityClient>;
 
-/** A change of one znode, or the begin or end of a session. */
+/** A change of one znode, or the start or end of a session. */
 export const activityWrite = Type.Object(
   {
     position,
     zxid: hex64,
-    /** By the leader's clock. */
+    /** Time of the transaction, by the leader's clock. */
     atMs: wallMs,
     op: Type.Union([
       Type.Literal('create'),
@@ -78,16 +78,16 @@ export const activityWrite = Type.Object(
       Type.Literal('createSession'),
       Type.Literal('closeSession'),
     ]),
-    /** Null for sessions, and for paths that the dashboard's connection may not see. */
+    /** Path of the changed znode; null for session events, and if the dashboard's connection may not see the path. */
     path: orNull(znodePath),
-    /** Whether the servers did it themselves, such as the end of an expired session. */
+    /** True if the ensemble made the change without a client's request, as when a session expires. */
     unasked: Type.Boolean(),
-    /** Znodes deleted with it: those below it, or the ephemeral ones of a session. */
+    /** Number of further znodes deleted: the descendants of a deleted znode, or the ephemerals of a closed session. */
     removed: Type.Integer(),
     /** Version of the data after `setData`; null otherwise. */
     version: orNull(Type.Integer()),
     client: activityClient,
-    /** Person who made it in Vivarium; null for other clients. */
+    /** User who made the write through Vivarium; null for writes of other clients. */
     who: orNull(Type.String()),
     job: orNull(Type.String()),
   },
@@ -95,14 +95,14 @@ export const activityWrite = Type.Object(
 );
 export type ActivityWrite = Static<typeof activityWrite>;
 
-/** Reason why a write is listed by itself. */
+/** Why a write gets its own entry instead of being collapsed into a `fold` entry. */
 export const activityReason = Type.Union([
-  /** It has removed a whole subtree, changed permissions, a quota or the members, or ended a session that expired. */
+  /** The write deleted a subtree, changed an ACL, a quota or the ensemble's members, or ended an expired session. */
   Type.Literal('serious'),
   Type.Literal('person'),
   /** The first write of this client below a path in 24 hours. */
   Type.Literal('first'),
-  /** It matches a filter. */
+  /** The write matches a filter of the query. */
   Type.Literal('filter'),
 ]);
 export type ActivityReason = Static<typeof activityReason>;
@@ -113,13 +113,13 @@ export const activityEntry = Type.Union([
       kind: Type.Literal('write'),
       write: activityWrite,
       reason: activityReason,
-      /** Number of similar ones that follow within minutes, and the time of the last. */
+      /** Number of similar writes that follow within minutes, and the time of the last one. */
       more: Type.Integer(),
       lastAtMs: wallMs,
     },
     closed,
   ),
-  /** Something about the members, or done to them in Vivarium. */
+  /** An event of the members, or an action taken in Vivarium. */
   Type.Object(
     {
       kind: Type.Literal('event'),
@@ -127,32 +127,32 @@ export const activityEntry = Type.Union([
       about: activityKind,
       facts: noticeFacts,
       who: orNull(Type.String()),
-      /** Number of the recorded election; null if there is none. */
+      /** Id of the recorded leader election that this event belongs to; null if there is none. */
       failover: orNull(Type.Integer()),
       job: orNull(Type.String()),
-      /** Writes of the job so far; null if nobody saw them. */
+      /** Number of writes that the job has made so far; null if they were not observed. */
       writes: orNull(Type.Integer()),
     },
     closed,
   ),
-  /** A problem that began or ended. */
+  /** An alert that fired or was resolved. */
   Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView }, closed),
-  /** Ordinary writes. */
+  /** Ordinary writes, collapsed into one entry. */
   Type.Object(
     {
       kind: Type.Literal('fold'),
       fromMs: wallMs,
       toMs: wallMs,
-      /** First and last row; null if only their number is known, from transaction ids. */
+      /** Range of these writes in the activity index; null if only their number is known, computed from zxids. */
       rows: orNull(Type.Object({ from: position, to: position }, closed)),
       writes: Type.Integer(),
       clients: Type.Integer(),
-      /** Writes over time. */
+      /** Histogram of the writes over time. */
       bars: Type.Array(Type.Integer()),
     },
     closed,
   ),
-  /** Transactions that nobody recorded. */
+  /** A gap in the recording, with the number of missed transactions. */
   Type.Object({ kind: Type.Literal('unseen'), fromMs: wallMs, toMs: wallMs, writes: Type.Integer() }, closed),
 ]);
 export type ActivityEntry = Static<typeof activityEntry>;
@@ -161,22 +161,22 @@ export const activityPage = Type.Object(
   {
     fromMs: wallMs,
     toMs: wallMs,
-    /** Start of the record; null if there is none. */
+    /** Start of the recorded history; null if nothing is recorded. */
     keptFromMs: orNull(wallMs),
-    /** `count`: without the observer tap, only the number of writes is known. */
+    /** `tap`: the observer tap recorded each write. `count`: there is no tap, so only the number of writes is known. */
     writesBy: Type.Union([Type.Literal('tap'), Type.Literal('count')]),
-    /** For the whole time and all kinds, whatever is listed. */
+    /** Totals by kind for the whole time range, regardless of which entries are listed. */
     counts: Type.Record(activityKind, Type.Integer()),
     /** Earliest first. */
     entries: Type.Array(activityEntry),
-    /** Whether there are more: before the first entry if the newest were wanted, else after the last one. */
+    /** Whether more entries match: older ones if the query has `newest`, otherwise newer ones. */
     more: Type.Boolean(),
   },
   closed,
 );
 export type ActivityPage = Static<typeof activityPage>;
 
-/** The rows of a fold. */
+/** Query for the writes that are collapsed into a `fold` entry. */
 export const foldQuery = Type.Object({ from: position, to: position, ...filters }, closed);
 export type FoldQuery = Static<typeof foldQuery>;
 
@@ -187,7 +187,7 @@ export const foldGroup = Type.Object(
     op: activityWrite.properties.op,
     writes: Type.Integer(),
     clients: Type.Integer(),
-    /** The client if there is only one. */
+    /** The client that made these writes; null if there were several. */
     client: orNull(activityClient),
   },
   closed,
@@ -202,9 +202,9 @@ export const writesQuery = Type.Object(
     to: position,
     ...filters,
     op: Type.Optional(activityWrite.properties.op),
-    /** The last ones instead of the first ones. */
+    /** Return the newest writes instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
-    /** Also znodes that were deleted together with one above them. */
+    /** Include znodes that were deleted together with an ancestor. */
     joined: Type.Optional(Type.Literal('true')),
   },
   closed,
@@ -217,7 +217,7 @@ export const activityWrites = Type.Object(
 );
 export type ActivityWrites = Static<typeof activityWrites>;
 
-/** The id of a session, as clients and servers print it. */
+/** Request for a session's alias. `id` is the session id, as clients and servers print it. */
 export const aliasBody = Type.Object({ id: hex64 }, closed);
 export const aliasResult = Type.Object({ alias }, closed);
 export type AliasResult = Static<typeof aliasResult>;

@@ -1,10 +1,10 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
-/** Number of things; null if it could not be read. */
+/** A count; null if it could not be read. */
 const known = orNull(Type.Integer({ minimum: 0 }));
 
-/** Holder of a role that only one client can have. `unknown` if it could not be read. */
+/** Holder of an exclusive role, such as Kafka's controller. `unknown` if the holder could not be read. */
 export const roleHolder = Type.Union([
   Type.Object({ is: Type.Literal('held'), by: Type.String() }, closed),
   Type.Object({ is: Type.Literal('vacant') }, closed),
@@ -12,13 +12,13 @@ export const roleHolder = Type.Union([
 ]);
 export type RoleHolder = Static<typeof roleHolder>;
 
-/** State of an application, as far as its znodes show it. The page makes a sentence of it. */
+/** State of an application, as far as its znodes show it. The page renders it as a sentence. */
 export const applicationFacts = Type.Union([
   Type.Object({ kind: Type.Literal('kafka'), brokers: known, controller: roleHolder, topics: known }, closed),
   Type.Object(
     {
       kind: Type.Literal('clickhouse'),
-      /** Sessions that hold a replica. */
+      /** Number of ClickHouse servers, counted as the sessions that keep a replica active. */
       servers: known,
       tables: Type.Integer({ minimum: 0 }),
       replicas: Type.Integer({ minimum: 0 }),
@@ -43,7 +43,7 @@ export const applicationFacts = Type.Union([
     closed,
   ),
   Type.Object({ kind: Type.Literal('flink'), jobManagers: known, leader: roleHolder, jobs: known }, closed),
-  /** `bookies` is also null if BookKeeper is elsewhere. */
+  /** A Pulsar cluster. `bookies` is null if the count is unreadable or BookKeeper keeps its znodes elsewhere. */
   Type.Object({ kind: Type.Literal('pulsar'), brokers: known, leader: roleHolder, bookies: known }, closed),
   Type.Object({ kind: Type.Literal('bookkeeper'), bookies: known, readOnly: known }, closed),
   Type.Object(
@@ -51,7 +51,7 @@ export const applicationFacts = Type.Union([
       kind: Type.Literal('dubbo'),
       services: Type.Integer({ minimum: 0 }),
       providers: Type.Integer({ minimum: 0 }),
-      /** Null if only applications are registered, as Dubbo 3 can do: then consumers have no znodes. */
+      /** Number of consumers; null with Dubbo 3's application-level registration, where consumers have no znodes. */
       consumers: known,
       /** Whether there are more services than were read. */
       isPartial: Type.Boolean(),
@@ -99,7 +99,7 @@ export const clientRole = Type.Union([
 ]);
 export type ClientRole = Static<typeof clientRole>;
 
-/** A session and what it is in its application: broker 3, region server rs2. The name is empty if the role has none. */
+/** A session and its role in an application, such as broker 3 or region server rs2. `name` may be empty. */
 export const applicationClient = Type.Object(
   { session: Type.String(), role: clientRole, name: Type.String(), path: znodePath },
   closed,
@@ -109,22 +109,22 @@ export type ApplicationClient = Static<typeof applicationClient>;
 export const applicationView = Type.Object(
   {
     root: znodePath,
-    /** `probable` if other software could have the same znodes. */
+    /** Confidence of the detection: `probable` if other software could have the same znodes. */
     certainty: Type.Union([Type.Literal('certain'), Type.Literal('probable')]),
     facts: applicationFacts,
-    /** Sessions by alias. In a large application, not all are named. */
+    /** Sessions of the application, identified by alias. The list is incomplete for a large application. */
     clients: Type.Array(applicationClient),
   },
   closed,
 );
 export type ApplicationView = Static<typeof applicationView>;
 
-/** Applications that use the ensemble, by root. */
+/** Applications that use the ensemble, each identified by its root znode. */
 export const applicationList = Type.Object(
   {
     atMs: wallMs,
     applications: Type.Array(applicationView),
-    /** Whether the search ended at its limit of reads, so that there may be more. */
+    /** Whether the search reached its limit of znode reads, so that there may be more applications. */
     isPartial: Type.Boolean(),
   },
   closed,

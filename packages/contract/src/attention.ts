@@ -5,7 +5,7 @@ import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
-/** Something that needs attention, as facts. The page has the sentences: cause, consequence and next step. */
+/** Data about a problem that needs attention. The page turns it into text: cause, consequence and next step. */
 export const attentionItem = Type.Union([
   /** A member does not answer. `losable` voters may still fail before writes stop; null if that is unknown. */
   Type.Object(
@@ -13,7 +13,7 @@ export const attentionItem = Type.Union([
       code: Type.Literal('memberDown'),
       member: Type.Integer(),
       name: Type.String(),
-      /** Why, in English and as data. */
+      /** Why the member is down: `cause` is English text, `reason` is the same as structured data. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
       sinceMs: wallMs,
@@ -32,22 +32,22 @@ export const attentionItem = Type.Union([
     },
     closed,
   ),
-  /** A session was not heard for two thirds of its timeout. */
+  /** A session has been silent for two thirds of its timeout. */
   Type.Object(
     {
       code: Type.Literal('sessionSilent'),
       alias: Type.String(),
-      /** Its role and name in an application, such as broker 3; null if it has none. */
+      /** The client's role and name in an application, such as broker 3; null if it has none. */
       role: orNull(Type.Object({ role: clientRole, name: Type.String(), path: znodePath }, closed)),
       address: orNull(Type.String()),
       lastSeenMs: wallMs,
       expiresMs: wallMs,
-      /** Znodes that are deleted when it expires; null if unknown. */
+      /** Number of ephemeral nodes that will be deleted if the session expires; null if unknown. */
       ephemerals: orNull(count),
     },
     closed,
   ),
-  /** A replica of a ClickHouse table gets more to do than it does. */
+  /** The replication queue of a ClickHouse replica is growing. */
   Type.Object(
     {
       code: Type.Literal('replicationQueue'),
@@ -66,7 +66,7 @@ export const attentionItem = Type.Union([
       code: Type.Literal('shrunkIsr'),
       root: znodePath,
       partitions: count,
-      /** Some of the topics, by name. */
+      /** Names of some of the affected topics. */
       topics: Type.Array(Type.String()),
       sinceMs: wallMs,
     },
@@ -83,13 +83,13 @@ export const attentionItem = Type.Union([
     },
     closed,
   ),
-  /** Others wait for a lock that is held for long. */
+  /** A lock has been held for a long time while other clients wait for it. */
   Type.Object(
     {
       code: Type.Literal('lockHeld'),
       path: znodePath,
       holder: Type.String(),
-      /** Alias of its session; null if unknown. */
+      /** Alias of the lock holder's session; null if unknown. */
       alias: orNull(Type.String()),
       waiting: count,
       sinceMs: wallMs,
@@ -104,7 +104,7 @@ export const attentionItem = Type.Union([
       what: Type.Union([Type.Literal('data'), Type.Literal('children')]),
       bytes: count,
       limitBytes: count,
-      /** The members do not report their limit, so this is the usual one. */
+      /** Set if the members do not report their limit, so that `limitBytes` is the default. */
       isLimitAssumed: Type.Optional(Type.Literal(true)),
     },
     closed,

@@ -5,9 +5,9 @@ import { closed, orNull, znodePath } from './scalars.ts';
 export const auditQuery = Type.Object(
   {
     who: Type.Optional(Type.String({ maxLength: 100 })),
-    /** At this path or below it. */
+    /** Only records about this znode path or a path below it. */
     path: Type.Optional(znodePath),
-    /** Name of the connection. */
+    /** Only records of the ensemble connection with this name. */
     connection: Type.Optional(Type.String({ maxLength: 1_000 })),
     /** An operation: create, setData, delete, setACL, kill, unlock, … */
     op: Type.Optional(Type.String({ maxLength: 40 })),
@@ -21,11 +21,11 @@ export const auditQuery = Type.Object(
     ),
     from: Type.Optional(Type.String({ maxLength: 40 })),
     to: Type.Optional(Type.String({ maxLength: 40 })),
-    /** Only records before this number, for the next page. */
+    /** Pagination cursor: only records whose `seq` is lower than this. */
     before: Type.Optional(Type.String({ pattern: '^[0-9]{1,15}$' })),
     /**
-     * Answer after a limited part of the log, even if the page is not full; `next` continues. Without it,
-     * finding a rare record in a log of many gigabytes may take longer than a request is allowed to.
+     * Scan only a limited part of the log, even if the page is not full; continue with `next`. Otherwise a search for a
+     * rare record in a log of many gigabytes may time out.
      */
     partial: Type.Optional(Type.Literal('true')),
   },
@@ -52,13 +52,13 @@ export const auditRecord = Type.Object(
     ticket: orNull(Type.String()),
     /** The job that this write belongs to. */
     job: orNull(Type.String()),
-    /** The undo that this write carries out. */
+    /** If this write reverts an earlier action: the undo id of that action. */
     undoes: orNull(Type.String()),
     /** `ok`, or an error code; null if no end was recorded and the outcome is unknown. */
     outcome: orNull(Type.String()),
     /** Present while the action is still going on, so that it has no outcome yet. */
     isRunning: Type.Optional(Type.Literal(true)),
-    /** Id under which it can be undone. */
+    /** Id with which to request an undo of this action; null if there is no undo. */
     undo: orNull(Type.String()),
   },
   closed,
@@ -72,22 +72,22 @@ export const auditPage = Type.Object(
     more: Type.Boolean(),
     /** Value of `before` for the next page, if there is more. */
     next: Type.Optional(Type.String()),
-    /** Time up to which this page has searched, ISO 8601, if there is more. */
+    /** Time of the oldest record scanned for this page, ISO 8601. Present only if `more` is true. */
     readTo: Type.Optional(Type.String()),
   },
   closed,
 );
 export type AuditPage = Static<typeof auditPage>;
 
-/** Result of checking the hash chain. */
+/** Result of checking the audit log's hash chain. */
 export const auditCheck = Type.Object(
   {
     lines: Type.Integer(),
-    /** Lines left incomplete by a crash. Their writes were never sent, and they do not break the chain. */
+    /** Number of lines left incomplete by a crash. Their writes were never sent, and they do not break the chain. */
     torn: Type.Integer(),
-    /** Counted over all files of the log. */
+    /** First line that breaks the hash chain, numbered across all files of the log; null if the chain is intact. */
     firstBrokenLine: orNull(Type.Integer()),
-    /** The same line, counted within its file. */
+    /** File that contains `firstBrokenLine`, and the line number within that file. */
     brokenIn: Type.Optional(Type.Object({ file: Type.String(), line: Type.Integer() }, closed)),
     lastHash: Type.String(),
   },

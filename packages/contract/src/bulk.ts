@@ -4,26 +4,26 @@ import { aclView } from './node.ts';
 import { closed, znodePath } from './scalars.ts';
 
 /**
- * Starts a `deletePlan`.
- * Counts: persistent (includes containers and TTL nodes if there is no replica of the tree to distinguish them),
- * ephemeral, container, ttl, owners (sessions that own ephemeral nodes), watches (only of members that report them),
- * bytes, hidden (children that may not be listed), undoable (1 or 0).
- * Items: every znode, with its kind in `what`, and for an ephemeral node the alias of its owner.
+ * Starts a `deletePlan` job, which examines a subtree before it is deleted.
+ * The job's `counts`: persistent (includes containers and TTL nodes if there is no replica of the tree to distinguish
+ * them), ephemeral, container, ttl, owners (sessions that own ephemeral nodes), watches (only of members that report
+ * them), bytes, hidden (children that may not be listed), undoable (1 or 0).
+ * The job's items: every znode, with its kind in `what`, and for an ephemeral node the alias of its owner.
  */
 export const deletePlanBody = Type.Object({ path: znodePath }, closed);
 export type DeletePlanBody = Static<typeof deletePlanBody>;
 
 /**
- * Starts a `delete`. Counts: deleted, gone (deleted by another client meanwhile), failed. Items: the failed
- * ones.
+ * Starts a `delete` job for a subtree. The job's `counts` are: deleted, gone (deleted by another client meanwhile),
+ * failed. Its result lists the znodes that could not be deleted.
  */
 export const deleteTreeBody = Type.Object(
   {
-    /** Id of the finished plan. */
+    /** Id of the finished `deletePlan` job. */
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
-    /** The plan's digest. */
+    /** Digest of the subtree from the `deletePlan` job. The delete fails if the subtree has changed since. */
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
-    /** Last part of the path; required above `TYPED_NAME_ABOVE` znodes. */
+    /** The znode's name, typed by the user to confirm; required to delete more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** Whether to delete ephemeral nodes too; required if the plan counted any. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
@@ -33,7 +33,7 @@ export const deleteTreeBody = Type.Object(
 );
 export type DeleteTreeBody = Static<typeof deleteTreeBody>;
 
-/** Starts a `copy` or a `move`. Counts: copied, same, skipped (ephemerals), deleted (a move), failed. */
+/** Starts a `copy` or `move` job. Its `counts` are: copied, same, skipped (ephemerals), deleted (by a move), failed. */
 export const copyTreeBody = Type.Object(
   {
     kind: Type.Union([Type.Literal('copy'), Type.Literal('move')]),
@@ -46,7 +46,7 @@ export const copyTreeBody = Type.Object(
 );
 export type CopyTreeBody = Static<typeof copyTreeBody>;
 
-/** Starts an `acl` job, which sets the same ACL on every znode of a subtree. Counts: set, same, failed. */
+/** Starts an `acl` job, which sets the same ACL on every znode of a subtree. Its `counts` are: set, same, failed. */
 export const aclTreeBody = Type.Object(
   {
     path: znodePath,

@@ -16,7 +16,7 @@ export const connectionStep = Type.Union([
 ]);
 export type ConnectionStep = Static<typeof connectionStep>;
 
-/** Why a step failed. The page explains each one and suggests a fix. */
+/** Why a step of connecting to a server failed. The page explains each one and suggests a fix. */
 export const problemKind = Type.Union([
   Type.Literal('noAddress'),
   Type.Literal('noNameServer'),
@@ -52,7 +52,7 @@ const problem = {
   kind: problemKind,
   /** Details: names in a certificate, a file, a path, or the text of an error. */
   about: orNull(Type.String()),
-  /** For `wrongName`: the dialled name; `about` has those of the certificate. */
+  /** For `wrongName`: the host name that we connected to; `about` lists the names in the certificate. */
   asked: Type.Optional(Type.String()),
 };
 
@@ -64,15 +64,16 @@ export const connectionProblem = Type.Object(
 export type ConnectionProblem = Static<typeof connectionProblem>;
 
 /**
- * One step of reaching a server; the steps end with the first failure. The reason is given only for the dashboard's
- * own ensemble. For other addresses, it is not shown whether a port is closed, filtered or not a ZooKeeper server.
+ * Result of one step of a connection test, which stops at the first failure. The cause of a failure is given only for
+ * the dashboard's own ensemble; for other addresses, it stays hidden whether a port is closed, filtered or not a
+ * ZooKeeper server.
  */
 export const reachStep = Type.Object(
   {
     step: connectionStep,
     ok: Type.Boolean(),
     tookMs: Type.Number(),
-    /** The address, the text of `srvr`, or the identities; null for a failure or without details. */
+    /** Output of the step: resolved address, `srvr` response or identities; null if it failed or has no output. */
     text: orNull(Type.String()),
     problem: Type.Optional(Type.Object(problem, closed)),
   },

@@ -3,15 +3,15 @@ import { writeGuard } from './guard.ts';
 import { closed, orNull } from './scalars.ts';
 
 const sid = Type.Integer({ minimum: 0, maximum: 255 });
-/** Servers outside of Vivarium may have larger ids. */
+/** Server id without an upper limit: servers outside of Vivarium may have ids above 255. */
 const serverId = Type.Integer({ minimum: 0 });
 
 /**
- * Actions for members of the embedded ensemble. A cut refuses and resets connections in both directions; it
- * never drops data silently.
+ * Fault-injection actions for the ensemble that runs inside this process. A cut link refuses and resets connections in
+ * both directions; it never drops data silently.
  */
 export const controlBody = Type.Union([
-  /** Ends the thread without warning. */
+  /** Terminates the member's thread without a clean shutdown. */
   Type.Object({ action: Type.Literal('kill'), member: sid }, closed),
   /** Starts a killed member with its existing directory; a running one is killed first. */
   Type.Object({ action: Type.Literal('restart'), member: sid }, closed),
@@ -25,11 +25,14 @@ export const controlBody = Type.Union([
     closed,
   ),
   Type.Object({ action: Type.Literal('resume'), member: sid }, closed),
-  /** Cuts all links to and from it. */
+  /** Cuts all network links between this member and the others. */
   Type.Object({ action: Type.Literal('isolate'), member: sid }, closed),
-  /** Heals all links to and from it. */
+  /** Restores all network links between this member and the others. */
   Type.Object({ action: Type.Literal('rejoin'), member: sid }, closed),
-  /** Asks the leader `member` to hand over to the voter `to`, or to any in sync. Works for connected ensembles too. */
+  /**
+   * Asks the leader `member` to pass leadership to the voter `to` (null: any voter in sync). Also works for external
+   * ensembles.
+   */
   Type.Object({ action: Type.Literal('handOver'), member: serverId, to: orNull(serverId) }, closed),
   Type.Object({ action: Type.Literal('cut'), a: sid, b: sid }, closed),
   Type.Object({ action: Type.Literal('heal'), a: sid, b: sid }, closed),
@@ -37,13 +40,13 @@ export const controlBody = Type.Union([
 export type ControlBody = Static<typeof controlBody>;
 
 /**
- * Effects of an action, as facts from which the page builds a sentence. `consequenceOf` of the timeline
- * returns the same.
+ * Predicted effects of an action on a member, such as a kill, which the page renders as a sentence. This is the result
+ * of `consequenceOf` in the timeline package.
  */
 export const consequenceView = Type.Object(
   {
     outcome: Type.Union([
-      /** It is already so, or no member is affected. */
+      /** The action would change nothing, or affects no member. */
       Type.Literal('nothing'),
       /** The leader keeps its quorum. */
       Type.Literal('quorumKept'),
@@ -54,14 +57,14 @@ export const consequenceView = Type.Object(
       Type.Literal('stillNoQuorum'),
       Type.Literal('quorumRegained'),
     ]),
-    /** Voters in the configuration, size of a quorum, and how many can reach each other before and after. */
+    /** Number of configured voters, quorum size, and number of connected voters before and after the action. */
     voters: Type.Integer(),
     needed: Type.Integer(),
     before: Type.Integer(),
     after: Type.Integer(),
     /** Running members that will not reach the leader afterwards. */
     cutOff: Type.Array(Type.Integer()),
-    /** Clients of members that stop. They reconnect to other members. */
+    /** Number of clients that the action disconnects. They reconnect to other members. */
     clientsMove: Type.Integer(),
   },
   closed,
@@ -87,7 +90,7 @@ export const membersBody = Type.Object(
     joining: orNull(serverList),
     /** Server ids that leave, separated by commas. */
     leaving: orNull(serverList),
-    /** Version of the configuration that the author saw, in hexadecimal. */
+    /** Version of the configuration that the user last read, in hexadecimal. */
     version: Type.String({ pattern: '^[0-9a-f]{1,16}$' }),
     guard: Type.Optional(writeGuard),
   },
@@ -100,7 +103,7 @@ export const membersView = Type.Object(
   {
     /** Text of /zookeeper/config. */
     config: Type.String(),
-    /** Server ids of the observed members, with their ids in the view of the ensemble. */
+    /** Maps the server id of each monitored member to its id in `EnsembleView.members`. */
     observed: Type.Array(Type.Object({ server: Type.Integer(), member: Type.Integer() }, closed)),
   },
   closed,

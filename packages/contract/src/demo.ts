@@ -2,8 +2,8 @@ import Type, { type Static } from 'typebox';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
- * Demo actors: well-known recipes, a registry like Kafka's, and four simulated products with thousands of znodes. Those
- * run only on request.
+ * Demo actors (groups of clients that generate a sample workload): well-known recipes, a registry like Kafka's, and
+ * four simulated products with thousands of znodes. The products run only on request.
  */
 export const demoActorId = Type.Union([
   Type.Literal('locks'),
@@ -19,10 +19,10 @@ export const demoActorId = Type.Union([
 ]);
 export type DemoActorId = Static<typeof demoActorId>;
 
-/** Actions and observations of an actor's client. The page has a sentence for each. */
+/** Kinds of events that a demo client reports. The page has a sentence for each. */
 export const demoFactKind = Type.Union([
   Type.Literal('connected'),
-  /** Its process ended without closing the session, so its nodes last until the session expires. */
+  /** The client stopped without closing the session, so its nodes last until the session expires. */
   Type.Literal('died'),
   Type.Literal('sessionLost'),
   Type.Literal('registered'),
@@ -32,11 +32,11 @@ export const demoFactKind = Type.Union([
   Type.Literal('leads'),
   Type.Literal('standsBy'),
   Type.Literal('published'),
-  /** A subscriber received the version. */
+  /** A subscriber received a published version of the configuration. */
   Type.Literal('told'),
   Type.Literal('joined'),
   Type.Literal('left'),
-  /** A member sees another one join or leave, named in `about`. */
+  /** A group member saw another one join or leave; the event's `about` names the other one. */
   Type.Literal('seesJoin'),
   Type.Literal('seesLeave'),
   Type.Literal('put'),
@@ -47,16 +47,16 @@ export type DemoFactKind = Static<typeof demoFactKind>;
 
 export const demoFact = Type.Object(
   {
-    /** Counts up within a scenario or actor. */
+    /** Sequence number of the event within its demo scenario or actor. */
     n: Type.Integer(),
     atMs: wallMs,
     /** Name of the client: A, B, worker-1, … */
     client: Type.String(),
     what: demoFactKind,
     path: orNull(znodePath),
-    /** The fencing token or zxid of this fact. */
+    /** The fencing token or zxid that belongs to this event, if any. */
     zxid: orNull(hex64),
-    /** The predecessor, item, version or member that the fact is about. */
+    /** Subject of the event: the waiter ahead, a queue item, a configuration version or a group member. */
     about: orNull(Type.String()),
   },
   closed,
@@ -65,12 +65,12 @@ export type DemoFact = Static<typeof demoFact>;
 
 export const demoClient = Type.Object(
   {
-    /** Unique within its actor: A, B, worker-1, … */
+    /** Name of the client, unique within its demo actor: A, B, worker-1, … */
     id: Type.String(),
     isOn: Type.Boolean(),
-    /** Its session's alias; null while it has none. */
+    /** Alias of the client's session; null while it has no session. */
     session: orNull(Type.String()),
-    /** The last thing it did; null before the first. */
+    /** The latest event that this client reported; null if there is none yet. */
     lastFact: orNull(demoFact),
   },
   closed,
@@ -84,17 +84,17 @@ export const demoActor = Type.Object(
       Type.Literal('off'),
       Type.Literal('on'),
       Type.Literal('paused'),
-      /** Its data are being deleted. */
+      /** The actor's znodes are being deleted. */
       Type.Literal('removing'),
     ]),
-    /** Roots of all its data. */
+    /** Root paths of the subtrees in which this actor keeps its znodes. */
     roots: Type.Array(znodePath),
-    /** Whether it imitates a product's znodes without the product; the page says so. */
+    /** Whether the actor only imitates the znodes of a product such as Kafka; the page labels it as simulated. */
     isSimulated: Type.Boolean(),
     clients: Type.Array(demoClient),
-    /** Why it is idle (no quorum, no connection), in English; null while all is well. */
+    /** Why the actor is idle (no quorum, no connection), in English; null if there is no problem. */
     trouble: orNull(Type.String()),
-    /** Path that it needs but somebody else has created. It waits until that path is deleted. */
+    /** A root path that the actor needs but another client has created. The actor waits until it is deleted. */
     takenRoot: orNull(znodePath),
   },
   closed,
@@ -102,17 +102,18 @@ export const demoActor = Type.Object(
 export type DemoActorView = Static<typeof demoActor>;
 
 /**
- * Answer of GET /api/demo, and the stream change `demo`, at most twice a second. A reset of the stream does
- * not contain it: a page requests it at the start and after each reset. All its nodes are below the actors' roots.
+ * State of the demo: the response of GET /api/demo, also pushed as the stream change `demo` at most twice a second. The
+ * stream's `reset` message omits it, so a page fetches it on load and after each reset. All demo znodes are below the
+ * actors' `roots`.
  */
 export const demoView = Type.Object(
   {
-    /** False for ensembles that run elsewhere, where the demo never writes. */
+    /** Whether the demo can run. False for external ensembles, to which the demo never writes. */
     isAvailable: Type.Boolean(),
     isPaused: Type.Boolean(),
     /** Acknowledged and attempted writes of the last ten seconds, per second. */
     writesPerSecond: Type.Number(),
-    /** Number of writes that are allowed in any one second. */
+    /** Rate limit of the demo: maximum number of writes in any one second. */
     writesPerSecondMax: Type.Integer(),
     actors: Type.Array(demoActor),
   },
@@ -121,8 +122,8 @@ export const demoView = Type.Object(
 export type DemoView = Static<typeof demoView>;
 
 /**
- * Body of POST /api/demo/switch: one client of an actor, or all of them (null). Switching off closes their
- * sessions properly.
+ * Body of POST /api/demo/switch: turns one client of a demo actor on or off, or all of its clients if `client` is null.
+ * Turning a client off closes its session cleanly.
  */
 export const demoSwitchBody = Type.Object(
   { actor: demoActorId, client: orNull(Type.String({ maxLength: 64 })), isOn: Type.Boolean() },
@@ -130,14 +131,14 @@ export const demoSwitchBody = Type.Object(
 );
 export type DemoSwitchBody = Static<typeof demoSwitchBody>;
 
-/** Body of POST /api/demo/pause: stops all writes; sessions, locks and masterships stay. */
+/** Body of POST /api/demo/pause: stops all demo writes; the clients keep their sessions, locks and leadership. */
 export const demoPauseBody = Type.Object({ isPaused: Type.Boolean() }, closed);
 export type DemoPauseBody = Static<typeof demoPauseBody>;
 
 /**
- * Body of POST /api/demo/remove: switches an actor off and deletes the data below its roots; null does this
- * for all actors and everything below `/demo`. Roots outside of `/demo` are deleted only if the demo created them. Answered at the start; the state of the actor is `removing`
- * until it is done.
+ * Body of POST /api/demo/remove: stops a demo actor and deletes the znodes below its roots; a null `actor` does this
+ * for all actors and everything below `/demo`. Roots outside of `/demo` are deleted only if the demo created them. The
+ * response is sent at once; the actor's state is `removing` until the deletion is done.
  */
 export const demoRemoveBody = Type.Object({ actor: orNull(demoActorId) }, closed);
 export type DemoRemoveBody = Static<typeof demoRemoveBody>;
@@ -152,15 +153,15 @@ export const scenarioId = Type.Union([
 export type ScenarioId = Static<typeof scenarioId>;
 
 /**
- * Body of POST /api/demo/scenario: plays it once below `root`, which is created and deleted with it. One at a
- * time.
+ * Body of POST /api/demo/scenario: runs a demo scenario once, below a root znode that is created and deleted with the
+ * run. Only one scenario runs at a time.
  */
 export const scenarioBody = Type.Object({ scenario: scenarioId }, closed);
 export type ScenarioBody = Static<typeof scenarioBody>;
 
 /**
- * Answer of GET /api/demo/scenario (the last one, or null), and the stream change `scenario`, at most four
- * times a second.
+ * One run of a demo scenario. GET /api/demo/scenario returns the latest run (or null); the stream change `scenario`
+ * pushes updates at most four times a second.
  */
 export const scenarioView = Type.Object(
   {

@@ -15,8 +15,8 @@ export function isHashedDigest(id: string): boolean {
 }
 
 /**
- * Whether the id is `user:password`, as people type it. `user:x` is not: servers show it instead of the hash
- * to clients that may not administer the node.
+ * Whether a digest id is `user:password` in plain text. `user:x` does not count: servers send `x` in place of the hash
+ * to clients without the admin permission.
  */
 export function isPlainDigest(id: string): boolean {
   const colon = id.indexOf(':');

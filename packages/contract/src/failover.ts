@@ -3,11 +3,11 @@ import { meansName } from './means.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs } from './scalars.ts';
 
-/** Cause of an election: the fault if it is known (embedded members), else the first observation. */
+/** Cause of an election: the actual fault if it is known (embedded members), otherwise the first observed symptom. */
 export const failoverCause = Type.Object(
   {
     kind: Type.Union([
-      /** The ensemble began. */
+      /** The ensemble started. */
       Type.Literal('started'),
       Type.Literal('killed'),
       Type.Literal('paused'),
@@ -18,9 +18,9 @@ export const failoverCause = Type.Object(
       Type.Literal('leaderLost'),
       Type.Literal('handedOver'),
     ]),
-    /** The affected member; null for the ensemble. */
+    /** Id of the affected member; null if the cause concerns the whole ensemble. */
     member: orNull(Type.Integer()),
-    /** In English, from the member that noticed it first. */
+    /** English description of the cause, from the member that noticed it first. */
     text: Type.String(),
   },
   closed,
@@ -35,19 +35,17 @@ export const failoverSummary = Type.Object(
     cause: failoverCause,
     state: Type.Union([Type.Literal('running'), Type.Literal('ended')]),
     /**
-     * Time of the fault if it is known, else when the first member started electing. All marks count from
-     * here.
+     * Start of the election: the time of the fault if it is known, otherwise when the first member started electing.
+     * The event times (`tMs`) of the election are relative to it.
      */
     startedAtMs: wallMs,
-    /**
-     * When a leader serves and every running voter has joined it or given up; null while the election runs.
-     */
+    /** When a leader was serving and every running voter had joined it or given up; null while the election runs. */
     endedAtMs: orNull(wallMs),
     fromEpoch: orNull(Type.Integer()),
     toEpoch: orNull(Type.Integer()),
     fromLeader: orNull(Type.Integer()),
     toLeader: orNull(Type.Integer()),
-    /** Highest round seen. */
+    /** Highest election round observed. */
     round: orNull(Type.Integer()),
     /**
      * Duration of the election: from the first electing member until a quorum established the epoch of the
@@ -61,19 +59,19 @@ export const failoverSummary = Type.Object(
      */
     gapMs: orNull(Type.Number()),
     gapSinceMs: orNull(wallMs),
-    /** How `gapMs` was measured, with its uncertainty in ± ms. */
+    /** How the write outage `gapMs` was measured. `gapResolutionMs` is its uncertainty in ± ms. */
     gapBy: orNull(
       Type.Union([
         Type.Literal('canary'),
         Type.Literal('commit'),
-        /** Nothing was written: the tap or the probe saw that a quorum accepted the new epoch. */
+        /** Used if nothing was written: the observer tap or election probe saw a quorum accept the new epoch. */
         Type.Literal('tap'),
         Type.Literal('probe'),
         Type.Literal('poll'),
       ]),
     ),
     gapResolutionMs: orNull(Type.Number()),
-    /** Number of marks so far, including those that are not kept. */
+    /** Number of events (marks) in this election so far, including those dropped beyond FAILOVER_MARKS_MAX. */
     marks: Type.Integer(),
   },
   closed,
@@ -82,21 +80,21 @@ export type FailoverSummary = Static<typeof failoverSummary>;
 
 const vote = Type.Object({ leader: Type.Integer(), zxid: hex64, epoch: Type.Integer() }, closed);
 
-/** The comparison that decided between two votes, in the order in which they are made. */
+/** The field that decided between two votes. The fields are listed in the order in which they are compared. */
 export const voteDecision = Type.Union([
   /** The vote is from an earlier round and is not compared. */
   Type.Literal('round'),
   Type.Literal('epoch'),
   Type.Literal('zxid'),
   Type.Literal('sid'),
-  /** The same vote. */
+  /** Both votes are equal. */
   Type.Literal('equal'),
 ]);
 export type VoteDecision = Static<typeof voteDecision>;
 
 /**
- * Data source that observed a mark from outside, and its uncertainty in ± ms; absent if the member reported
- * it itself.
+ * Data source that observed an election event from outside the member, and the uncertainty of its time in ± ms. Both
+ * are absent if the member itself reported the event.
  */
 const seenBy = {
   means: Type.Optional(meansName),
@@ -107,8 +105,8 @@ const mark = <K extends string, P extends Record<string, Type.TSchema>>(kind: K,
   Type.Object({ ...at, kind: Type.Literal(kind), ...facts }, closed);
 
 /**
- * An event at a member, `tMs` after the start of the election (negative for what led to it). Marks are
- * numbered by `n` from 0, in the order of arrival, which is mostly that of their times.
+ * A mark is an event at one member, `tMs` ms after the start of the election (negative for events that led to it). `n`
+ * numbers the marks from 0 in order of arrival, which is usually also their order in time.
  */
 export const failoverMark = Type.Union([
   mark('looking', { round: Type.Integer(), cause: Type.String(), reason: reasonData }),
@@ -116,14 +114,14 @@ export const failoverMark = Type.Union([
   mark('voteSent', { to: Type.Integer(), round: Type.Integer(), vote: orNull(vote) }),
   mark('voteReceived', {
     from: Type.Integer(),
-    /** When it was sent; null if the sending was not observed. */
+    /** When the vote was sent, in ms since the start of the election; null if the sending was not observed. */
     sentTMs: orNull(Type.Number()),
     round: Type.Integer(),
     state: Type.String(),
     vote: orNull(vote),
-    /** The receiver's own vote at that moment, which this one was compared with; null if it had none. */
+    /** The receiver's own vote at that moment, to compare the received vote with; null if it had none. */
     against: orNull(vote),
-    /** The comparison that decided, and whether the received vote won it. */
+    /** The field that decided between the two votes, and whether the received vote won. */
     by: voteDecision,
     won: Type.Boolean(),
   }),
@@ -134,7 +132,7 @@ export const failoverMark = Type.Union([
   mark('elected', { leader: Type.Integer(), round: Type.Integer(), by: Type.String() }),
   mark('epochProposed', { epoch: Type.Integer(), voters: Type.Array(Type.Integer()) }),
   mark('epochAccepted', { epoch: Type.Integer() }),
-  /** `member` is the leader. */
+  /** The leader (the mark's `member`) starts to synchronize a learner. */
   mark('syncing', {
     learner: Type.Integer(),
     how: Type.Union([Type.Literal('diff'), Type.Literal('trunc'), Type.Literal('snap')]),
@@ -149,13 +147,13 @@ export const failoverMark = Type.Union([
   mark('link', { to: Type.Integer(), state: Type.Union([Type.Literal('cut'), Type.Literal('healed')]) }),
   mark('sessionBack', { session: Type.String() }),
   mark('sessionExpired', { session: Type.String() }),
-  /** `member` is 0. No write can be acknowledged from here until `gapClosed`. */
+  /** Start of a write outage, which lasts until `gapClosed`. It concerns the whole ensemble, so `member` is 0. */
   mark('gapOpened', {}),
   mark('gapClosed', { gapMs: Type.Number() }),
 ]);
 export type FailoverMark = Static<typeof failoverMark>;
 
-/** A phase on a member's lane; `toTMs` is null while it lasts. */
+/** A period that a member spent in one phase, drawn on its lane of the timeline; `toTMs` is null while it lasts. */
 export const failoverBand = Type.Object(
   {
     phase: Type.Union([
@@ -173,7 +171,7 @@ export const failoverBand = Type.Object(
 );
 export type FailoverBand = Static<typeof failoverBand>;
 
-/** All details of an election, for playing and exporting it. */
+/** All details of an election, for replaying and exporting it. */
 export const failoverView = Type.Object(
   {
     summary: failoverSummary,

@@ -13,9 +13,12 @@ export const fault = Type.Object(
     meaning: Type.String(),
     next: Type.String(),
     current: Type.Optional(nodeView),
-    /** Details: the protected prefix, the name to type, … */
+    /** Detail that depends on the error code, such as the protected prefix or the name that the user must type. */
     about: Type.Optional(Type.String()),
-    /** For a missing right: the lowest role that has it, on which ensemble and path, and names of people who have it. */
+    /**
+     * Set if the user lacks a right: the lowest role that grants it, the ensemble and path on which it is needed, and
+     * the names of people who have it.
+     */
     needs: Type.Optional(
       Type.Object(
         {

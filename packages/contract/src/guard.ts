@@ -2,29 +2,29 @@ import Type, { type Static } from 'typebox';
 import { right, role } from './right.ts';
 import { closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
 
-/** Open: writes are sent. Review: writes are sent after their author has seen them. Locked: no writes. */
+/**
+ * Write protection. `open`: writes are sent at once. `review`: the user must review each one first. `locked`: writes
+ * are refused.
+ */
 export const safeMode = Type.Union([Type.Literal('open'), Type.Literal('review'), Type.Literal('locked')]);
 export type SafeMode = Static<typeof safeMode>;
 
 /** Confirmations and reasons that accompany every write. */
 export const writeGuard = Type.Object(
   {
-    /**
-     * Whether the author has seen the exact operation. Without it, writes in review mode fail with
-     * REVIEW_NEEDED.
-     */
+    /** Whether the user has reviewed the exact operation. If not, writes in review mode fail with REVIEW_NEEDED. */
     reviewed: Type.Optional(Type.Boolean()),
     /** Reason and ticket for the audit log. */
     reason: Type.Optional(Type.String({ maxLength: 500 })),
     ticket: Type.Optional(Type.String({ maxLength: 100 })),
     /**
-     * The protected prefix, typed by the author. Without it, writes at or below that prefix fail with
+     * The protected prefix, typed by the user as a confirmation. Without it, writes at or below that prefix fail with
      * PROTECTED.
      */
     confirm: Type.Optional(znodePath),
     /**
-     * Confirms an ACL that nobody, or not the dashboard, could change again. Without it, LOCKS_EVERYBODY or
-     * LOCKS_DASHBOARD.
+     * Confirms an ACL that would leave everybody, or the dashboard, unable to change it again. Without this, the write
+     * fails with LOCKS_EVERYBODY or LOCKS_DASHBOARD.
      */
     lockOut: Type.Optional(Type.Boolean()),
   },
@@ -32,9 +32,7 @@ export const writeGuard = Type.Object(
 );
 export type WriteGuard = Static<typeof writeGuard>;
 
-/**
- * Marks by which a tree is recognized: its newest transaction, and a znode as an example; null if missing.
- */
+/** Fingerprint that identifies an ensemble's data: its latest zxid and a sample znode (null if missing). */
 const treeMark = Type.Object(
   {
     zxid: hex64,
@@ -44,15 +42,16 @@ const treeMark = Type.Object(
 );
 
 /**
- * A new session found another tree than the known one. Nothing is written until a user decides what it is.
+ * After opening a new session, the dashboard found a znode tree that does not match the ensemble's known fingerprint.
+ * Writes are blocked until a user says whether it is the same ensemble.
  */
 export const treeDoubt = Type.Object({ expected: treeMark, found: treeMark }, closed);
 export type TreeDoubt = Static<typeof treeDoubt>;
 
-/** Rights of somebody on an ensemble. */
+/** A user's role and rights on one ensemble. */
 export const accessHere = Type.Object(
   {
-    /** Null without any. */
+    /** Null if the user has no role on this ensemble. */
     role: orNull(role),
     rights: Type.Array(right),
     /** Paths at and below which writes are allowed; empty for everywhere. */
@@ -66,23 +65,23 @@ export const guardView = Type.Object(
   {
     /** Name of the connection, which must be typed to unlock it. */
     connection: Type.String(),
-    /** The chosen mode. */
+    /** The selected write protection: open, review or locked. */
     mode: safeMode,
-    /** End of the time in which a locked connection accepts writes; null if it is not unlocked. */
+    /** When the temporary unlock of a locked connection expires; null if the connection is not unlocked. */
     unlockedUntilMs: orNull(wallMs),
     /** Writes at and below these paths must be confirmed. Always contains `/zookeeper`. */
     prefixes: Type.Array(znodePath),
-    /** Absent while the tree is the known one. */
+    /** Present only while the znode tree does not match its known fingerprint, so this may be another ensemble. */
     doubt: Type.Optional(treeDoubt),
     /** Tag of the ensemble, such as PROD. */
     tag: Type.Optional(Type.String()),
-    /** Reason and ticket that this person gave to unlock it. Present if unlocking counts for one person. */
+    /** Reason and ticket that this user gave when unlocking. Present only if unlocking is per user. */
     unlock: Type.Optional(Type.Object({ reason: Type.String(), ticket: Type.String() }, closed)),
     /** Whether every write needs a reason and a ticket. */
     needsReason: Type.Optional(Type.Boolean()),
     /** Whether a second person must approve writes to whole subtrees. */
     needsApproval: Type.Optional(Type.Boolean()),
-    /** Rights of the owner of this page's session. Absent if a printed address opened it. */
+    /** Rights of the signed-in user. Absent for a session opened with the printed sign-in URL. */
     access: Type.Optional(accessHere),
   },
   closed,
@@ -90,9 +89,9 @@ export const guardView = Type.Object(
 export type GuardView = Static<typeof guardView>;
 
 export const guardBody = Type.Union([
-  /** Leaving `locked` needs an unlocked connection. */
+  /** Sets the safe mode. To change it from `locked`, the connection must be unlocked first. */
   Type.Object({ action: Type.Literal('mode'), mode: safeMode }, closed),
-  /** For 15 minutes from now. Where it counts for one person, the reason needs `REASON_MIN` characters. */
+  /** Unlocks for 15 minutes. If unlocking is per user, the reason needs at least `REASON_MIN` characters. */
   Type.Object(
     {
       action: Type.Literal('unlock'),
@@ -109,8 +108,8 @@ export const guardBody = Type.Union([
     closed,
   ),
   /**
-   * Resolves a doubt. `same`: the tree was changed from outside, for example by restoring a backup. `new`: it
-   * is another ensemble, which starts without jobs and undos but keeps the protected paths.
+   * Resolves a `treeDoubt`. `same`: the tree was changed from outside, for example by restoring a backup. `new`: it is
+   * another ensemble, which starts without jobs and undos but keeps the protected paths.
    */
   Type.Object(
     { action: Type.Literal('accept'), ensemble: Type.Union([Type.Literal('same'), Type.Literal('new')]) },
@@ -119,7 +118,7 @@ export const guardBody = Type.Union([
 ]);
 export type GuardBody = Static<typeof guardBody>;
 
-/** Offers to undo a finished action. */
+/** An undo that is available for a finished action until `untilMs`. */
 export const undoOffer = Type.Object(
   {
     id: Type.String(),
@@ -133,7 +132,7 @@ export type UndoOffer = Static<typeof undoOffer>;
 
 export const undoQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
 
-/** The writes that undoing would make, at most the first hundred. */
+/** Preview of an undo: the writes that it would make. `steps` lists at most the first 100. */
 export const undoView = Type.Object(
   {
     id: Type.String(),
@@ -149,7 +148,7 @@ export const undoView = Type.Object(
             Type.Literal('setQuota'),
           ]),
           path: znodePath,
-          /** Version that the node must have; null for a create and a quota. */
+          /** Version that the znode must still have for this step to succeed; null for `create` and `setQuota`. */
           expectsVersion: orNull(version),
         },
         closed,
@@ -167,8 +166,8 @@ export const undoBody = Type.Object(
 export type UndoBody = Static<typeof undoBody>;
 
 /**
- * A single write is undone immediately, and that can be undone as well. Several writes become a job, whose
- * view contains the offer.
+ * Result of an undo. A single write is undone immediately, and `undo` can revert that in turn. Several writes are
+ * undone by a background `job`, whose `JobView` has its own `undo`.
  */
 export const undoResult = Type.Object({ job: orNull(Type.String()), undo: Type.Optional(undoOffer) }, closed);
 export type UndoResult = Static<typeof undoResult>;

@@ -19,60 +19,58 @@ export const jobKind = Type.Union([
   Type.Literal('search'),
   Type.Literal('sizes'),
   Type.Literal('undo'),
-  /** Writes znodes as they were at an earlier moment. */
+  /** Restores znodes to their state at an earlier point in time. */
   Type.Literal('restore'),
 ]);
 export type JobKind = Static<typeof jobKind>;
 
 export const jobState = Type.Union([
   Type.Literal('running'),
-  /** There is no connection or no quorum. It continues by itself and can be cancelled. */
+  /** The job waits for a connection or a quorum. It resumes automatically and can be cancelled. */
   Type.Literal('waiting'),
   Type.Literal('done'),
-  /** Changes made until then remain. */
+  /** The job was cancelled; changes that it had already made remain. */
   Type.Literal('cancelled'),
   Type.Literal('failed'),
-  /** The dashboard's server ended while it ran. */
+  /** The dashboard's server stopped while the job was running. */
   Type.Literal('interrupted'),
 ]);
 export type JobState = Static<typeof jobState>;
 
-/**
- * State of a job. The names of its counts are listed with each kind in bulk.ts, search.ts and transfer.ts.
- */
+/** State of a background job. The keys of `counts` are documented per kind in bulk.ts, search.ts and transfer.ts. */
 export const jobView = Type.Object(
   {
     id: Type.String(),
     kind: jobKind,
     state: jobState,
-    /** Alias of the user who started it. */
+    /** Alias of the user who started the job. */
     who: Type.String(),
     path: znodePath,
     /** Target path of a copy. */
     target: orNull(znodePath),
-    /** Text that is searched for; for a restore, the zxid of the moment. */
+    /** For a search, the search text; for a restore, the zxid to restore to; for an undo, the undo id. */
     query: orNull(Type.String()),
     startedAtMs: wallMs,
     endedAtMs: orNull(wallMs),
-    /** Number of znodes processed, and in total once that is known. */
+    /** Progress: the number of znodes processed so far, and their total (null until it is known). */
     done: Type.Integer(),
     total: orNull(Type.Integer()),
     /** Znodes per second during the last seconds. */
     perSecond: Type.Number(),
     /** Estimated remaining time; null until it can be estimated. */
     leftMs: orNull(Type.Number()),
-    /** Counts by name, in a fixed order. */
+    /** The job's counters as [name, value] pairs, such as `['deleted', 12]`, in a fixed order. */
     counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
-    /** Number of listed items of the result so far, and number of all items. */
+    /** Number of result items stored so far (at most JOB_ITEMS_MAX), and number of items found in total. */
     items: Type.Integer(),
     itemsFound: Type.Integer(),
-    /** Digest of what was counted. A delete must name it, and fails if the subtree has changed since. */
+    /** Digest of the examined subtree. The delete request must send it, and fails if the subtree has changed since. */
     digest: orNull(Type.String()),
-    /** Why it failed or waits; changes made before remain. */
+    /** Why the job failed or is waiting; changes that it had already made remain. */
     fault: orNull(fault),
     /** Size of the file for download; null if there is none. */
     fileBytes: orNull(Type.Integer()),
-    /** Whether it can be started again and continues where it stopped. */
+    /** Whether the job can be resumed where it stopped. */
     canResume: Type.Boolean(),
     undo: orNull(undoOffer),
   },
@@ -81,7 +79,7 @@ export const jobView = Type.Object(
 export type JobView = Static<typeof jobView>;
 
 export const jobQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
-/** Query for the file of a job. A link on the page carries a ticket, because it cannot send a header. */
+/** Query to download a job's file. A download link cannot send a header, so it authenticates with `ticket`. */
 export const jobFileQuery = Type.Object(
   {
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
@@ -103,13 +101,13 @@ export const jobItemsQuery = Type.Object(
   closed,
 );
 
-/** One line of a job's result: a hit, a large node, a node that could not be deleted, … */
+/** One line of a job's result: a search match, a large node, a node that could not be deleted, … */
 export const jobItem = Type.Object(
   {
-    /** Result for this path; the names are those of the counts. */
+    /** Outcome for this path, named like the keys of the job's `counts`, such as `failed`. */
     what: Type.String(),
     path: znodePath,
-    /** Error code of a failure, alias of an ephemeral node's owner, or the text around a hit. */
+    /** Error code of a failure, alias of an ephemeral node's owner, or the text around a search match. */
     detail: orNull(Type.String()),
     /** Size of the data: of the node, or of its subtree if the line is about a subtree. */
     bytes: orNull(Type.Integer()),
@@ -129,7 +127,7 @@ export type JobItems = Static<typeof jobItems>;
 export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
 export type JobBody = Static<typeof jobBody>;
 
-/** Approves a job that waits for a second person. With a reason, an admin lets it go without one. */
+/** Approves a job that waits for a second person. An admin can skip the approval by giving a reason in `alone`. */
 export const approveBody = Type.Object(
   {
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),

@@ -18,7 +18,7 @@ export const linkCounts = Type.Object(
           acks: Type.Integer(),
           commits: Type.Integer(),
           informs: Type.Integer(),
-          /** In both directions: those of the leader and the answers. */
+          /** Counts both the leader's pings and the replies to them. */
           pings: Type.Integer(),
           /** Notifications of an election. */
           votes: Type.Integer(),

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull } from './scalars.ts';
 
-/** Way of signing in: a printed address, a local account, an OpenID provider, a proxy, or an API token. */
+/** Sign-in method: the URL printed in the terminal, a local account, an OpenID provider, a proxy, or an API token. */
 export const signInWay = Type.Union([
   Type.Literal('address'),
   Type.Literal('password'),
@@ -11,19 +11,19 @@ export const signInWay = Type.Union([
 ]);
 export type SignInWay = Static<typeof signInWay>;
 
-/** The author of the request, and their session. */
+/** The requesting user and their session. */
 export const me = Type.Object(
   {
-    /** As the lines of a configuration file name it; null if a printed address opened the session. */
+    /** User id as in the access rules; null for a session opened with the printed sign-in URL. */
     id: orNull(Type.String()),
-    /** Name to show; null like `id`. */
+    /** Display name; null if `id` is null. */
     name: orNull(Type.String()),
-    /** Groups from the provider or the proxy. */
+    /** The user's groups, as reported by the OpenID provider or the authenticating proxy. */
     groups: Type.Array(Type.String()),
     how: signInWay,
-    /** Begin of the session, or the time at which the token was made. ISO 8601. */
+    /** When the session started or the token was created. ISO 8601. */
     since: Type.String(),
-    /** End of the session if it is not used again, or of the token. ISO 8601. */
+    /** When the API token expires, or when the session will expire if it stays idle. ISO 8601. */
     until: Type.String(),
   },
   closed,
@@ -32,7 +32,7 @@ export type Me = Static<typeof me>;
 
 /** Result of signing out. */
 export const leaveResult = Type.Object({
-  /** Address at which an OpenID provider ends its session too. */
+  /** Logout URL of the OpenID provider, which ends the session there too. */
   next: Type.Optional(Type.String()),
 });
 export type LeaveResult = Static<typeof leaveResult>;

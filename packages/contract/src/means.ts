@@ -4,13 +4,13 @@ import { closed, hex64, orNull, wallMs } from './scalars.ts';
 
 /** Data sources through which an ensemble is observed. */
 export const meansName = Type.Union([
-  /** Events that members of this process report themselves. */
+  /** Events reported directly by the members that run inside this process. */
   Type.Literal('member-feed'),
-  /** `srvr` and `mntr`, asked in turn. */
+  /** Polls the members with the four-letter commands `srvr` and `mntr`. */
   Type.Literal('status-poll'),
-  /** Votes, over the election ports. */
+  /** Reads the members' votes from their election ports. */
   Type.Literal('election-probe'),
-  /** Every committed transaction, over the leader's quorum port. */
+  /** Connects to the leader's quorum port as an observer and receives every committed transaction. */
   Type.Literal('observer-tap'),
 ]);
 export type MeansName = Static<typeof meansName>;
@@ -19,7 +19,7 @@ export const meansState = Type.Union([
   /** Not requested, or not available for this ensemble. */
   Type.Literal('off'),
   Type.Literal('on'),
-  /** Continues by itself, at a time given in its reason. */
+  /** The data source is paused and resumes automatically; its `reason` says when. */
   Type.Literal('waiting'),
   Type.Literal('failed'),
 ]);
@@ -30,10 +30,10 @@ export const meansView = Type.Object(
   {
     name: meansName,
     state: meansState,
-    /** Why it failed, or why it is off, in English and as data; null while on. */
+    /** Why the data source failed or is off, as English text and as structured data; null while it is on. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
-    /** Precision in ± ms: normally, and during an election. */
+    /** Timing precision of the data source in ± ms: normally (`idle`), and during an election (`busy`). */
     resolutionMs: orNull(Type.Object({ idle: Type.Number(), busy: Type.Number() }, closed)),
     /** State for each member, if the source watches members one by one. */
     members: Type.Array(
@@ -65,29 +65,29 @@ export const connectionView = Type.Object(
     embedded: Type.Boolean(),
     means: Type.Array(meansView),
     refusedWords: Type.Array(refusedWord),
-    /** The tree that the tap keeps; null without a tap. */
+    /** State of the observer tap's local replica of the znode tree; null if there is no tap. */
     replica: orNull(
       Type.Object(
         {
-          /** Whether it follows the leader now; otherwise reads use the client connection. */
+          /** Whether the replica is receiving the leader's commits; otherwise reads use the client connection. */
           streaming: Type.Boolean(),
           leader: orNull(Type.Integer()),
           zxid: hex64,
           nodes: Type.Integer(),
-          /** Number of whole copies since the start, and when the last one was requested, across restarts. */
+          /** Number of full snapshots fetched since startup, and when one was last requested (kept across restarts). */
           copies: Type.Integer(),
           lastCopyAtMs: orNull(wallMs),
         },
         closed,
       ),
     ),
-    /** History that the tap keeps on disk; null without a tap. */
+    /** Transaction history that the observer tap stores on disk; null if there is no tap. */
     history: orNull(
       Type.Object(
         {
           bytes: Type.Number(),
           fromZxid: orNull(hex64),
-          /** Why nothing more is kept, in English and as data; null while all is well. */
+          /** Why recording has stopped, as English text and as structured data; null if there is no problem. */
           fault: orNull(Type.String()),
           reason: orNull(reasonData),
         },

@@ -14,8 +14,8 @@ export const statView = Type.Object(
     cversion: version,
     aversion: version,
     /**
-     * Session of an ephemeral node. If the server keeps a replica of the tree, also the marks of containers
-     * (top bit alone) and TTL nodes (top byte 0xff, then their ms), for which clients see 0.
+     * Session that owns an ephemeral node. If the server keeps a replica of the tree, this also marks containers (only
+     * the top bit set) and TTL nodes (top byte 0xff, then the TTL in ms); ordinary clients see 0 for both.
      */
     ephemeralOwner: sessionName,
     dataLength: Type.Integer(),
@@ -31,11 +31,11 @@ export const aclView = Type.Object(
 );
 export type AclView = Static<typeof aclView>;
 
-/** With `at`, reads show that moment instead of the present. */
+/** Query for one znode. With `at`, the znode is read as it was at that past time or zxid. */
 export const nodeQuery = Type.Object({ path: znodePath, at: Type.Optional(moment) }, closed);
 export type NodeQuery = Static<typeof nodeQuery>;
 
-/** With `reveal`, a masked value is shown, which needs the right `reveal` and is recorded. */
+/** Query to read a znode. `reveal` unmasks a masked value, which needs the right `reveal` and is audited. */
 export const readNodeQuery = Type.Object(
   { path: znodePath, at: Type.Optional(moment), reveal: Type.Optional(Type.Literal('true')) },
   closed,
@@ -49,9 +49,7 @@ export const nodeView = Type.Object(
     stat: statView,
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
-    /**
-     * Whether `stat.ephemeralOwner` gives the kind. Clients see containers and TTL nodes as persistent nodes.
-     */
+    /** Whether `stat.ephemeralOwner` identifies containers and TTL nodes, which ordinary clients see as persistent. */
     kindKnown: Type.Optional(Type.Boolean()),
     /** Whether `data` is empty because the configuration file hides the value. */
     isMasked: Type.Optional(Type.Boolean()),
@@ -61,14 +59,11 @@ export const nodeView = Type.Object(
 );
 export type NodeView = Static<typeof nodeView>;
 
-/**
- * Access to a node whose data may not be read: the ACL that refuses it, which administrators may read, and
- * the stat.
- */
+/** ACL and stat of a node whose data may not be read. The admin permission is enough to read the ACL. */
 export const accessView = Type.Object(
   {
     path: znodePath,
-    /** Null from servers that require the right to read for it. */
+    /** Null if the server requires the read permission for the stat. */
     stat: Type.Union([statView, Type.Null()]),
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
@@ -80,9 +75,9 @@ export type AccessView = Static<typeof accessView>;
 export const childrenQuery = Type.Object(
   {
     path: znodePath,
-    /** Last name of the previous page; absent for the first page. */
+    /** Pagination cursor: the name of the last child on the previous page; absent for the first page. */
     after: Type.Optional(Type.String({ maxLength: 65_536 })),
-    /** Times are available only if the server keeps a replica of the tree. Default: by name. */
+    /** Sort order; `ctime` and `mtime` work only if the server keeps a replica of the tree. Default: `name`. */
     order: Type.Optional(Type.Union([Type.Literal('name'), Type.Literal('ctime'), Type.Literal('mtime')])),
     descending: Type.Optional(Type.Union([Type.Literal('true'), Type.Literal('false')])),
     at: Type.Optional(moment),
@@ -91,7 +86,7 @@ export const childrenQuery = Type.Object(
 );
 export type ChildrenQuery = Static<typeof childrenQuery>;
 
-/** The largest znodes and subtrees, largest first; null where only a job can find them. */
+/** The largest znodes and subtrees, largest first; null if a `sizes` job is needed to find them. */
 export const largestNodes = Type.Object(
   {
     nodes: orNull(Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer() }, closed))),
@@ -103,9 +98,9 @@ export const largestNodes = Type.Object(
 );
 export type LargestNodes = Static<typeof largestNodes>;
 
-/** Largest number of znodes whose data are read in one request. */
+/** Maximum number of paths in one batch read. */
 export const DATA_PATHS_MAX = 1_000;
-/** Data larger than this are not returned together with others, bytes. */
+/** Largest data of one znode that a batch read returns, bytes. */
 export const DATA_TOGETHER_MAX = 65_536;
 
 export const readDataBody = Type.Object(
@@ -117,7 +112,7 @@ export const readDataBody = Type.Object(
 export const readDataResult = Type.Object({ data: Type.Array(orNull(base64Bytes)) }, closed);
 export type ReadDataResult = Static<typeof readDataResult>;
 
-/** A part of a znode's name. */
+/** Query to search znodes by a substring of their name. */
 export const findNodesQuery = Type.Object({ name: Type.String({ minLength: 1, maxLength: 256 }) }, closed);
 
 /** Largest number of znodes that a search by name returns. */
@@ -127,7 +122,7 @@ export const FOUND_NODES_MAX = 20;
 export const foundNodes = Type.Object({ paths: Type.Array(znodePath), isComplete: Type.Boolean() }, closed);
 export type FoundNodes = Static<typeof foundNodes>;
 
-/** Differences today: at a znode itself, and the number of znodes below it that differ. */
+/** Diff against a past state of the tree: how the znode itself differs, and how many of its descendants differ. */
 const since = Type.Object({ what: nodeDifference, below: Type.Integer() }, closed);
 
 /**
@@ -138,7 +133,7 @@ export const childRow = Type.Object(
   {
     name: Type.String(),
     stat: Type.Union([statView, Type.Null()]),
-    /** Only in a comparison. `stat` of an added child is its present stat. */
+    /** Present only when comparing with a past state. For a child added since then, `stat` is its current stat. */
     since: Type.Optional(since),
   },
   closed,
@@ -150,13 +145,13 @@ export const childrenPage = Type.Object(
     path: znodePath,
     /** Stat of the parent. */
     stat: statView,
-    /** Only in a comparison. */
+    /** How the parent has changed; present only when comparing with a past state of the tree. */
     since: Type.Optional(since),
-    /** Number of all children, on every page. */
+    /** Total number of children across all pages. */
     total: Type.Integer(),
     rows: Type.Array(childRow),
     more: Type.Boolean(),
-    /** Source of the rows. */
+    /** Whether the rows were read from the local replica of the tree or over the client connection. */
     readFrom: Type.Optional(Type.Union([Type.Literal('replica'), Type.Literal('connection')])),
     readAtMs: wallMs,
   },

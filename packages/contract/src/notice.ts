@@ -4,9 +4,9 @@ import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 
-/** An event that matters for longer than a moment. */
+/** An important event, which is kept for NOTICES_KEPT_MS. */
 export const noticeFacts = Type.Union([
-  /** An election ended. `from` led before; null if it is unknown or the ensemble has started. */
+  /** An election ended. `from` is the previous leader; null if it is unknown or the ensemble has just started. */
   Type.Object(
     {
       what: Type.Literal('elected'),
@@ -22,16 +22,16 @@ export const noticeFacts = Type.Union([
     {
       what: Type.Literal('memberDown'),
       name,
-      /** Why, in English and as data. */
+      /** Why the member is down: `cause` is English text, `reason` is the same as structured data. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
-      /** Duration of the outage, if the member is back and has no entry of its own for that. */
+      /** Duration of the outage, if the `memberBack` event was merged into this one. */
       awayMs: Type.Optional(Type.Number()),
     },
     closed,
   ),
   Type.Object({ what: Type.Literal('memberBack'), name, awayMs: Type.Number() }, closed),
-  /** Another client leads an election of clients. `how` its predecessor ended; null if that was not observed. */
+  /** An election recipe has a new leader. `how` says how the previous leader's term ended; null if unknown. */
   Type.Object(
     {
       what: Type.Literal('roleTaken'),
@@ -41,22 +41,22 @@ export const noticeFacts = Type.Union([
     },
     closed,
   ),
-  /** A member of a group of clients came or went, such as a Kafka broker. */
+  /** A client, such as a Kafka broker, joined or left a group. */
   Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('left'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
   /** A write or a job from Vivarium. */
   Type.Object({ what: Type.Literal('written'), op: Type.String(), path: znodePath }, closed),
-  /** An action on members, sessions, the demo or the guard from Vivarium. `about` says on what. */
+  /** An action taken in Vivarium on members, sessions, the demo or the write guard. `about` names its target. */
   Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, closed),
 ]);
 export type NoticeFacts = Static<typeof noticeFacts>;
 
-/** One line for an event and its repeats. */
+/** An entry in the list of important events. Repeats of an event are merged into one entry. */
 export const noticeView = Type.Object(
   {
     id: Type.Integer(),
-    /** Time of the last one, whose facts these are. */
+    /** Time of the latest occurrence, which `facts` describes. */
     atMs: wallMs,
     firstAtMs: wallMs,
     count: Type.Integer(),

@@ -2,35 +2,35 @@ import Type, { type Static } from 'typebox';
 import { plantNode } from './plant.ts';
 import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
-/** Number of something; null if it is unknown. */
+/** A count; null if it is unknown. */
 const known = orNull(Type.Integer({ minimum: 0 }));
 
 /** Size and activity of a znode and everything below it. */
 const size = {
   path: znodePath,
-  /** The node itself included. */
+  /** Number of znodes in the subtree, including its root. */
   znodes: known,
   /** Bytes of data. */
   bytes: known,
-  /** Ephemeral nodes: clients that are online. */
+  /** Number of ephemeral nodes in the subtree, which indicates how many clients are online. */
   ephemerals: known,
   /** Number of direct children. */
   children: Type.Integer({ minimum: 0 }),
-  /** Whether the dashboard's identity may not list its children. */
+  /** Whether an ACL denies the dashboard listing this znode's children. */
   isClosed: Type.Boolean(),
   /** Writes during the last minute. Null if the server does not report them. */
   writes: known,
 };
 
-/** A large or busy part of an application. */
+/** A large or frequently written subtree within an application's znodes. */
 export const outlinePart = Type.Object(size, closed);
 export type OutlinePart = Static<typeof outlinePart>;
 
 const name = Type.String({ maxLength: 200 });
 
-/** Present state of a recipe. The page makes a sentence of it. */
+/** Current state of a recipe (lock, election, queue, …), which the page renders as a sentence. */
 export const recipeState = Type.Union([
-  /** `path` is the recipe's own node, which may be below the application's. */
+  /** `path` is the recipe's own node, which may be below the application's root. */
   Type.Object(
     { kind: Type.Literal('lock'), path: znodePath, holder: orNull(name), waiting: Type.Integer() },
     closed,
@@ -49,7 +49,7 @@ export const recipeState = Type.Union([
 ]);
 export type RecipeState = Static<typeof recipeState>;
 
-/** A path that is drawn as a plant of its own. */
+/** Summary of one application's subtree. The overview draws each application separately, in the shape of a plant. */
 export const outlineApplication = Type.Object(
   {
     ...size,
@@ -57,7 +57,7 @@ export const outlineApplication = Type.Object(
     pace: Type.Array(Type.Integer()),
     /** Last observed write; null if none was observed. */
     writtenAtMs: orNull(wallMs),
-    /** Its largest parts and those with clients, largest first. */
+    /** The application's largest subtrees and those that have clients, largest first. */
     parts: Type.Array(outlinePart),
     /** Null if no recipe was recognized at or below the path. */
     recipe: orNull(recipeState),
@@ -80,20 +80,20 @@ export const writeSum = Type.Object(
 export type WriteSum = Static<typeof writeSum>;
 
 /**
- * The tree in a few parts, whatever its size: the paths that applications use, and the largest parts of each. The
+ * A summary of the tree with a bounded size: the paths that applications use, and the largest subtrees of each. The
  * browser never gets the whole tree.
  */
 export const outlineView = Type.Object(
   {
-    /** When the tree was read. It stays old while no member answers. */
+    /** When the tree was last read. Does not advance while no member answers. */
     readAtMs: wallMs,
     /** The applications are the children of this node: `/`, or a node that contains almost everything. */
     root: znodePath,
-    /** All znodes except those of ZooKeeper and Vivarium. */
+    /** Total number of znodes, excluding ZooKeeper's and Vivarium's internal ones. */
     znodes: known,
     /** Sorted by path. */
     applications: Type.Array(outlineApplication),
-    /** Further children of `root`, which are smaller. */
+    /** Totals for the smaller children of `root` that are not listed in `applications`. */
     others: Type.Object({ count: Type.Integer(), znodes: known }, closed),
     /** Every znode at or below the applications, parents first; null if there are more than OUTLINE_NODES_MAX. */
     nodes: orNull(Type.Array(plantNode)),

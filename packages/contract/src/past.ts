@@ -11,7 +11,7 @@ export const moment = Type.String({
     '^(0x[0-9a-f]{1,16}|[0-9]{1,15}|[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{5,12}(Z|[+-][0-9]{2}:[0-9]{2}))$',
 });
 
-/** Query of a read that shows the present without `at`. */
+/** Query for a read of the current state or, with `at`, of a past state. */
 export const presentOrPast = Type.Object({ at: Type.Optional(moment) }, closed);
 
 export const momentQuery = Type.Object({ at: moment }, closed);
@@ -20,20 +20,20 @@ export const momentQuery = Type.Object({ at: moment }, closed);
 const txnTime = Type.Object({ zxid: hex64, atMs: orNull(wallMs) }, closed);
 export type TxnTimeView = Static<typeof txnTime>;
 
-/** Facts about a moment. */
+/** Says whether the tree can be read as of a past moment, and which transaction that moment resolves to. */
 export const momentView = Type.Object(
   {
     state: Type.Union([
       /** The tree of that moment can be read. */
       Type.Literal('kept'),
-      /** It is before the first record. */
+      /** The moment is before the start of the recorded history. */
       Type.Literal('tooEarly'),
-      /** Nothing was observed then, because the tap had lost its leader. */
+      /** Nothing was recorded at that moment, because the observer tap was disconnected from the leader. */
       Type.Literal('gap'),
-      /** There is no tap, so there are no earlier states. */
+      /** The observer tap is off, so no history is recorded. */
       Type.Literal('noTap'),
     ]),
-    /** The last transaction up to the moment; null unless it is kept. */
+    /** The last transaction at or before the requested moment; null unless `state` is `kept`. */
     txn: orNull(txnTime),
     /** The oldest moment that can be read; null if there is none. */
     from: orNull(txnTime),
@@ -42,13 +42,13 @@ export const momentView = Type.Object(
 );
 export type MomentView = Static<typeof momentView>;
 
-/** The leader at a moment, from the recorded events; `leader` is null if they do not reach back to it. */
+/** The leader at a past moment, from the recorded events; `leader` is null if the recording starts later. */
 export const pastMembers = Type.Object(
   {
-    /** Null for zxids without one. */
+    /** Null if the zxid contains no epoch. */
     epoch: orNull(Type.Integer()),
     leader: orNull(Type.String()),
-    /** Members of today, with their roles then; empty if the leader is unknown. */
+    /** The current members, with the roles that they had at that moment; empty if the leader is unknown. */
     members: Type.Array(
       Type.Object(
         {
@@ -78,22 +78,22 @@ export const nodeDifference = Type.Union([
 
 export const pastNodeQuery = Type.Object({ path: znodePath, at: moment }, closed);
 
-/** Compares a moment with a later one; with the present if `with` is missing. */
+/** Query fields to compare a subtree at the moment `at` with the later moment `with` (default: now). */
 const compared = { path: znodePath, at: moment, with: Type.Optional(moment) };
 
 export const pastChangesQuery = Type.Object(compared, closed);
 
-/** Query for one page of compared children; `after` is the last name of the previous page. */
+/** Query for one page of a znode's children in a diff of two moments; `after` is the previous page's last child. */
 export const pastChildrenQuery = Type.Object(
   { ...compared, after: Type.Optional(Type.String({ maxLength: 65_536 })) },
   closed,
 );
 
-/** The changes of a subtree nearest to a moment; null where none is kept. */
+/** The previous and the next change of a subtree around a moment; null if the history has none. */
 export const pastSteps = Type.Object({ before: orNull(txnTime), after: orNull(txnTime) }, closed);
 export type PastSteps = Static<typeof pastSteps>;
 
-/** Largest number of listed differences; the counts include all. */
+/** Maximum number of entries in `PastChanges.list`. The totals also count the differences that are not listed. */
 export const DIFFERENCES_MAX = 100;
 
 /** Changes of a subtree between two moments. Counts are znodes; a removed or added subtree has one entry. */
@@ -110,30 +110,33 @@ export const pastChanges = Type.Object(
 );
 export type PastChanges = Static<typeof pastChanges>;
 
-/** Query for what restoring a znode would do; `below` includes everything below it. */
+/** Query for a dry run of restoring a znode to a past state; `below` includes its descendants. */
 export const restorePlanQuery = Type.Object(
   { path: znodePath, at: moment, below: Type.Optional(Type.Literal('true')) },
   closed,
 );
 
-/** Effect of a restore on a znode: `kept` because it is ephemeral or of another kind today, `hidden` by an ACL. */
+/**
+ * Effect of a restore on a znode. `kept`: left alone, because the current node is ephemeral or of another kind.
+ * `hidden`: an ACL denies reading it.
+ */
 const restoreStep = Type.Union([
   Type.Literal('create'),
   Type.Literal('change'),
   Type.Literal('same'),
   Type.Literal('kept'),
-  /** Ephemeral znodes belong to their sessions. */
+  /** Skipped, because an ephemeral znode belongs to its session. */
   Type.Literal('ephemeral'),
   Type.Literal('hidden'),
 ]);
 export type RestoreStep = Static<typeof restoreStep>;
 
-/** Largest number of listed znodes; the counts include all. */
+/** Maximum number of znodes listed in a restore plan. The plan's totals also count those that are not listed. */
 export const RESTORE_LISTED = 500;
 
 export const restorePlan = Type.Object(
   {
-    /** The moment as a zxid. */
+    /** Zxid of the past state to restore. */
     at: hex64,
     create: Type.Integer(),
     change: Type.Integer(),
@@ -143,9 +146,9 @@ export const restorePlan = Type.Object(
     hidden: Type.Integer(),
     /** Size of the data to write. */
     bytes: Type.Integer(),
-    /** Digest of the present state. A restore must name it, and fails if the znodes have changed since. */
+    /** Digest of the znodes' current state. The restore request must send it, and fails if they have changed since. */
     digest: Type.String(),
-    /** Znodes that are not the same. */
+    /** The znodes and what the restore would do with each, except those whose step is `same`. */
     list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, closed)),
   },
   closed,
@@ -153,19 +156,20 @@ export const restorePlan = Type.Object(
 export type RestorePlan = Static<typeof restorePlan>;
 
 /**
- * Starts a `restore`, which writes znodes as they were. Znodes that were created since stay.
- * Counts: created, changed, same, kept, skipped (ephemerals), failed. Items: those that were kept or failed.
+ * Starts a `restore` job, which resets znodes to a past state. Znodes created since then are not deleted. The job's
+ * `counts` are: created, changed, same, kept, skipped (ephemerals), failed. Its result lists the kept and failed
+ * znodes.
  */
 export const restoreBody = Type.Object(
   {
     path: znodePath,
-    /** The moment of the plan. */
+    /** Zxid of the past state to restore, from the restore plan. */
     at: hex64,
     /** Whether to restore everything below the path too. */
     below: Type.Boolean(),
-    /** The plan's digest. */
+    /** Digest from the restore plan. The restore fails if the znodes have changed since. */
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
-    /** Last part of the path; required if more than `TYPED_NAME_ABOVE` znodes are written. */
+    /** The znode's name, typed by the user to confirm; required to write more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     guard: Type.Optional(writeGuard),
   },

@@ -13,19 +13,19 @@ export const plantNode = Type.Object(
     ]),
     /** The session that owns an ephemeral node. */
     owner: orNull(sessionName),
-    /** Number of all children; those that are not drawn are a bud. */
+    /** Number of all children, including those that are not drawn individually. */
     children: Type.Integer(),
-    /** Whether the dashboard's identity may not list its children. */
+    /** Whether an ACL denies the dashboard listing this znode's children. */
     isClosed: Type.Boolean(),
-    /** Whether it is the first of several ephemeral sequential nodes, and so holds the lock or leads. */
+    /** Whether this znode is the first of several ephemeral sequential nodes, and so holds the lock or leads. */
     holds: Type.Boolean(),
-    /** Last observed change of its data or children; null if none was observed. */
+    /** When the znode's data or children were last seen to change; null if no change was observed. */
     changedAtMs: orNull(wallMs),
   },
   closed,
 );
 export type PlantNode = Static<typeof plantNode>;
 
-/** The drawn part of the tree: the latest changes and the nodes near the root, parents before children. */
+/** The znodes drawn behind the overview: those changed most recently and those near the root, parents first. */
 export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, closed);
 export type PlantView = Static<typeof plantView>;

@@ -21,11 +21,11 @@ export type QuotaLimits = Static<typeof quotaLimits>;
 export const quotaView = Type.Object(
   {
     path: znodePath,
-    /** Node with the limits: the path itself or one above it; null if there are none. */
+    /** The znode on which the quota is set: `path` itself or an ancestor; null if no quota applies. */
     at: orNull(znodePath),
     limits: orNull(quotaLimits),
     usage: orNull(Type.Object({ nodes: Type.Integer(), bytes: Type.Integer() }, closed)),
-    /** After a change. */
+    /** Undo for a quota change; present only in the response to that change. */
     undo: Type.Optional(undoOffer),
   },
   closed,

@@ -2,8 +2,8 @@ import type { Reason } from '@vivarium/timeline';
 import Type from 'typebox';
 
 /**
- * Why something happened or does not work: a code with facts that depend on it. `cause` beside it is its
- * English text.
+ * Structured reason for an event or a failure: a `code` plus fields that depend on the code. Objects with a `reason`
+ * have its English text in `cause`.
  */
 export const reasonData = Type.Unsafe<Reason>(
   Type.Object({ code: Type.String() }, { additionalProperties: true }),

@@ -16,8 +16,8 @@ export const recipeKind = Type.Union([
 export type RecipeKind = Static<typeof recipeKind>;
 
 /**
- * Confidence of the finder. `certain`: names that only this recipe uses. `likely`: the right shape and a
- * usual name. `possible`: the shape alone. `told`: chosen by the user ("treat as").
+ * Confidence of the recipe detection. `certain`: znode names that only this recipe uses. `likely`: the right shape and
+ * a usual name. `possible`: the shape alone. `told`: chosen by the user ("treat as").
  */
 export const recipeConfidence = Type.Union([
   Type.Literal('certain'),
@@ -39,9 +39,9 @@ export const recipeEvidence = Type.Union([
   Type.Literal('sequentialEphemerals'),
   /** Children are numbered and outlive their sessions. */
   Type.Literal('sequentialPersistents'),
-  /** Children are ephemeral and carry names of their own. */
+  /** Children are ephemeral, with names chosen by the clients instead of sequence numbers. */
   Type.Literal('namedEphemerals'),
-  /** The node or one above it has a usual name: locks, election, leader, queue, members, config. */
+  /** The node or an ancestor has a name typical of a recipe: locks, election, leader, queue, members, config. */
   Type.Literal('usualName'),
   /** The node has data that were changed, and no children. */
   Type.Literal('changedLeaf'),
@@ -49,62 +49,56 @@ export const recipeEvidence = Type.Union([
 ]);
 export type RecipeEvidence = Static<typeof recipeEvidence>;
 
-/** A participant in a line of sequential ephemeral nodes. */
+/** A participant in a lock or an election, represented by its sequential ephemeral node. */
 export const recipeParticipant = Type.Object(
   {
-    /** Name of its node, and the number that gives its place in the line. */
+    /** Name and path of the participant's znode, and the sequence number that determines its turn. */
     name: Type.String(),
     path: znodePath,
     number: Type.Integer(),
-    /** Alias of its session, as in the list of sessions; null if the node is not ephemeral. */
+    /** Alias of the participant's session, as in the list of sessions; null if the node is not ephemeral. */
     session: orNull(Type.String()),
-    /** When it joined the line: the ctime of its node. */
+    /** When the participant joined: the ctime of its znode. */
     sinceMs: wallMs,
-    /**
-     * When it acquired the lock or the leadership; null while it waits. `heldSinceKind` says how that is
-     * known.
-     */
+    /** When the participant acquired the lock or leadership; null while it waits. See also `heldSinceKind`. */
     heldSinceMs: orNull(wallMs),
-    /** `seen`: the moment was observed. `atLeast`: it held the lock before the dashboard first looked. */
+    /** `seen`: the acquisition was observed. `atLeast`: the lock was already held when the dashboard first read it. */
     heldSinceKind: orNull(Type.Union([Type.Literal('seen'), Type.Literal('atLeast')])),
     /** The czxid, which is the holder's fencing token. */
     token: hex64,
     /** The requested access to a read-write lock; null for other recipes. */
     access: orNull(Type.Union([Type.Literal('read'), Type.Literal('write')])),
-    /** The node that must be deleted first; null for a holder. */
+    /** The znode whose deletion this participant waits for; null if the participant holds the lock. */
     watches: orNull(znodePath),
-    /** Follows from the recipe, or observed at the server. */
+    /** Whether `watches` was inferred from the recipe or observed at the server. */
     watchesHow: orNull(Type.Union([Type.Literal('inferred'), Type.Literal('observed')])),
-    /** Its data as text, at most 200 characters; null if there are none or they are not text. */
+    /** The znode's data as text, at most 200 characters; null if it has no data or binary data. */
     text: orNull(Type.String()),
   },
   closed,
 );
 export type RecipeParticipant = Static<typeof recipeParticipant>;
 
-/** Holders and waiters in the order of the line. If the first holder leaves, `next` acquires. */
+/** State of a lock: its holders and waiters in sequence order. `next` acquires it when the first holder leaves. */
 export const lockFacts = Type.Object(
   {
     kind: Type.Literal('lock'),
     isReadWrite: Type.Boolean(),
-    /** One, several readers, or none. */
+    /** Current holders: none, one, or several readers of a read-write lock. */
     holders: Type.Array(recipeParticipant),
     waiters: Type.Array(recipeParticipant),
     /** Names of the waiters that acquire next. */
     next: Type.Array(Type.String()),
-    /**
-     * Nodes for which several waiters wait, so that they all wake up together. By the recipe only readers do
-     * that.
-     */
+    /** Thundering herds: nodes whose deletion wakes several waiters at once. Expected only for readers. */
     herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, closed)),
-    /** Length of the line; the lists are cut at RECIPE_ROWS_MAX. */
+    /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX. */
     total: Type.Integer(),
   },
   closed,
 );
 export type LockFacts = Static<typeof lockFacts>;
 
-/** The time of one leader. */
+/** The term of one leader of an election recipe. */
 export const recipeReign = Type.Object(
   {
     name: Type.String(),
@@ -114,11 +108,11 @@ export const recipeReign = Type.Object(
     token: hex64,
     fromMs: wallMs,
     fromKind: Type.Union([Type.Literal('seen'), Type.Literal('atLeast')]),
-    /** When its node was seen to be deleted; null while it leads. */
+    /** When the deletion of this leader's znode was observed; null while it still leads. */
     toMs: orNull(wallMs),
     /**
-     * How it ended, if transactions are observed: its session `expired` or was `closed` by its client, or the
-     * node was `deleted`. `by` is the session that did it, null if it was its own.
+     * How the term ended, known only if transactions are observed: the leader's session `expired` or was `closed`, or
+     * its znode was `deleted`. `by` is the deleting session; null if that was the leader's own.
      */
     end: orNull(
       Type.Object(
@@ -141,7 +135,7 @@ export const electionFacts = Type.Object(
     /** Standby candidates, in the order in which they will lead. */
     candidates: Type.Array(recipeParticipant),
     total: Type.Integer(),
-    /** Oldest first, as observed since `observedSinceMs`; the last one is the current leader. */
+    /** Terms of the leaders observed since `observedSinceMs`, oldest first; the last one is the current leader's. */
     lineage: Type.Array(recipeReign),
     observedSinceMs: wallMs,
   },
@@ -154,11 +148,11 @@ export const queueItem = Type.Object(
     name: Type.String(),
     path: znodePath,
     number: Type.Integer(),
-    /** When it was added. */
+    /** When the item was added to the queue. */
     sinceMs: wallMs,
     dataLength: Type.Integer(),
     text: orNull(Type.String()),
-    /** Alias of the session that works on it, if consumers claim items; null otherwise. */
+    /** Alias of the consumer session that has claimed this item; null if it is unclaimed. */
     claimedBy: orNull(Type.String()),
     claimedSinceMs: orNull(wallMs),
   },
@@ -192,7 +186,7 @@ export const groupMember = Type.Object(
     id: Type.String(),
     path: znodePath,
     session: orNull(Type.String()),
-    /** When it joined: the ctime of its node. */
+    /** When the member joined the group: the ctime of its znode. */
     sinceMs: wallMs,
     text: orNull(Type.String()),
   },
@@ -234,10 +228,7 @@ export const configurationFacts = Type.Object(
   {
     kind: Type.Literal('configuration'),
     current: configurationVersion,
-    /**
-     * Oldest first, the current one last, as observed since `observedSinceMs`; versions in between may be
-     * missing.
-     */
+    /** Versions observed since `observedSinceMs`, from the oldest to the current one. Some may have been missed. */
     versions: Type.Array(configurationVersion),
     observedSinceMs: wallMs,
   },
@@ -250,7 +241,7 @@ export const recipeView = Type.Object(
   {
     path: znodePath,
     atMs: wallMs,
-    /** The requested kind; null leaves it to the finder. Together with `path` it identifies the view. */
+    /** Recipe kind that the request asked for; null for auto-detection. `path` and `as` together identify the view. */
     as: orNull(recipeKind),
     confidence: recipeConfidence,
     evidence: Type.Array(recipeEvidence),
@@ -260,7 +251,7 @@ export const recipeView = Type.Object(
       queueFacts,
       groupFacts,
       configurationFacts,
-      /** Nothing here looks like a recipe; `as` chooses what to treat it as. */
+      /** No recipe was detected at this path. A request can force a recipe kind with `as`. */
       Type.Object({ kind: Type.Literal('none') }, closed),
     ]),
   },
@@ -268,21 +259,24 @@ export const recipeView = Type.Object(
 );
 export type RecipeView = Static<typeof recipeView>;
 
-/** Query of GET /api/recipes: the recipe at a path, recognized by its shape or treated as `as`. */
+/** Query of GET /api/recipes: the recipe at a path, recognized by its shape or treated as the kind in `as`. */
 export const recipeQuery = Type.Object(
   { path: znodePath, as: Type.Optional(recipeKind), at: Type.Optional(moment) },
   closed,
 );
 export type RecipeQuery = Static<typeof recipeQuery>;
 
-/** The few figures of a recipe that a list of all shows. */
+/** Summary of a recipe for the list of recipes. */
 export const recipeSummary = Type.Object(
   {
-    /** Data or node name of the holder of a lock or of the leader; null if there is none. */
+    /** The lock holder or leader, identified by the data or name of its znode; null if there is none. */
     by: orNull(Type.String()),
-    /** Its session. */
+    /** Session of the lock holder or leader. */
     session: orNull(Type.String()),
-    /** Since when it holds or leads; for a queue, when its oldest item was added; for a configuration, its last change. */
+    /**
+     * When the lock or leadership was acquired; for a queue, when its oldest item was added; for a configuration, its
+     * last change.
+     */
     sinceMs: orNull(wallMs),
     /** Number of waiting clients, of items in a queue, or of members in a group. */
     waiting: Type.Integer(),
@@ -300,9 +294,9 @@ export const foundRecipe = Type.Object(
     kind: recipeKind,
     confidence: recipeConfidence,
     evidence: Type.Array(recipeEvidence),
-    /** Number of children in its line, queue or group; 0 for a configuration. */
+    /** Number of the recipe's participants, queue items or group members; 0 for a configuration. */
     size: Type.Integer(),
-    /** Missing until the recipe was read. */
+    /** Current state of the recipe; absent until its znodes have been read. */
     summary: Type.Optional(recipeSummary),
   },
   closed,
@@ -311,7 +305,7 @@ export type FoundRecipe = Static<typeof foundRecipe>;
 
 /**
  * Query of GET /api/recipes/found: everything below the root that looks like a recipe. With `all`, large trees are
- * searched to the end.
+ * searched completely.
  */
 export const foundQuery = Type.Object(
   { kind: Type.Optional(recipeKind), all: Type.Optional(Type.Literal('true')), at: Type.Optional(moment) },
@@ -332,6 +326,6 @@ export const foundRecipes = Type.Object(
 );
 export type FoundRecipes = Static<typeof foundRecipes>;
 
-/** A recipe that a page follows. Each of its changes is sent as a change of kind `recipe`. */
+/** A recipe that a page subscribes to. The server pushes each update as a stream change of kind `recipe`. */
 export const followedRecipe = Type.Object({ path: znodePath, as: orNull(recipeKind) }, closed);
 export type FollowedRecipe = Static<typeof followedRecipe>;

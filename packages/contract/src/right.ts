@@ -1,21 +1,21 @@
 import Type, { type Static } from 'typebox';
 
 /**
- * The right that a route, a message or a command needs. Roles of a team grant them; the session of a printed address
- * has all of them unless it was created with fewer.
+ * The right that a route, a message or a command needs. In a team, roles grant rights; a session opened with the
+ * printed sign-in URL has all of them unless the URL was created with fewer.
  */
 export const right = Type.Union([
-  /** State, tree, data and search. */
+  /** View the ensemble's state, the tree and znode data, and search them. */
   Type.Literal('view'),
   /** Change znodes and ACLs, and import. */
   Type.Literal('edit'),
   /** Close sessions, and control members. */
   Type.Literal('operate'),
-  /** Set quotas, and switch the canary. */
+  /** Set quotas, and turn the canary (the session that measures write outages) on or off. */
   Type.Literal('maintain'),
   /** Run four-letter commands that are expensive for a member. */
   Type.Literal('inspect'),
-  /** Contact other servers to test a connection. Roles treat it as `admin`. */
+  /** Contact other servers to test a connection. A role has this right if it has the right `admin`. */
   Type.Literal('connections'),
   /** Download subtrees as a file. */
   Type.Literal('export'),
@@ -30,7 +30,7 @@ export const right = Type.Union([
 ]);
 export type Right = Static<typeof right>;
 
-/** Roles of a team, each with all rights of those before it. */
+/** User roles, lowest first. Each role includes all rights of the roles before it. */
 export const role = Type.Union([
   Type.Literal('viewer'),
   Type.Literal('editor'),

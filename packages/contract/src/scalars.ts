@@ -1,6 +1,6 @@
 import Type from 'typebox';
 
-/** Makes an object closed, so that an unknown key is an error. */
+/** Schema option that rejects objects with unknown keys. */
 export const closed = { additionalProperties: false } as const;
 
 export const orNull = <T extends Type.TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
@@ -8,7 +8,7 @@ export const orNull = <T extends Type.TSchema>(schema: T) => Type.Union([schema,
 /** 64 bits as text, because JavaScript numbers have only 53. */
 export const hex64 = Type.String({ pattern: '^0x[0-9a-f]{1,16}$' });
 
-/** A session: its id for users who may end sessions, because it is a credential; its alias for others. */
+/** A session's alias or id. Only users who may end sessions get the id, because the id is a credential. */
 export const sessionName = Type.String({ pattern: '^(0x[0-9a-f]{1,16}|s-[0-9a-f]{8})$' });
 
 /** A znode path. The server checks whether it is valid (BADARGUMENTS), not the schema. */

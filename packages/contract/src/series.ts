@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull, wallMs } from './scalars.ts';
 
-/** Figures of a member that are kept over time. The order is the order in the files. */
+/** Metrics of a member that are recorded as time series. The files on disk store them in this order. */
 export const SERIES = [
   /** Average time of a request, ms: in the last interval, or since the last reset for members before 3.6. */
   'latencyMs',
@@ -18,7 +18,7 @@ export const SERIES = [
   'lag',
   /** Pauses of the JVM, ms per minute. */
   'jvmPauseMs',
-  /** Connections of the host that has most, and how many the member accepts from one host. */
+  /** Highest number of connections from one host, and the member's limit per host. */
   'busiestHost',
   'busiestHostMax',
   'packetsReceivedPerSecond',
@@ -44,24 +44,24 @@ export const seriesQuery = Type.Object(
   {
     from: momentText,
     to: momentText,
-    /** Number of steps that are enough. Default: 360. */
+    /** Number of data points that the response should not exceed; it selects the step length. Default: 360. */
     points: Type.Optional(Type.String({ pattern: '^[1-9]\\d{0,2}$' })),
   },
   closed,
 );
 
-/** One value for each step; null where nothing was reported. */
+/** Values of a time series, one per time step; null where the member reported nothing. */
 const points = Type.Array(orNull(Type.Number()));
 
 const memberSeries = Type.Object(
   {
     id: Type.Integer(),
     name: Type.String(),
-    /** Steps, counted from 0, in which the member did not answer for some time. */
+    /** Indexes of the time steps in which the member was unresponsive for some time. */
     silent: Type.Array(Type.Integer()),
-    /** By name; a series without any value is missing. */
+    /** Average per time step, keyed by metric name. Metrics without any value are omitted. */
     averages: Type.Record(Type.String(), points),
-    /** Highest values; missing where they equal the averages. */
+    /** Maximum per time step, keyed by metric name. Omitted where the maxima equal the averages. */
     peaks: Type.Record(Type.String(), points),
   },
   closed,
@@ -70,7 +70,7 @@ export type MemberSeries = Static<typeof memberSeries>;
 
 export const seriesPage = Type.Object(
   {
-    /** Start of the first step, and length and number of all. */
+    /** The time axis: start of the first step, length of each step, and number of steps. */
     fromMs: wallMs,
     stepMs: Type.Integer(),
     count: Type.Integer(),
@@ -93,7 +93,7 @@ const subtreeGrowth = Type.Object(
   closed,
 );
 
-/** Subtrees that grow, fastest first; null without an observer tap, or before there are two counts. */
+/** Growing subtrees, fastest first; null without an observer tap, or until their sizes have been sampled twice. */
 export const growthView = Type.Object(
   { sinceMs: orNull(wallMs), subtrees: orNull(Type.Array(subtreeGrowth)) },
   closed,

@@ -4,14 +4,14 @@ import { writeGuard } from './guard.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
-/** A command that a member did not answer, usually because it is blocked there. */
+/** A four-letter command that a member did not answer, usually because it is blocked there. */
 export const blindSpot = Type.Object(
   {
     member: Type.Integer(),
     word: Type.String(),
     cause: Type.String(),
     reason: reasonData,
-    /** Line for the member's zoo.cfg that would allow it; null if it failed for another reason. */
+    /** Line for the member's zoo.cfg that would allow the command; null if the command failed for another reason. */
     line: orNull(Type.String()),
   },
   closed,
@@ -20,28 +20,26 @@ export type BlindSpot = Static<typeof blindSpot>;
 
 export const sessionView = Type.Object(
   {
-    /** Safe to show: the id itself is a credential, because the password derives from it. */
+    /** Name shown in place of the session id. The id is a credential, because the session password derives from it. */
     alias: Type.String(),
-    /** Only for users with the right to end sessions. */
+    /** The real session id; null unless the user has the right to end sessions. */
     id: orNull(hex64),
-    /** Whether it is a session of the dashboard, such as its reader or its canary. */
+    /** Whether the dashboard itself opened this session, for example to read the tree or to measure write outages. */
     own: Type.Boolean(),
-    /** Member that it is connected to, and its address; null if no member reports the connection. */
+    /** Member that the client is connected to, and the client's address; null if no member reports the connection. */
     member: orNull(Type.Integer()),
     address: orNull(Type.String()),
     timeoutMs: orNull(Type.Integer()),
     establishedMs: orNull(wallMs),
-    /**
-     * When it was last active, and when it expires without further activity. Known from the leader's `dump`.
-     */
+    /** When the session was last active, and when it expires if it stays idle. Taken from the leader's `dump`. */
     lastSeenMs: orNull(wallMs),
     expiresMs: orNull(wallMs),
     lastOp: orNull(Type.String()),
     received: orNull(Type.Integer()),
     sent: orNull(Type.Integer()),
-    /** Null if no member reports it. */
+    /** Number of ephemeral nodes that the session owns; null if no member reports it. */
     ephemeralCount: orNull(Type.Integer()),
-    /** One of its ephemeral nodes, by which a client without a role is recognised. */
+    /** One of the session's ephemeral nodes, to help identify a client that has no known role in an application. */
     holds: Type.Optional(znodePath),
     watchCount: orNull(Type.Integer()),
   },
@@ -72,12 +70,12 @@ export type ConnectionLimit = Static<typeof connectionLimit>;
 export const endedSession = Type.Object(
   {
     alias: Type.String(),
-    /** Only for users with the right to end sessions. */
+    /** The real session id; null unless the user has the right to end sessions. */
     id: orNull(hex64),
-    /** By the leader's clock. */
+    /** When the session ended, by the leader's clock. */
     atMs: wallMs,
     how: Type.Union([Type.Literal('closed'), Type.Literal('expired')]),
-    /** Role in its application; null if unknown. */
+    /** The client's role in its application, such as broker 3; null if unknown. */
     client: orNull(
       Type.Object(
         {
@@ -88,7 +86,7 @@ export const endedSession = Type.Object(
         closed,
       ),
     ),
-    /** Some of the ephemeral nodes that were deleted with it, and the number of all. */
+    /** Some of the ephemeral nodes that were deleted with the session, and their total number. */
     paths: Type.Array(znodePath),
     ephemeralCount: Type.Integer({ minimum: 0 }),
   },
@@ -96,7 +94,7 @@ export const endedSession = Type.Object(
 );
 export type EndedSession = Static<typeof endedSession>;
 
-/** Clients that held ephemeral nodes and ended in the last 24 hours or since `sinceMs`, the latest first. */
+/** Sessions that owned ephemeral nodes and ended in the last 24 hours or since `sinceMs`, the latest first. */
 export const endedSessions = Type.Object({ sinceMs: wallMs, sessions: Type.Array(endedSession) }, closed);
 export type EndedSessions = Static<typeof endedSessions>;
 
@@ -104,14 +102,14 @@ export const sessionList = Type.Object(
   {
     readAtMs: wallMs,
     sessions: Type.Array(sessionView),
-    /** False without a leader, because then no session expires. */
+    /** Whether session timeouts are running. False without a leader, because then no session expires. */
     timeoutsCount: Type.Boolean(),
     blind: Type.Array(blindSpot),
-    /** Empty if no source reports any session. */
+    /** Data sources that the session list was built from; empty if none reports any session. */
     sources: Type.Optional(Type.Array(sessionSource)),
-    /** Members that report a limit; those without one are missing. */
+    /** The `maxClientCnxns` of each member; members that report no limit are omitted. */
     limits: Type.Optional(Type.Array(connectionLimit)),
-    /** Missing if no transactions are observed. */
+    /** Recently ended sessions; absent if the dashboard does not observe transactions. */
     ended: Type.Optional(endedSessions),
   },
   closed,
@@ -121,8 +119,8 @@ export type SessionList = Static<typeof sessionList>;
 export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) }, closed);
 
 /**
- * Searches by a whole session id, or by the path of a znode that sessions own or own something below. Sent as
- * a body, because ids must not appear in URLs.
+ * Finds sessions by their full id, or by a path at or below which they own a znode. Sent as a body, because ids must
+ * not appear in URLs.
  */
 export const findSessionsBody = Type.Object(
   { id: Type.Optional(hex64), path: Type.Optional(znodePath) },
@@ -138,12 +136,12 @@ export const blastRadius = Type.Object(
   {
     session: sessionView,
     /**
-     * Ephemeral nodes that are deleted, and the sessions whose watches fire: on the nodes, on their parents'
-     * children, and recursive ones above. For members that run elsewhere `wchc` reports only a part, and
-     * `blind` says so.
+     * Ephemeral nodes that would be deleted, each with the sessions whose watches would fire: watches on the node,
+     * child watches on its parent and recursive watches above it. For external members `wchc` reports only some of
+     * these, which is noted in `blind`.
      */
     vanishing: Type.Array(Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, closed)),
-    /** Aliases of the sessions that are notified, without repeats. */
+    /** Aliases of all sessions that would get a watch event, without duplicates. */
     told: Type.Array(Type.String()),
     /** Watches of the session itself, which are lost. */
     watches: Type.Array(znodePath),

@@ -5,13 +5,13 @@ import { closed, orNull, znodePath } from './scalars.ts';
 /** Id of a shell session, chosen by the server. It belongs to the browser that opened it. */
 const shellId = Type.String({ pattern: '^[0-9a-f]{32}$' });
 
-/** One line for the shell. */
+/** Request to run one command line in the page's zkCli shell. */
 export const shellBody = Type.Object(
   {
-    /** Null opens a session with its own client, identities, watches and history. */
+    /** Shell session to use; null opens a new one with its own client, identities, watches and history. */
     session: orNull(shellId),
     line: Type.String({ maxLength: 1_100_000 }),
-    /** Required for a line that writes. */
+    /** The user's confirmations for a write; required if the command writes. */
     guard: Type.Optional(writeGuard),
     /** IANA name of the zone in which a new session prints times; UTC when missing. */
     timeZone: Type.Optional(Type.String({ maxLength: 64 })),
@@ -39,20 +39,20 @@ export const shellResult = Type.Object(
     lines: Type.Array(shellLine),
     /** Why the output was cut: too many lines, or the command ran too long. */
     cut: orNull(Type.Union([Type.Literal('lines'), Type.Literal('time')])),
-    /** Exit code of zkCli.sh. */
+    /** Exit code that zkCli.sh would return for this command. */
     exitCode: Type.Integer(),
     /** ZooKeeper's name of the error. */
     code: orNull(Type.String()),
-    /** A command that only works at a terminal; the page explains that. */
+    /** Name of the command if it was refused because it needs a terminal; the page then shows an explanation. */
     terminalOnly: orNull(Type.String()),
-    /** Whether a watch may print something later. */
+    /** Whether the shell session has watches that may print events later. */
     watches: Type.Boolean(),
   },
   closed,
 );
 export type ShellResult = Static<typeof shellResult>;
 
-/** Requests the output of watches. Answered as soon as there is some, at the latest after SHELL_WAIT_MS. */
+/** Long poll for the shell's watch events. Returns as soon as there is one, or after SHELL_WAIT_MS. */
 export const shellEventsBody = Type.Object({ session: shellId }, closed);
 export type ShellEventsBody = Static<typeof shellEventsBody>;
 

@@ -11,7 +11,7 @@ export const storageView = Type.Object(
     members: bytes,
     /** Transactions that the observer tap saw. */
     history: bytes,
-    /** Undo records, jobs, uploads, figures and events. */
+    /** Undo records, jobs, uploads, metrics and events. */
     records: bytes,
     audit: bytes,
     log: bytes,

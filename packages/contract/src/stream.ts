@@ -26,14 +26,14 @@ import type { Right } from './right.ts';
 import { closed, wallMs, znodePath } from './scalars.ts';
 import { txnView } from './txn.ts';
 
-/** Position at which a page stopped reading: the run of the server and the number of the last change. */
+/** Position from which a page resumes the change stream: the id of the server's run, and the last change received. */
 export const since = Type.Object(
   { stream: Type.String({ maxLength: 64 }), seq: Type.Integer({ minimum: 0 }) },
   closed,
 );
 export type Since = Static<typeof since>;
 
-/** First message on a socket: the single-use ticket, and the position to continue from. */
+/** First message of a page on its WebSocket: the single-use ticket, and the stream position to resume from. */
 export const helloMessage = Type.Object(
   { type: Type.Literal('hello'), ticket: Type.String({ maxLength: 128 }), since: Type.Optional(since) },
   closed,
@@ -47,13 +47,13 @@ export const lookMessage = Type.Object(
     focus: Type.Union([znodePath, Type.Null()]),
     /** Recipes for which every change is sent, starting with the current state. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
-    /** Whether the background of the overview is on the screen. Default: no. */
+    /** Whether the page shows the tree drawing behind the overview, and so needs `plant` changes. Default: no. */
     plant: Type.Optional(Type.Boolean()),
-    /** Whether the overview is on the screen, which gets the outline of the tree. Default: no. */
+    /** Whether the page shows the overview, and so needs `outline` changes (the tree summary). Default: no. */
     outline: Type.Optional(Type.Boolean()),
-    /** Interval at which changed figures are sent, ms; other changes are sent immediately. Default: 0. */
+    /** Interval at which updated metrics are sent, ms; other changes are sent immediately. Default: 0. */
     figuresMs: Type.Optional(Type.Integer({ minimum: 0, maximum: FIGURES_MS_MAX })),
-    /** Whether nobody sees the page. Then it only gets new states of the ensemble, and the rest once seen again. */
+    /** Whether the browser tab is hidden. If so, all but changes of the ensemble's state wait until it is visible. */
     hidden: Type.Optional(Type.Boolean()),
   },
   closed,
@@ -71,27 +71,24 @@ export const PAGE_MESSAGE_RIGHTS: { readonly [T in PageMessage['type']]: Right }
 export const change = Type.Union([
   Type.Object({ kind: Type.Literal('member'), member: memberView }, closed),
   Type.Object({ kind: Type.Literal('standing'), standing: standingView }, closed),
-  /** A recorded election began, changed or ended. It replaces the one with the same id. */
+  /** A recorded election began, changed or ended. The page replaces its election with the same id. */
   Type.Object({ kind: Type.Literal('failover'), failover: failoverSummary }, closed),
-  /** New marks of a recorded election, in the order of `n`. */
+  /** New events (marks) of a recorded election, ordered by their sequence number `n`. */
   Type.Object(
     { kind: Type.Literal('failoverMarks'), id: Type.Integer(), marks: Type.Array(failoverMark) },
     closed,
   ),
   /** New states of all data sources. */
   Type.Object({ kind: Type.Literal('means'), means: Type.Array(meansView) }, closed),
-  /**
-   * Transactions as the observer tap sees them commit; `left` is the number of further ones in the same
-   * interval.
-   */
+  /** Transactions that the observer tap saw commit; `left` is the number omitted in this interval. */
   Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, closed),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, closed),
   Type.Object({ kind: Type.Literal('event'), event: eventView }, closed),
   Type.Object({ kind: Type.Literal('stratum'), stratum }, closed),
   /**
-   * `stat` is only in changes of kind `stat`; null if the node was deleted meanwhile. `data`, in base64, is
-   * included if the observer tap received them and they are short.
+   * A znode changed. `stat` is set only if `change` is `stat`, and is null if the node was deleted meanwhile. `data`
+   * (base64) is included if it is short and the observer tap received it.
    */
   Type.Object(
     {
@@ -103,22 +100,22 @@ export const change = Type.Union([
     },
     closed,
   ),
-  /** A job began, changed or ended. It replaces the one with the same id. */
+  /** A job began, changed or ended. The page replaces its job with the same id. */
   Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
   Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
-  /** Current background of the overview, for pages that show it; at most four times a second. */
+  /** Znodes of the tree drawing behind the overview, for pages that show it; sent at most four times a second. */
   Type.Object({ kind: Type.Literal('plant'), plant: plantView }, closed),
-  /** Current outline of the tree, for pages that show it; at most once a second. */
+  /** Current summary of the tree, for pages that show the overview; sent at most once a second. */
   Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, closed),
-  /** Everything that needs attention, most urgent first, for pages that show the outline. */
+  /** Everything that needs attention, most urgent first, for pages that show the overview. */
   Type.Object({ kind: Type.Literal('attention'), items: Type.Array(attentionItem) }, closed),
-  /** All important events of the last week, newest first, for pages that show the outline. */
+  /** All important events of the last week, newest first, for pages that show the overview. */
   Type.Object({ kind: Type.Literal('notices'), notices: Type.Array(noticeView) }, closed),
-  /** Current state of a followed recipe. It replaces the one with the same path and `as`. */
+  /** Current state of a subscribed recipe. It replaces the earlier state with the same `path` and `as`. */
   Type.Object({ kind: Type.Literal('recipe'), recipe: recipeView }, closed),
   /** Current state of the demo actors; at most twice a second. */
   Type.Object({ kind: Type.Literal('demo'), demo: demoView }, closed),
-  /** The running scenario with its facts so far. */
+  /** The running demo scenario with its events so far. */
   Type.Object({ kind: Type.Literal('scenario'), run: scenarioView }, closed),
   /** Changes may have been missed: read everything on the screen again. */
   Type.Object({ kind: Type.Literal('reread') }, closed),

@@ -5,8 +5,8 @@ import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './s
 import { createKind } from './write.ts';
 
 /**
- * First line of an export of version 1. Its lines contain data as base64. They must not get new fields, because the
- * first release rejects unknown ones.
+ * First line of an export file in format version 1, which stores data as base64. Do not add fields to this format,
+ * because Vivarium's first release rejects unknown ones.
  */
 export const exportHead = Type.Object(
   {
@@ -21,7 +21,7 @@ export const exportHead = Type.Object(
 );
 export type ExportHead = Static<typeof exportHead>;
 
-/** A line of an export of version 1: one znode. The path is a value and not a key, so that every name is possible. */
+/** A line of an export of version 1: one znode. The path is a value and not a key, so that any znode name is safe. */
 export const exportedNode = Type.Object(
   {
     path: znodePath,
@@ -30,12 +30,12 @@ export const exportedNode = Type.Object(
     acl: Type.Array(aclView),
     kind: createKind,
     /**
-     * False if `kind` may be wrong: ZooKeeper shows containers and TTL nodes to clients as persistent nodes, and
-     * there was no replica of the tree to distinguish them. Absent in older files, which also may be wrong.
+     * False if `kind` may be wrong: ZooKeeper shows containers and TTL nodes to clients as persistent nodes, and there
+     * was no replica of the tree to distinguish them. Absent in older files, whose `kind` may be wrong too.
      */
     kindKnown: Type.Optional(Type.Boolean()),
     ttlMs: orNull(Type.Integer()),
-    /** The session that owned an ephemeral node; an import cannot restore the node for it. */
+    /** The session that owned an ephemeral node; an import cannot restore the node for that session. */
     ephemeralOwner: orNull(sessionName),
     stat: statView,
   },
@@ -71,7 +71,7 @@ export const textExportedNode = Type.Object({
   /** Absent if unknown: clients cannot distinguish containers and TTL nodes from persistent nodes. */
   kind: Type.Optional(createKind),
   ttlMs: Type.Optional(Type.Integer()),
-  /** The session that owned an ephemeral node; an import cannot restore the node for it. */
+  /** The session that owned an ephemeral node; an import cannot restore the node for that session. */
   ephemeralOwner: Type.Optional(sessionName),
   stat: Type.Optional(statView),
 });
@@ -89,13 +89,11 @@ export const exportTail = Type.Object(
 );
 export type ExportTail = Static<typeof exportTail>;
 
-/** Starts an `export`. Counts: nodes, bytes, missed. The file can be downloaded from /api/jobs/file. */
+/** Starts an `export` job. Its `counts` are: nodes, bytes, missed. The file can be downloaded from /api/jobs/file. */
 export const exportBody = Type.Object(
   {
     path: znodePath,
-    /**
-     * Version of the file; 2 when absent. Version 1 is for readers that support no other, such as the first release.
-     */
+    /** Format version of the export file; default 2. Version 1 is for old readers, such as Vivarium's first release. */
     version: Type.Optional(Type.Union([Type.Literal(1), Type.Literal(2)])),
   },
   closed,
@@ -120,7 +118,7 @@ export const importFinding = Type.Object(
   {
     /** One of `IMPORT_FAILURES` or `IMPORT_NOTES`. */
     code: Type.String(),
-    /** Line number in the file; the first one if there are several. */
+    /** Line number of the problem's first occurrence in the file. */
     line: Type.Integer(),
     /** The path or field with the problem. */
     about: orNull(Type.String()),
@@ -132,7 +130,7 @@ export const importFinding = Type.Object(
 export type ImportFinding = Static<typeof importFinding>;
 
 /**
- * Answer of POST /api/transfer/upload (content type `UPLOAD_TYPE`). The file may have any of these formats and may be
+ * Answer of POST /api/transfer/upload (content type `UPLOAD_TYPE`). The file may have any `ImportFormat` and may be
  * compressed with gzip.
  */
 export const uploadResult = Type.Object(
@@ -141,12 +139,12 @@ export const uploadResult = Type.Object(
     bytes: Type.Integer(),
     nodes: Type.Integer(),
     root: znodePath,
-    /** False if the last line is missing, so the file is truncated. */
+    /** False if the export's end marker (its last line) is missing, which means that the file is truncated. */
     whole: Type.Boolean(),
     format: Type.Optional(importFormat),
-    /** Number of lines or entries that are skipped because they cannot be read; the plan lists them. */
+    /** Number of lines or entries that are skipped because they cannot be read; the import plan lists them. */
     unreadable: Type.Optional(Type.Integer()),
-    /** The first findings: ignored or changed contents, then skipped entries. The plan lists all of them. */
+    /** The first problems found: ignored or changed contents, then skipped entries. The import plan lists them all. */
     findings: Type.Optional(Type.Array(importFinding)),
   },
   closed,
@@ -154,12 +152,12 @@ export const uploadResult = Type.Object(
 export type UploadResult = Static<typeof uploadResult>;
 
 /**
- * Starts an `importPlan`. `target` replaces the root of the file.
- * Counts: create, change, same, conflict (the existing node is ephemeral or of another kind, which cannot be
- * changed), skipped (ephemeral nodes), failed (unreadable entries). Parents that exist neither in the file nor in the
- * ensemble are created too.
- * Items: all except `same`. For an unreadable line, the detail is `BAD_UPLOAD`, its number and an `IMPORT_FAILURES`
- * code.
+ * Starts an `importPlan` job, the dry run of an import. `target` replaces the root path of the file.
+ * The job's `counts`: create, change, same, conflict (the existing node is ephemeral or of another kind, which cannot
+ * be changed), skipped (ephemeral nodes), failed (unreadable entries). Parents that exist neither in the file nor in
+ * the ensemble are created too.
+ * The job's items: all entries except `same`. For an unreadable line, `detail` has `BAD_UPLOAD`, the line number and an
+ * `IMPORT_FAILURES` code.
  */
 export const importPlanBody = Type.Object(
   { upload: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), target: Type.Optional(znodePath) },
@@ -167,7 +165,7 @@ export const importPlanBody = Type.Object(
 );
 export type ImportPlanBody = Static<typeof importPlanBody>;
 
-/** Starts an `import` of a finished plan. Counts: created, changed, same, kept, skipped, failed. */
+/** Starts an `import` job from a finished plan. Its `counts` are: created, changed, same, kept, skipped, failed. */
 export const importBody = Type.Object(
   {
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),

@@ -13,7 +13,7 @@ export const txnView = Type.Object(
     /** create, setData, multi, closeSession, …; `error` for a failed transaction. */
     op: Type.String(),
     paths: Type.Array(znodePath),
-    /** Number of paths that are left out. */
+    /** Number of paths omitted from `paths` because the dashboard may not read them. */
     hiddenPaths: Type.Integer(),
     bytes: Type.Integer(),
   },
@@ -51,12 +51,15 @@ export const txnsPage = Type.Object(
 );
 export type TxnsPage = Static<typeof txnsPage>;
 
-/** Largest number of versions in one answer; the newest ones are returned. */
+/** Maximum number of versions in one response about a znode's history; the newest ones are returned. */
 export const VERSIONS_MAX = 200;
-/** Limit for the data of all versions in one answer, in bytes. Older versions above it are sent without data. */
+/**
+ * Limit for the total data in one response about a znode's history, in bytes. Once it is reached, older versions are
+ * sent without data.
+ */
 export const VERSION_BYTES_MAX = 4 * 1_048_576;
 
-/** With `reveal`, masked values are shown, which needs the right `reveal` and is recorded. */
+/** Query for a znode's history. `reveal` unmasks masked values, which needs the right `reveal` and is audited. */
 export const historyQuery = Type.Object(
   { path: znodePath, reveal: Type.Optional(Type.Literal('true')) },
   closed,
@@ -72,7 +75,7 @@ export const nodeVersion = Type.Object(
       Type.Literal('acl'),
       Type.Literal('deleted'),
     ]),
-    /** Version after the transaction; -1 if the transaction does not contain it. */
+    /** The znode's version after the transaction; -1 if the transaction does not record it. */
     version,
     /** Null if the node was deleted, or if the data is left out for the reason in `withheld`. */
     data: orNull(base64Bytes),

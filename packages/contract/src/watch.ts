@@ -8,7 +8,7 @@ import { blindSpot } from './session.ts';
  */
 export const watchQuery = Type.Object(
   {
-    /** How to group the rows; only totals when absent. */
+    /** Whether to list the watches by path or by session. If absent, only totals are returned. */
     rows: Type.Optional(Type.Union([Type.Literal('path'), Type.Literal('session')])),
     /** Only watches on this path. */
     path: Type.Optional(znodePath),
@@ -20,7 +20,7 @@ export type WatchQuery = Static<typeof watchQuery>;
 export const watchList = Type.Object(
   {
     readAtMs: wallMs,
-    /** Sums over all members that report them; null if none does. */
+    /** Watch counts, summed over all members that report them; null if none does. */
     totals: orNull(
       Type.Object({ sessions: Type.Integer(), paths: Type.Integer(), watches: Type.Integer() }, closed),
     ),

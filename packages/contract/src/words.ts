@@ -14,11 +14,13 @@ export const wordView = Type.Object(
     member: Type.Integer(),
     word: Type.String(),
     readAtMs: wallMs,
-    /** The unchanged text, at most 1 MiB; null if there is none. */
+    /** The member's raw response, at most 1 MiB; null if there was none. */
     raw: orNull(Type.String()),
-    /** Names and values, if the text consists of them. Not an object, so that every name is possible. */
+    /**
+     * The response parsed into names and values, if it has that form. Pairs, not an object, so that any name is safe.
+     */
     pairs: Type.Array(Type.Tuple([Type.String(), Type.String()])),
-    /** Why there is no text. */
+    /** Why the member gave no response to the command. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
     /** Line for zoo.cfg that allows the command; null if it is not blocked. */

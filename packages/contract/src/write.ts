@@ -38,11 +38,9 @@ export const setBody = Type.Object(
   {
     path: znodePath,
     data: base64Bytes,
-    /** The version that the author saw. */
+    /** The znode's version as the user last read it, to detect concurrent changes. */
     version,
-    /**
-     * The creation zxid that the author saw. It is needed because `version` restarts at 0 when a node is recreated.
-     */
+    /** The creation zxid as the user last read it. Needed because `version` restarts at 0 when a node is recreated. */
     czxid: hex64,
     guard: Type.Optional(writeGuard),
   },
@@ -59,6 +57,6 @@ export const deleteBody = Type.Object(
 );
 export type DeleteBody = Static<typeof deleteBody>;
 
-/** `undo` is absent for an ephemeral node, because it belonged to its session. */
+/** Result of a delete. `undo` is absent for an ephemeral node, which cannot be recreated for its owner's session. */
 export const deleteResult = Type.Object({ path: znodePath, undo: Type.Optional(undoOffer) }, closed);
 export type DeleteResult = Static<typeof deleteResult>;

@@ -1,9 +1,9 @@
-/** A timer that is later than this shows that the process was paused, for example while a laptop slept. */
+/** If a timer fires more than this late, the process was paused, for example while a laptop slept. */
 const PAUSED_MS = 500;
 
 /**
- * Calls back after a time in which this process ran. After a pause the time begins again, because answers that came
- * meanwhile are not read yet.
+ * Like `setTimeout`, but restarts the timer if the process was paused, because replies that arrived meanwhile are still
+ * unread.
  *
  * @returns a function that stops the timer
  */

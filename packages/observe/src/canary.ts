@@ -5,25 +5,25 @@ import { type Clock, systemClock } from './clock.ts';
 
 /** Znode that the canary writes. It is ephemeral, so nothing is left of it. */
 export const CANARY_PATH = '/vivarium/canary';
-/** Time between two writes: normally, and during an election. */
+/** Interval between canary writes: `IDLE_MS` normally, `BUSY_MS` during an election. */
 const IDLE_MS = 1_000;
 const BUSY_MS = 20;
 /**
- * After a failed write, retry as often as in an election, which may not be reported yet; after this time
- * retry less often.
+ * For this long after writes begin to fail, retry at the election rate, because an election may be running that is not
+ * reported yet. Then retry less often.
  */
 const EAGER_FOR_MS = 10_000;
 const RETRY_MS = 100;
 const SESSION_TIMEOUT_MS = 4_000;
 const CONNECT_DEADLINE_MS = 500;
 const WRITE_DEADLINE_MS = 1_000;
-/** When a leader appears, only attempts older than this are given up. */
+/** When a new leader appears, a pending write attempt is aborted only if it is older than this. */
 const FRESH_MS = 20;
 
 export interface CanaryOptions {
   /** Returns `host:port` of the members to try, the most likely first. Called before each attempt. */
   readonly candidates: () => readonly string[];
-  /** Creates a client for one candidate. Over plain TCP without a login if missing. */
+  /** Creates a client for one candidate member. Default: plain TCP without a login. */
   readonly open?: (candidate: string, options: ZooKeeperOptions) => ZooKeeper;
   readonly onEvent: (event: TimelineEvent) => void;
   /**
@@ -70,7 +70,7 @@ export class Canary {
     return this.running;
   }
 
-  /** Resolves when it is known whether it may write. */
+  /** Starts the write loop. Resolves after the first `permit` check. */
   async start(): Promise<void> {
     if (this.running) return;
     this.running = true;
@@ -98,14 +98,14 @@ export class Canary {
     this.show(false);
   }
 
-  /** Writes often while an election runs. */
+  /** Switches the fast write rate, which is used during elections, on or off. */
   hurry(isBusy: boolean): void {
     if (this.isBusy === isBusy) return;
     this.isBusy = isBusy;
     if (isBusy) this.wake();
   }
 
-  /** Gives up an attempt that hangs and starts the next one, because a leader serves. */
+  /** Call when a leader starts serving: aborts a hanging attempt and retries at once. */
   nudge(): void {
     this.attempts = 0;
     const { attempt } = this;
@@ -124,7 +124,7 @@ export class Canary {
   private async isPermitted(): Promise<boolean> {
     const isPermitted = (await this.options.permit?.()) ?? true;
     if (!isPermitted) {
-      // Its node is deleted with the session.
+      // Closing the session also deletes the ephemeral canary znode.
       if (this.client !== null) this.dismiss();
       this.failingSinceMs = null;
     }
@@ -151,7 +151,7 @@ export class Canary {
     const { signal } = abort;
     this.attempt = { sinceMs: this.clock.nowMs(), abort };
     try {
-      // Otherwise this client would redial with growing pauses.
+      // Drop a disconnected client; otherwise it would reconnect with backoff.
       if (this.client !== null && this.client.state.name !== 'connected') this.dismiss();
       this.client ??= await this.open(signal);
       const sentAtMs = this.clock.nowMs();
@@ -234,7 +234,7 @@ async function write(client: ZooKeeper, signal: AbortSignal): Promise<void> {
   } catch (error) {
     if (!isCode(error, ErrorCode.noNode)) throw error;
     await tolerating(ErrorCode.nodeExists, client.create(parentOf(CANARY_PATH), '', { signal }));
-    // Another session of ours created it meanwhile.
+    // Ignore NodeExists: another canary session may have created the znode meanwhile.
     await tolerating(ErrorCode.nodeExists, client.create(CANARY_PATH, DATA, { mode: 'ephemeral', signal }));
   }
 }

@@ -2,15 +2,15 @@ import { type MemberAddress, readMembership } from '@vivarium/engine';
 import { englishReason, type Reason } from '@vivarium/timeline';
 import type { Ask, Where } from './four-letter-word.ts';
 
-/** Members of a running ensemble, and which of the given servers is which. */
+/** The members of a running ensemble, and the server id of each address that was queried. */
 export interface Discovery {
-  /** By server id; empty if unknown. */
+  /** Member addresses by server id; empty if the member list is unknown. */
   readonly members: ReadonlyMap<number, MemberAddress>;
   /** Server id of each given server, in their order; null if unknown. */
   readonly sids: readonly (number | null)[];
-  /** Names the missing facts and how to provide them, in English; null if everything is known. */
+  /** English message that says what could not be discovered and how to fix that; null if everything is known. */
   readonly cause: string | null;
-  /** The reason that `cause` describes. */
+  /** Structured form of `cause`. */
   readonly reason: Reason | null;
 }
 
@@ -21,14 +21,14 @@ export interface DiscoveryOptions {
   readonly config: () => Promise<string | null>;
 }
 
-/** Hosts of servers that listen on every address. They cannot be dialled. */
+/** Wildcard listen addresses, which cannot be used to connect to a server. */
 export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '']);
 const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 
 /**
- * Finds the ports of the members in /zookeeper/config, which anyone may read, and in `conf` if it is allowed.
- * A configuration contains client ports only if its server lines do. Otherwise the server ids follow from
- * `conf`, or from members that each have a host of their own.
+ * Reads the member list from `conf` if it is allowed, otherwise from the world-readable /zookeeper/config. Matches each
+ * target to a server id by its `conf`, by the client port in a server line (which is optional), or by a host that only
+ * one member uses.
  */
 export async function discoverEnsemble({ targets, ask, config }: DiscoveryOptions): Promise<Discovery> {
   const answers = await Promise.all(targets.map((target) => ask(target, 'conf')));
@@ -76,7 +76,7 @@ export async function reachableMembers(
   return reachable;
 }
 
-/** Completes the server ids: if only one is missing and only one member is left over, they belong together. */
+/** If exactly one server has no id and exactly one member is unmatched, gives that server the member's id. */
 function withLast(sids: readonly (number | null)[], list: readonly MemberAddress[]): (number | null)[] {
   const left = list.filter(({ sid }) => !sids.includes(sid));
   const isLast = sids.length === list.length && left.length === 1;

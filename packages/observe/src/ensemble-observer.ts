@@ -17,7 +17,7 @@ export interface EnsembleObserverOptions {
   readonly members: readonly PolledMember[];
   /** Default: 1 s. */
   readonly pollIntervalMs?: number;
-  /** See StatusPoller. */
+  /** Poll interval during an election; see StatusPollerOptions. */
   readonly busyIntervalMs?: number;
   /**
    * Creates a client for the session held at each member, see MemberLinks. No sessions are held if missing.
@@ -27,7 +27,7 @@ export interface EnsembleObserverOptions {
   readonly historyCapacity?: number;
   readonly clock?: Clock;
   readonly ask?: Ask;
-  /** See StatusPoller. */
+  /** Whether to emit the configuration problems that members list in `srvr`; see StatusPollerOptions. */
   readonly tellsFaults?: boolean;
   /** Recorded elections of earlier runs, oldest first. */
   readonly failovers?: readonly FailoverRecord[];
@@ -99,7 +99,7 @@ export class EnsembleObserver {
     return this.current;
   }
 
-  /** Number of the newest event. */
+  /** Sequence number of the newest event. */
   get seq(): number {
     return this.history.lastSeq;
   }
@@ -118,22 +118,24 @@ export class EnsembleObserver {
     await this.links?.stop();
   }
 
-  /** Asks all members immediately, and then often for half a second, because something may be wrong. */
+  /** Polls all members now, then at the fast rate for half a second. Call when something may be wrong. */
   hurry(): void {
     this.poller.hurry();
   }
 
-  /** See StatusPoller. */
+  /** Sends a four-letter command to a member in place of its next `srvr` poll, so that it adds no load. */
   inTurn(id: number, word: string): Promise<Answer> {
     return this.poller.inTurn(id, word);
   }
 
-  /** Ids of the sessions held at members, "0x…". */
+  /** Ids ("0x…") of the monitoring sessions that this observer keeps open, one per member. */
   get sessions(): readonly string[] {
     return this.links?.sessions ?? [];
   }
 
-  /** Replaces the list of members when others or other ids become known; the old ones leave the view. */
+  /**
+   * Replaces the polled members after new members or server ids are discovered. Removes unlisted ones from the view.
+   */
   relist(members: readonly PolledMember[]): void {
     const { clock = systemClock } = this.options;
     this.poller.stop();
@@ -147,7 +149,7 @@ export class EnsembleObserver {
     this.poller.start();
   }
 
-  /** Takes an event from any source. */
+  /** Applies an event from any data source to the view and notifies the subscribers. */
   accept(event: TimelineEvent): void {
     const entry = this.history.append(event);
     this.current = foldEvent(this.current, event);
@@ -162,9 +164,7 @@ export class EnsembleObserver {
     return () => this.listeners.delete(listener);
   }
 
-  /**
-   * Returns what happened after `seq`, or the whole view if that is no longer kept. Null asks for the view.
-   */
+  /** Returns the events after `seq`, or the whole view if `seq` is null or those events are no longer kept. */
   updates(seq: number | null): Updates {
     const entries = seq === null ? 'reset' : this.history.since(seq);
     if (entries === 'reset') return { type: 'reset', seq: this.seq, view: this.current };

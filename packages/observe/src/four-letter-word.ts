@@ -23,7 +23,7 @@ export type Answer =
 export type Ask = (where: Where, word: string) => Promise<Answer>;
 
 const REFUSED_WORD = /^\S{4} is not executed because it is not in the whitelist\./;
-/** Text of Apache and Vivarium, and of ClickHouse Keeper. */
+/** Matches the "not serving" answer of Apache and Vivarium, and ClickHouse Keeper's variant of it. */
 const NOT_SERVING = /^This (?:ZooKeeper )?instance is not currently serving requests/;
 
 export interface AnswerLimits {

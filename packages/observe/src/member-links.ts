@@ -9,18 +9,13 @@ import { between, type Since } from './since.ts';
  * interval makes the start more precise.
  */
 export const LEADER_READ_MS = 100;
-/**
- * All members are read at the same moment, once per this many reads at the leader, so that their zxids can be
- * compared.
- */
+/** On every Nth read from the leader, all members are read at the same moment, so that their zxids can be compared. */
 const READS_PER_ROUND = 10;
 /** A member that leaves a read unanswered this long is paused or hard to reach. */
 const PATIENCE_MS = 1_000;
-/**
- * A session without a connection is given up after this time. The poll notices when the member serves again.
- */
+/** Drop a session that has been disconnected for this long. StatusPoller notices when the member serves again. */
 const GIVE_UP_MS = 20_000;
-/** Pause before the next session at a member that refused one; doubles with each refusal. */
+/** Initial retry delay after a member refuses a session; doubles with each refusal. */
 const FIRST_RETRY_MS = 10_000;
 const LONGEST_RETRY_MS = 600_000;
 const CONNECT_DEADLINE_MS = 5_000;
@@ -29,19 +24,16 @@ export interface LinkedMember extends Where {
   readonly id: number;
 }
 
-/** Client methods that a held session needs. */
+/** The client methods that MemberLinks uses. */
 export type LinkClient = Pick<ZooKeeper, 'connect' | 'subscribe' | 'exists' | 'close' | 'lastZxid'>;
 
 export interface MemberLinksOptions {
-  /** Creates a client for this one member that is not connected yet. */
+  /** Creates an unconnected client for this member only. */
   readonly open: (member: LinkedMember) => LinkClient;
   readonly clock: Clock;
-  /**
-   * The member answered a read. `zxid` is its newest transaction; null if it cannot be compared with the
-   * others'.
-   */
+  /** Called when a member answers a read. `zxid` is its last zxid; null unless all members were read at once. */
   readonly onAnswer: (id: number, zxid: number | null) => void;
-  /** Its connection closed, or it does not answer promptly. Called once until it answers again. */
+  /** Called when a member's connection closes or a read times out; not called again until the member answers. */
   readonly onSilent: (id: number, since: Since) => void;
 }
 
@@ -85,7 +77,7 @@ export class MemberLinks {
     return this.links.flatMap(({ session }) => (session === null ? [] : [session]));
   }
 
-  /** Reads more often from the leader. */
+  /** Sets the current leader, which is read more often than the other members. */
   led(by: number | null): void {
     this.leader = by;
   }
@@ -158,7 +150,7 @@ export class MemberLinks {
     else link.giveUp ??= this.options.clock.after(GIVE_UP_MS, () => void this.close(link));
   }
 
-  /** Waits before the next attempt: each one is a line in the member's log. */
+  /** Closes the link and backs off exponentially, because each attempt adds a line to the member's log. */
   private refused(link: Link): void {
     void this.close(link);
     link.retryAtMs = this.options.clock.nowMs() + link.retryMs;
@@ -199,7 +191,7 @@ export class MemberLinks {
       link.retryMs = FIRST_RETRY_MS;
       this.options.onAnswer(link.member.id, isRound ? client.lastZxid : null);
     };
-    // An error is an answer too: its header contains the zxid.
+    // A NOAUTH error also counts as an answer, because its reply header contains the zxid.
     client.exists('/', { deadlineMs: Number.POSITIVE_INFINITY }).then(heard, (error: unknown) => {
       if (error instanceof ZooKeeperError && error.code === ErrorCode.noAuth) heard();
     });

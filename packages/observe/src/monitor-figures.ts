@@ -3,12 +3,12 @@ import { readNumber } from './parse-key-values.ts';
 
 type Values = ReadonlyMap<string, string>;
 
-/** Collections of each garbage collector, which members with Prometheus metrics report. */
+/** Prefix of the per-collector GC metrics, which members with Prometheus metrics report. */
 const COLLECTIONS = 'zk_jvm_gc_collection_seconds_';
 
 /**
- * Picks the figures of an answer to `mntr` that are kept over time. Members before 3.6 report no sums of times.
- * Source: Apache's MonitorCommand, DefaultMetricsProvider and PrometheusMetricsProvider.
+ * Extracts the `mntr` metrics that are stored as time series. Members before 3.6 report no latency sums. Source:
+ * Apache's MonitorCommand, DefaultMetricsProvider and PrometheusMetricsProvider.
  */
 export function monitorFigures(values: Values, atMs: number): MonitorFigures {
   const found = {
@@ -33,7 +33,7 @@ function amount(values: Values, name: string): number | null {
   return value === null || value < 0 ? null : value;
 }
 
-/** Reads a count and its sum, which have other names in members with Prometheus metrics. */
+/** Reads a summary metric's count and sum: `cnt_x` and `sum_x`, or `x_count` and `x_sum` with Prometheus metrics. */
 function timed(values: Values, name: string): TimedCount | null {
   const count = amount(values, `cnt_${name}`) ?? amount(values, `${name}_count`);
   const sumMs = amount(values, `sum_${name}`) ?? amount(values, `${name}_sum`);
@@ -45,7 +45,7 @@ function added(one: TimedCount | null, other: TimedCount | null): TimedCount | n
   return { count: one.count + other.count, sumMs: one.sumMs + other.sumMs };
 }
 
-/** The JVM's pauses are only counted if `jvm.pause.monitor` is on; otherwise the count stays 0. */
+/** Treats a count of 0 as unknown, because JVM pauses are counted only if `jvm.pause.monitor` is on. */
 function measured(pauses: TimedCount | null): TimedCount | null {
   return pauses?.count === 0 ? null : pauses;
 }

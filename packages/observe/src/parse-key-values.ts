@@ -1,4 +1,4 @@
-/** Limit for hostile answers. `mntr` of a busy leader has about 600 lines. */
+/** Maximum number of lines to parse, in case a server is hostile. `mntr` of a busy leader has about 600 lines. */
 const MAX_LINES = 20_000;
 
 function parseLines(text: string, separator: string): Map<string, string> {

@@ -55,7 +55,7 @@ function missing(line: string): { readonly ok: false } & Caused {
   return { ok: false, ...because({ code: 'noLine', line }) };
 }
 
-/** `0/4.1696/18`. Java prints an average below a thousandth as `9.0E-4`. */
+/** Parses min/avg/max, such as `0/4.1696/18`. Java prints an average below a thousandth as `9.0E-4`. */
 function parseLatency(text: string): MemberStatus['latencyMs'] | null {
   const [min, avg, max, more] = text.split('/').map(readNumber);
   if (min == null || avg == null || max == null || more !== undefined) return null;

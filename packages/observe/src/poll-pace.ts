@@ -1,20 +1,20 @@
 import type { Clock } from './clock.ts';
 
-/** Continues to poll fast this long after the last reason for it. */
+/** Minimum duration of fast polling after the last call of `hurry`. */
 const BUSY_FOR_MS = 500;
-/** Number of questions during an outage, spread so that its length is known within ± 1 %. */
+/** Fast polling backs off to an interval of (outage duration / this), which still times the outage within ± 1 %. */
 const QUESTIONS_PER_OUTAGE = 100;
 
 export interface PollPaceOptions {
-  /** Time between two questions to a member while nothing happens. */
+  /** Normal poll interval. */
   readonly intervalMs: number;
-  /** The same during an election. Equal to `intervalMs` if missing. */
+  /** Poll interval during an election. Default: `intervalMs`. */
   readonly busyIntervalMs?: number;
   readonly clock: Clock;
   readonly turn: (isBusy: boolean) => void;
 }
 
-/** Starts a round of questions at each interval, and much more often after `hurry`. */
+/** Schedules poll rounds: one per interval, and at a much faster rate after `hurry`. */
 export class PollPace {
   private readonly options: PollPaceOptions;
   private cancel: (() => void) | null = null;
@@ -38,7 +38,7 @@ export class PollPace {
     this.cancel = null;
   }
 
-  /** Starts a round now, and then often for half a second. */
+  /** Polls now, then at the fast rate for at least half a second. */
   hurry(): void {
     const { clock, busyIntervalMs } = this.options;
     if (this.cancel === null || busyIntervalMs === undefined) return;
@@ -50,7 +50,7 @@ export class PollPace {
     this.turn();
   }
 
-  /** Plan the next turn first: this one may call `hurry` or `stop`. */
+  /** Runs one round. Schedules the next one first, because the callback may call `hurry` or `stop`. */
   private turn(): void {
     this.cancel?.();
     const { clock, intervalMs } = this.options;

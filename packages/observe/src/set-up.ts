@@ -10,9 +10,9 @@ export interface ToldList {
 /** A problem in the configuration, and what revealed it. */
 export interface SetUpFault {
   readonly fault: StandingFault;
-  /** Members whose list shows it; empty if it follows from the configuration in the tree. */
+  /** Ids of the members whose server list shows the problem; empty if it was found in /zookeeper/config. */
   readonly seenBy: readonly number[];
-  /** From `conf` of the members, or from /zookeeper/config. */
+  /** Data source that revealed the problem: the members' `conf` answers, or /zookeeper/config. */
   readonly means: 'conf' | 'config';
 }
 
@@ -40,7 +40,7 @@ export function setUpFaults(told: readonly ToldList[], config: string | null): S
   return [...evenIn(text, holders, 'conf'), ...differing];
 }
 
-/** Returns the most common list; if several are equally common, the one of the member with the smallest id. */
+/** Returns the most common server list and the members that have it. The lowest member id breaks a tie. */
 function mostCommon(lists: readonly ToldList[]): { text: string; holders: number[] } | null {
   let best: { text: string; holders: number[] } | null = null;
   for (const { text } of [...lists].sort((a, b) => a.id - b.id)) {

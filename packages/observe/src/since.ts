@@ -6,7 +6,7 @@ import type { EventStamp } from '@vivarium/timeline';
  */
 export type Since = Required<Pick<EventStamp, 'sinceAtMs' | 'resolutionMs'>>;
 
-/** Returns the middle of two moments between which it happened, with half their distance as uncertainty. */
+/** Returns the midpoint of an interval, with half its length as the uncertainty. */
 export function between(earliestAtMs: number, latestAtMs: number): Since {
   const resolutionMs = (latestAtMs - earliestAtMs) / 2;
   return { sinceAtMs: latestAtMs - resolutionMs, resolutionMs };

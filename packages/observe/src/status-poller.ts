@@ -18,7 +18,7 @@ import { between, type Since } from './since.ts';
 export interface PolledMember extends Where {
   readonly id: number;
   readonly name: string;
-  /** Only if the configuration is known. */
+  /** The member's role; absent if the ensemble's configuration is unknown. */
   readonly role?: 'voter' | 'observer';
 }
 
@@ -34,30 +34,28 @@ export interface StatusPollerOptions {
   readonly ask: Ask;
   readonly onEvent: (event: TimelineEvent) => void;
   /**
-   * Whether to report configuration problems that members list. False for members that report them by
-   * themselves. Default: true.
+   * Whether to emit the configuration problems that members list in `srvr`. Set to false for members that emit these
+   * events themselves. Default: true.
    */
   readonly tellsFaults?: boolean;
 }
 
-/**
- * After a refusal `mntr` is asked again after this many rounds: an operator may have allowed it meanwhile.
- */
+/** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
 const ROUNDS_BETWEEN_REFUSED_ASKS = 60;
-/** With one command per interval, one of this many is `mntr`, and fewer once it was refused. */
+/** With one command per interval, every Nth command is `mntr`. It is sent less often after a refusal. */
 const TURNS_BETWEEN_MNTR = 4;
 const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
 /** A member that answered a read this recently serves clients, even if a four-letter command failed. */
 const HEARD_MS = 2_000;
 /** Servers of 3.4 log three lines per command (connection, command, end); later ones log one. */
 const LINES_OF_3_4 = 3;
-/** Figures are read again after this time, because events keep each reading. */
+/** Minimum time between updates of the `mntr` metrics, because the event history retains each distinct reading. */
 const FIGURES_KEPT_MS = 4_000;
 
 /** Parts of a member's status that `srvr` does not contain. */
 type Beside = Pick<MemberStatus, 'sessions' | 'uptimeMs' | 'answerMs' | 'figures'>;
 
-/** A command that waits for its turn. */
+/** A four-letter command queued by `inTurn`, to be sent in place of a `srvr` poll. */
 interface Waiting {
   readonly word: string;
   readonly answered: (answer: Answer) => void;
@@ -73,16 +71,16 @@ interface Watched {
   beside: Beside;
   /** When `beside` was read. */
   besideAtMs: number;
-  /** Configuration problems that it reported last, as text. */
+  /** Configuration problems that the member reported last, as text. */
   faults: string;
-  /** Its last answer said that its disk is full. */
+  /** Whether the member's last answer reported a full disk. */
   isDiskFull: boolean;
   roundsUntilMntr: number;
   /** When the last answered `srvr` was sent; null before the first. */
   askedAtMs: number | null;
-  /** When its connection closed or it stopped answering reads; null while it answers. */
+  /** When the member's client connection closed or it stopped answering reads; null while it answers. */
   silence: Since | null;
-  /** When it last answered a read. */
+  /** When the member last answered a read on the monitoring session (see MemberLinks). */
   heardAtMs: number;
   linesPerCommand: number;
   turns: number;
@@ -133,7 +131,7 @@ export class StatusPoller {
     this.setMeans({ name: 'off' });
   }
 
-  /** Asks all members now, and then often for half a second. Does nothing without `busyIntervalMs`. */
+  /** Polls all members now, then at the fast rate for half a second. Does nothing without `busyIntervalMs`. */
   hurry(): void {
     this.pace.hurry();
   }
@@ -206,7 +204,7 @@ export class StatusPoller {
 
   private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
     if (isMissed(answer) && each.silence === null && answeredAtMs - each.heardAtMs < HEARD_MS) return;
-    // A change in the answer happened after the previous question.
+    // Any change happened between the previous request and this answer.
     const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
     each.askedAtMs = askedAtMs;
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);
@@ -224,7 +222,7 @@ export class StatusPoller {
     const { figures: before } = each.beside;
     each.beside = {};
     if (each.mntr.outcome !== 'text') {
-      // A member that is starting or busy answers soon.
+      // Back off only if `mntr` is not whitelisted; a member that is starting or busy will answer soon.
       if (each.mntr.outcome !== 'not-whitelisted') return;
       const isSpared = this.options.busyIntervalMs !== undefined;
       each.roundsUntilMntr = isSpared ? SPARED_ROUNDS_BETWEEN_REFUSED_ASKS : ROUNDS_BETWEEN_REFUSED_ASKS;
@@ -304,7 +302,7 @@ export class StatusPoller {
     for (const { word, answered } of each.waiting.splice(0)) answered(notAsked(word));
   }
 
-  /** Reports whether the poll works. It fails as a whole if every member answers, but none with a status. */
+  /** Updates the state of this data source: `failed` if every member blocks `srvr` or is not ZooKeeper, else `on`. */
   private judgeMeans(): void {
     const useless = this.watched.every(({ last }) => last === 'not-whitelisted' || last === 'not-zookeeper');
     if (!useless) this.setMeans({ name: 'on' });

@@ -11,7 +11,7 @@ import { Gate } from './gate.ts';
 /** Number of stats requested at the same time. */
 export const STAT_CONCURRENCY = 16;
 const MAX_WINDOW = 1_000;
-/** Pause before the next login after a refused one. */
+/** Retry delay after a failed login. */
 const LOGIN_AGAIN_MS = 10_000;
 
 /** A change, in the order in which the server reported it. */
@@ -22,7 +22,7 @@ export type TreeChange =
       /** Zxid of the change if the server reports it, else null. */
       readonly zxid: number | null;
     }
-  /** Anything may have changed: list what is shown again. */
+  /** Watch events may have been missed: the listener must reload every path that it shows. */
   | { readonly type: 'reset'; readonly cause: 'connected' | 'reconnected' | 'new-session' | 'fell-behind' }
   | { readonly type: 'state'; readonly state: ClientState };
 
@@ -53,9 +53,9 @@ export interface TreeObserverOptions {
 }
 
 /**
- * The tree as the page needs it: which paths changed, and windows of children with their stats. It keeps one
- * persistent recursive watch on the root. Servers before 3.6 have none; there each listing leaves one-shot
- * watches. It never loads the whole tree.
+ * Watches the tree for the dashboard: reports changed paths and lists pages of children with their stats. It keeps one
+ * persistent recursive watch on the root. Servers before 3.6 have none; there each listing leaves one-shot watches. It
+ * never loads the whole tree.
  */
 export class TreeObserver {
   private readonly options: TreeObserverOptions;
@@ -126,7 +126,7 @@ export class TreeObserver {
     return this.means === 'one-shot' ? { watch: this.onOneShot } : {};
   }
 
-  /** One function for all watches, so that a path listed twice is reported once. */
+  /** Callback shared by all one-shot watches, so that a change to a path that was listed twice is reported once. */
   private readonly onOneShot = (event: WatchEvent): void => {
     if (event.type === 'restored' || event.type === 'lost') return;
     this.tell(event.type, event.path, event.zxid);
@@ -152,11 +152,11 @@ export class TreeObserver {
       } else if (state.name === 'expired') {
         this.renew();
       } else if (state.name === 'auth-failed') {
-        // Read the credentials again for each client: somebody may have corrected them.
+        // Retry with a new client, which rereads the credentials in case they have been corrected.
         this.freshTimer ??= setTimeout(() => this.renew(), LOGIN_AGAIN_MS);
       }
     });
-    // The state of the client shows the result; a deadline would only repeat it.
+    // No deadline, and errors are ignored, because the state listener above handles the outcome.
     client.connect({ deadlineMs: Number.POSITIVE_INFINITY }).catch(() => undefined);
   }
 
@@ -182,7 +182,7 @@ export class TreeObserver {
       await this.read(client, stream);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      // A lost connection or session shows as a state, which starts over.
+      // Ignore connection and session loss: the state listener sets up the watch again after reconnecting.
       if (error.code !== ErrorCode.unimplemented) return;
       this.means = 'one-shot';
       this.options.onChange({ type: 'reset', cause });
@@ -207,7 +207,7 @@ export class TreeObserver {
     else if (type === 'childrenChanged') onChange({ type: 'children', path, zxid });
     else {
       onChange({ type, path, zxid });
-      // A recursive watch never reports changed children of a parent; they follow from this event.
+      // A recursive watch never fires NodeChildrenChanged, so derive the parent's event from this one.
       if (path !== '/' && this.means === 'recursive')
         onChange({ type: 'children', path: parentOf(path), zxid });
     }

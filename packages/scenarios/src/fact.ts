@@ -11,7 +11,7 @@ export type FactKind =
   | 'leads'
   | 'standsBy'
   | 'published'
-  /** A subscriber received a version. */
+  /** A subscriber received a version of the configuration. */
   | 'told'
   | 'joined'
   | 'left'
@@ -32,13 +32,13 @@ export interface Fact {
   readonly path: string | null;
   /** Related fencing token or zxid. */
   readonly zxid: number | null;
-  /** Subject of the fact: the node ahead, an item, a version or a member. */
+  /** What the event refers to: the node ahead in line, a queue item, a configuration version or a group member. */
   readonly about: string | null;
 }
 
 export type FactDetails = Partial<Pick<Fact, 'path' | 'zxid' | 'about'>>;
 
-/** The latest facts, in the order in which they were reported. */
+/** The latest events (facts) that scenario clients reported, oldest first. */
 export class FactLog {
   private readonly wallMs: () => number;
   private readonly kept: Fact[] = [];

@@ -3,7 +3,7 @@ import { MultiError, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 /** Deletes per request: few enough for a request of 1 MiB even with very long paths. */
 const DELETES_MAX = 500;
 const READS_IN_FLIGHT = 500;
-/** How often the tree is listed again because others change it at the same time. */
+/** Largest number of attempts if other clients change the tree while it is deleted. */
 const ROUNDS_MAX = 20;
 
 /**

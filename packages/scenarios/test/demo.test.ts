@@ -94,7 +94,7 @@ describe('the demo', () => {
     );
     expect((await client.getChildren('/')).children.sort()).toEqual([DEMO_ROOT.slice(1), 'zookeeper']);
     expect(demo.writesPerSecond()).toBeLessThanOrEqual(10);
-    // The budget counted every transaction of the member, except this client's session and node.
+    // The rate limiter must have counted every transaction on the server, except this client's session and node.
     const { stat } = await client.create('/last');
     expect(stat.czxid % 2 ** 32).toBeLessThanOrEqual(budget.total + 2);
     await client.close();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { EnsembleStage, WriteBudget } from '../src/index.ts';
 
-/** One of our own members with short sessions, and a stage that uses it. */
+/** Test fixture: a Vivarium server with short session timeouts, and a `Stage` for running scenarios on it. */
 export class OnMember {
   private readonly folder = mkdtempSync(join(tmpdir(), 'scenarios-'));
   private running: RunningServer | null = null;

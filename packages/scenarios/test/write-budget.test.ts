@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WriteBudget } from '../src/index.ts';
 
-/** A clock that jumps to the next timer. */
+/** A fake clock that jumps straight to the next timer. */
 class HandClock {
   nowMs = 0;
   private timers: { atMs: number; call: () => void }[] = [];

@@ -16,7 +16,7 @@ export function permissionsText(perms: number): string {
 }
 
 /**
- * Parses `scheme:id:perms,…`. Like zkCli.sh, it reports invalid entries and skips them; the server then judges the
+ * Parses `scheme:id:perms,…`. Like zkCli.sh, it reports invalid entries and skips them; the server then validates the
  * rest.
  */
 export function parseAcl(text: string, complain: (words: string) => void): Acl[] {

@@ -19,7 +19,7 @@ export interface Command {
   readonly syntax: OptionSet;
   /** Smallest number of words, including the name; with fewer, the usage is printed. */
   readonly leastWords: number;
-  /** True for a command that zkCli.sh does not have. `help` lists the others, as zkCli.sh does. */
+  /** True for a command that zkCli.sh does not have. `help` omits it, to match the output of zkCli.sh. */
   readonly isOurs?: boolean;
   /** Deprecated syntax in which a further word asks for a watch, such as `get path watch`. */
   readonly deprecated?: string;
@@ -31,7 +31,7 @@ export interface Command {
   run(call: CommandCall): Promise<Json>;
 }
 
-/** One watcher for each kind that zkCli.sh reports separately when watches are removed. */
+/** One callback per kind of watch, because zkCli.sh reports the removal of each kind separately. */
 export interface ShellWatchers {
   readonly data: WatchCallback;
   readonly child: WatchCallback;

@@ -4,7 +4,7 @@ import { joinPath } from './line.ts';
 import { byUnits } from './visit.ts';
 import { quoteWord, splitWords } from './words.ts';
 
-/** Longest list that is useful to a reader; typing more letters shortens it. */
+/** Maximum number of completions to offer. The user can type more letters to narrow a longer list. */
 export const COMPLETIONS_MAX = 200;
 /** Longest time to wait for completions after Tab. */
 const DEADLINE_MS = 3_000;
@@ -82,7 +82,7 @@ function found(start: number, words: readonly string[]): Completions {
   return { start, words: sorted.slice(0, COMPLETIONS_MAX), total: sorted.length };
 }
 
-/** Returns the longest common start of the words, which Tab inserts. */
+/** Returns the longest common prefix of the words, which Tab inserts. */
 export function commonStart(words: readonly string[]): string {
   const [first = ''] = words;
   let length = first.length;

@@ -25,7 +25,7 @@ const WITHOUT_PATH: Readonly<Record<number, string>> = {
     'try invoking reconfiguration after new servers are connected and synced',
 };
 
-/** Names in Java's exceptions that differ from the name of the code. */
+/** Error texts of Java's KeeperException, for codes whose text differs from the code's name. */
 const JAVA_NAMES: Readonly<Record<number, string>> = {
   [ErrorCode.notEmpty]: 'Directory not empty',
   [ErrorCode.sessionExpired]: 'Session expired',

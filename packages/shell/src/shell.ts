@@ -82,13 +82,13 @@ export class Shell {
   private printsWatches = true;
   /** Exit code of the last command. */
   private exitCode = 0;
-  /** Last printed event: several of our watchers may receive the same one. */
+  /** Last printed watch event, kept to skip duplicates: several watchers may receive the same event. */
   private lastEvent: WatchEvent | null = null;
   private readonly removedKinds = new Set<string>();
   private readonly world: Omit<CommandWorld, 'zk' | 'hasChroot'>;
 
   /**
-   * Does not connect before `connect`.
+   * Creates a disconnected shell; call `connect` to open its session.
    *
    * @throws TypeError for an invalid connect string
    */

@@ -12,7 +12,7 @@ const FRESH_MINUTES = 10;
 const PINNED_MINUTES = 12;
 
 const PINNED_EACH = 10;
-/** Seeds that are left out because too little happens in their runs. */
+/** Runs that are skipped because too little happens in them, as "voters+observers seed". */
 const IDLE = new Set(['5+1 6']);
 
 /** Returns the runs that use the same seeds at every commit. */
@@ -28,8 +28,8 @@ export function pinnedRuns() {
 }
 
 /**
- * Returns run number `index` of the fresh runs. Their seeds are derived from `origin`, so that the same text repeats
- * the same runs.
+ * Returns run number `index` of the fresh runs, whose seeds are not pinned but derived from the text `origin`. The same
+ * text gives the same runs.
  */
 export function freshRun(origin, index) {
   const seed = createHash('sha256').update(`${origin} ${index}`).digest().readUInt32BE(0) % SEED_MAX;

@@ -1,4 +1,4 @@
-// A worker process of the swarm: runs one simulation per message and answers with its result.
+// Worker process of swarm.mjs: runs one simulation per message and replies with its result.
 import { INVARIANTS, simulate } from '@vivarium/sim';
 
 process.on('message', (wanted) => {

@@ -27,7 +27,7 @@ export interface ClusterMember {
 }
 
 const SETTLED_MS = 30_000;
-/** Members notice a closed connection, and their events arrive here, within this time, ms. */
+/** Minimum wait after a kill, partition or similar, ms, so that members notice it and report their new modes. */
 const NOTICED_MS = 100;
 const LOOK_MS = 10;
 const SERVING_MODES: ReadonlySet<ClusterMember['mode']> = new Set([
@@ -46,7 +46,7 @@ export class TestingCluster {
   readonly #ensemble: EmbeddedEnsemble;
   readonly #modes = new Map<number, ClusterMember['mode']>();
   readonly #claims: readonly (() => void)[];
-  /** Groups of the partition; members in none of them form one together. */
+  /** Groups of the current partition; all unlisted members form one more group. */
   #groups: readonly (readonly number[])[] = [];
   #changedAtMs = Number.NEGATIVE_INFINITY;
 
@@ -150,7 +150,7 @@ export class TestingCluster {
 
   /**
    * Resolves when the members have reacted to the last change: those that reach a majority serve clients under one
-   * leader, and the others have stopped. Rejects after `timeoutMs`.
+   * leader, and the others have stopped serving. Rejects after `timeoutMs`.
    */
   async settled(timeoutMs = SETTLED_MS): Promise<void> {
     const deadlineMs = performance.now() + timeoutMs;

@@ -8,7 +8,7 @@ export type Control =
   | { readonly action: 'pause'; readonly member: number; readonly forMs: number | null }
   | { readonly action: 'cut' | 'heal'; readonly a: number; readonly b: number };
 
-/** Effects of an action, as facts from which the page builds a sentence. */
+/** Predicted effects of an action on a member, such as a kill, which the page renders as a sentence. */
 export interface Consequence {
   readonly outcome:
     | 'nothing'
@@ -19,12 +19,12 @@ export interface Consequence {
     | 'quorumRegained';
   readonly voters: number;
   readonly needed: number;
-  /** Largest number of voters that can reach a common leader, before and after. */
+  /** Largest number of voters that can reach a common leader, before and after the action. */
   readonly before: number;
   readonly after: number;
   /** Running members that will not reach the current leader, or any leader, afterwards. */
   readonly cutOff: readonly number[];
-  /** Clients of members that stop or lose the quorum. They reconnect to other members. */
+  /** Number of clients on members that stop or lose the quorum. They reconnect to other members. */
   readonly clientsMove: number;
 }
 
@@ -69,7 +69,7 @@ function isPresent(member: ControlledMember): boolean {
   return member.thread === null || member.thread === 'running' || member.thread === 'starting';
 }
 
-/** Members that take part right after an action. A restarted member is missing for a moment. */
+/** Returns the member that an action stops (`goes`) and the one that it starts (`comes`). A restart does both. */
 function presentAfter(
   members: readonly ControlledMember[],
   control: Control,

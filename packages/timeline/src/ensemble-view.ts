@@ -18,11 +18,11 @@ export interface MemberFailure {
   /** The English text of `reason`. */
   readonly cause: string;
   readonly reason: Reason;
-  /** Wall clock of the first of several failures in a row, ms since 1970. */
+  /** When the current run of consecutive failures began, in ms since 1970. */
   readonly sinceMs: number;
 }
 
-/** Steps by which a member joins an epoch. */
+/** Phases of the Zab protocol, which a member goes through to join an epoch. */
 export type Phase = 'election' | 'discovery' | 'synchronization' | 'broadcast';
 
 /** How the leader synchronizes a learner; `txns` is 0 for a snapshot. */
@@ -36,7 +36,7 @@ export interface SyncView {
 export interface MemberView {
   readonly id: number;
   readonly name: string;
-  /** host:port of its client port, "" when not known. */
+  /** host:port of the member's client port, "" when not known. */
   readonly address: string;
   readonly listed: boolean;
   readonly mode: Mode | null;
@@ -52,7 +52,7 @@ export interface MemberView {
   readonly answerMs: number | null;
   readonly received: number | null;
   readonly sent: number | null;
-  /** From its last answer to `mntr`; null if it gave none. */
+  /** Metrics from the member's last `mntr` response; null if there was none. */
   readonly figures: MonitorFigures | null;
   /** Wall clock when these values were read, ms since 1970; null before the first answer. */
   readonly asOfMs: number | null;
@@ -61,29 +61,28 @@ export interface MemberView {
   readonly role: 'voter' | 'observer' | null;
   readonly epoch: number | null;
   readonly phase: Phase | null;
-  /** Its vote during an election. */
+  /** The member's vote during an election. */
   readonly vote: (VoteFacts & { readonly round: number }) | null;
   readonly sync: SyncView | null;
-  /** Null for a member that runs elsewhere. */
+  /** State of the thread that runs an embedded member; null for an external member. */
   readonly thread: ThreadState | null;
   readonly pausedUntilMs: number | null;
   /**
-   * Leader and round that it last reported to the election probe; null during an election or without an
-   * answer.
+   * Leader and round that the member last reported to the election probe; null during an election or without an answer.
    */
   readonly stance: { readonly leader: number; readonly round: number } | null;
   /** State of each data source that watches members one by one. */
   readonly means: Readonly<Partial<Record<MeansName, MeansState>>>;
-  /** Problems that it reports in the configuration of the ensemble. */
+  /** Problems that this member reports in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];
 }
 
 /** Period in which no write can be acknowledged. */
 export interface Gap {
-  /** Start, by the wall clock and by the monotonic clock, ms. */
+  /** Start of the outage, by the wall clock and by the monotonic clock, ms. */
   readonly sinceMs: number;
   readonly sinceAtMs: number;
-  /** Uncertainty of the start, ± ms; missing if members report it themselves. */
+  /** Uncertainty of the start time, ± ms; absent if the members themselves reported the start. */
   readonly resolutionMs?: number;
 }
 
@@ -91,12 +90,12 @@ export interface Gap {
 export interface CanaryView {
   readonly enabled: boolean;
   readonly path: string;
-  /** Wall clock and latency of the last acknowledged write; null before the first. */
+  /** Wall-clock time and latency of the last acknowledged write; null before the first. */
   readonly lastAckMs: number | null;
   readonly latencyMs: number | null;
 }
 
-/** State of an ensemble as plain data that survives JSON. */
+/** State of an ensemble as plain, JSON-serializable data. */
 export interface EnsembleView {
   /** Sorted by id. */
   readonly members: readonly MemberView[];
@@ -106,7 +105,7 @@ export interface EnsembleView {
   readonly epoch: number | null;
   readonly cuts: readonly CutLink[];
   readonly gap: Gap | null;
-  /** Monotonic clock of the last commit or acknowledged write. */
+  /** Time of the last commit or acknowledged write, by the monotonic clock. */
   readonly lastWriteAtMs: number | null;
   readonly canary: CanaryView | null;
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */

@@ -10,26 +10,26 @@ import type { StandingFault } from './standing-fault.ts';
  * 64-bit ids other than zxids are lower-case hex text ("0x…"), so that every event survives JSON.
  */
 
-/** Mode that `zkServer.sh status` prints, or the reason why it prints none. */
+/** Mode that `zkServer.sh status` prints, or `looking` during an election, when it prints none. */
 export type Mode = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | 'looking';
 
 export interface EventStamp {
-  /** Increases by one with each event of a source. */
+  /** Sequence number: increases by one with each event from the same source. */
   readonly seq: number;
-  /** The source's monotonic clock, ms. */
+  /** Time of the event by its source's monotonic clock, ms. */
   readonly atMs: number;
-  /** The source's wall clock, ms since 1970. */
+  /** Time of the event by its source's wall clock, ms since 1970. */
   readonly wallMs: number;
   /** Server id of the member that the event is about; 0 for the whole ensemble. */
   readonly member: number;
-  /** Data source that observed it from outside; absent if the member reported it itself. */
+  /** Data source that observed the event from outside; absent if the member itself reported the event. */
   readonly means?: MeansName;
   /**
-   * Earliest time at which it may have become true, by the same clock as `atMs`: an observer only knows that
-   * it happened between two questions. Same as `atMs` if missing.
+   * Earliest time at which the event may have happened, by the same clock as `atMs`: polling only shows that it
+   * happened between two polls. Default: `atMs`.
    */
   readonly sinceAtMs?: number;
-  /** Uncertainty of an observation from outside, ± ms. */
+  /** Uncertainty of the event's time if it was observed from outside the member, ± ms. */
   readonly resolutionMs?: number;
 }
 
@@ -45,7 +45,7 @@ export interface VoteFacts {
 /** State of a member, as reported on its election port. */
 export type PeerState = 'looking' | 'following' | 'leading' | 'observing';
 
-/** Changes of a member's part in its ensemble: election, discovery, synchronization, broadcast. */
+/** Events of a member's progress through the Zab phases: election, discovery, synchronization, broadcast. */
 export type EnsembleEventBody =
   | ({ readonly type: 'electionStarted'; readonly round: number } & Caused)
   | { readonly type: 'voteSent'; readonly to: number; readonly round: number; readonly vote: VoteFacts }
@@ -61,7 +61,7 @@ export type EnsembleEventBody =
       readonly type: 'elected';
       readonly round: number;
       readonly vote: VoteFacts;
-      /** Decided by the votes of this round, or by joining a leader that others follow. */
+      /** How the member found its leader: by the votes of this round, or by joining a leader that others follow. */
       readonly by: 'round' | 'joined';
     }
   /** State and vote that a member reported to the election probe. */
@@ -79,7 +79,7 @@ export type EnsembleEventBody =
   | ({ readonly type: 'learnerLost'; readonly learner: number } & Caused)
   | { readonly type: 'epochEstablished'; readonly epoch: number }
   | ({ readonly type: 'roleEnded' } & Caused)
-  /** All problems in the configuration that it reports from now on. */
+  /** The complete list of configuration problems that the member reports; it replaces the previous list. */
   | { readonly type: 'faultsChanged'; readonly faults: readonly StandingFault[] };
 
 /** State of a member's thread in the process that runs it. */
@@ -91,21 +91,19 @@ export interface CutLink {
   readonly b: number;
 }
 
-/** Actions of users on members, and measurements of our own session. */
+/** Events for faults that users inject (kill, pause, cut), and for the canary session that measures write outages. */
 export type TheatreEventBody =
   | {
       readonly type: 'threadChanged';
       readonly state: ThreadState;
-      /** Wall clock when a pause ends by itself; null otherwise. */
+      /** Wall-clock time at which a paused member resumes automatically; null unless this is a timed pause. */
       readonly untilMs: number | null;
       readonly cause: 'asked' | 'restart' | 'failed';
       /** The English text of `reason`. */
       readonly detail: string;
       readonly reason: Reason;
     }
-  /**
-   * All links that are cut from now on. The event's member is the one that was isolated or rejoins, else 0.
-   */
+  /** The complete new list of cut links. The event's `member` is the isolated or rejoining member, otherwise 0. */
   | {
       readonly type: 'linksChanged';
       readonly cuts: readonly CutLink[];
@@ -153,11 +151,11 @@ export type EventBody =
       readonly type: 'memberListed';
       readonly name: string;
       readonly address: string;
-      /** Only if the configuration is known. */
+      /** Present only if the ensemble's configuration is known. */
       readonly role?: 'voter' | 'observer';
     }
   | ({ readonly type: 'memberUnlisted' } & Caused)
-  /** About the whole ensemble, or about one member. */
+  /** The state of a data source changed, for the whole ensemble or for one member. */
   | { readonly type: 'meansChanged'; readonly means: MeansName; readonly state: MeansState };
 
 export type TimelineEvent = EventStamp & EventBody;
@@ -165,45 +163,45 @@ export type TimelineEvent = EventStamp & EventBody;
 /** Data sources through which an ensemble is observed. */
 export type MeansName = 'status-poll' | 'election-probe' | 'observer-tap' | 'member-feed';
 export type MeansState =
-  /** With a reason if it was requested but is not possible. */
+  /** `off` has a reason if the source was requested but is not available. */
   | { readonly name: 'off' }
   | ({ readonly name: 'off' } & Caused)
   | { readonly name: 'on' }
-  /** Continues by itself. */
+  /** The data source is paused and resumes automatically. */
   | ({ readonly name: 'waiting' } & Caused)
   | ({ readonly name: 'failed' } & Caused);
 
 /** Why a member gave no status. */
 export type FailureKind =
-  /** Nothing listens there. */
+  /** The connection was refused: nothing listens on the member's port. */
   | 'refused'
-  /** No name, no route, or a connection cut before the answer. */
+  /** The host name does not resolve, there is no route, or the connection broke before the response. */
   | 'unreachable'
-  /** Connected, but no whole answer in time. */
+  /** The connection was established, but the response was not complete before the timeout. */
   | 'timeout'
   /** The four-letter command is missing in 4lw.commands.whitelist. */
   | 'not-whitelisted'
   /** The process runs but serves no requests: it is electing or starting. */
   | 'not-serving'
-  /** Another program answers. */
+  /** A program other than ZooKeeper answers on the port. */
   | 'not-zookeeper';
 
-/** Number of times that something happened since the member started or was reset, and its total duration. */
+/** Count and total duration of an operation, such as fsync, since the member started or its statistics were reset. */
 export interface TimedCount {
   readonly count: number;
   readonly sumMs: number;
 }
 
-/** Figures that only `mntr` contains. What a member does not report is missing. */
+/** Metrics that only `mntr` provides. A field is absent if the member does not report it. */
 export interface MonitorFigures {
-  /** Time at which they were read, by the clock of the event's `atMs`. */
+  /** When these metrics were read, by the same clock as the event's `atMs`. */
   readonly atMs: number;
   readonly dataBytes?: number;
   readonly watches?: number;
   readonly ephemerals?: number;
   readonly openFiles?: number;
   readonly openFilesMax?: number;
-  /** Only while it leads. */
+  /** Present only while the member is the leader. */
   readonly followersInSync?: number;
   readonly requests?: TimedCount;
   readonly fsyncs?: TimedCount;
@@ -214,11 +212,11 @@ export interface MonitorFigures {
 
 /** Status of a member, from `srvr`. */
 export interface MemberStatus {
-  /** As printed: "3.9.5-…, built on …". */
+  /** Version text as `srvr` prints it: "3.9.5-…, built on …". */
   readonly version: string;
   readonly mode: Mode;
   readonly zxid: number;
-  /** The zxid counts on across elections and contains no epoch, as in ClickHouse Keeper. */
+  /** Set if the zxid is a plain counter that has no epoch and continues across elections, as in ClickHouse Keeper. */
   readonly hasPlainZxid?: true;
   readonly latencyMs: { readonly min: number; readonly avg: number; readonly max: number };
   readonly received: number;
@@ -226,12 +224,12 @@ export interface MemberStatus {
   readonly connections: number;
   readonly outstanding: number;
   readonly nodeCount: number;
-  /** Only if the member reports it (`mntr`). */
+  /** Number of sessions; only if the member reports it (`mntr`). */
   readonly sessions?: number;
   /** Uptime; only if the member reports it (`mntr`). */
   readonly uptimeMs?: number;
-  /** Response time of the question; missing if nobody measured it. */
+  /** Response time of the status request; missing if it was not measured. */
   readonly answerMs?: number;
-  /** Only if the member answers `mntr`. */
+  /** Additional metrics; only if the member answers `mntr`. */
   readonly figures?: MonitorFigures;
 }

@@ -7,10 +7,13 @@ import { isCut, isVoter } from './reach.ts';
 import { because } from './reason/english-reasons.ts';
 import { compareVotes } from './vote-order.ts';
 
-/** How many marks back to search for the sending of a received vote. */
+/** How many of an election's latest marks (events) to search for the `voteSent` that matches a received vote. */
 const LOOK_BACK = 400;
 
-/** Returns the marks that an event adds to a running record; `before` is the view before the event. */
+/**
+ * Returns the marks (timeline entries) that an event adds to the record of an election. `before` is the ensemble's
+ * state before the event.
+ */
 export function marksOf(
   record: FailoverRecord,
   before: EnsembleView,
@@ -30,8 +33,7 @@ export function marksOf(
     case 'committed':
       return firstCommit(record, event);
     case 'epochProposed': {
-      // Observers report epochs too but do not count towards a quorum. Our own tap is an observer and no
-      // member.
+      // List only voters. Observers, including Vivarium's own, report epochs too but do not count towards a quorum.
       const known = before.members.filter(isVoter).map(({ id }) => id);
       const voters = event.by.filter((id) => known.includes(id));
       return [{ kind: 'epochProposed', epoch: event.epoch, voters }];
@@ -64,8 +66,8 @@ export function marksOf(
 }
 
 /**
- * Returns what is new in an answer to the probe: an election began, a vote changed, a leader was found, an
- * epoch began.
+ * Returns the marks for a member's reply to the election probe: its vote, plus one mark each if the member has started
+ * electing, found a leader or entered a new epoch.
  */
 function seen(before: EnsembleView, event: TimelineEvent & { type: 'voteSeen' }): MarkFacts[] {
   const { state, round, vote } = event;
@@ -82,10 +84,7 @@ function seen(before: EnsembleView, event: TimelineEvent & { type: 'voteSeen' })
   return marks;
 }
 
-/**
- * Members report their own commits one by one. Of the commits that the tap sees, only the first of a new
- * epoch gets a mark.
- */
+/** Returns a mark for the first commit of a new epoch seen by the observer tap. Ignores commits reported by members. */
 function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'committed' }): MarkFacts[] {
   const { means, zxid } = event;
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
@@ -93,7 +92,7 @@ function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'com
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
 }
 
-/** Every member reports the end of a session; only the first report gets a mark. */
+/** Returns a mark for an expired session unless there already is one, because every member reports the same expiry. */
 function firstExpiry({ marks }: FailoverRecord, session: string): MarkFacts[] {
   const isKnown = marks.some((mark) => mark.kind === 'sessionExpired' && mark.session === session);
   return isKnown ? [] : [{ kind: 'sessionExpired', session }];

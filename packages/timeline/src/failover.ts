@@ -4,7 +4,7 @@ import type { VoteDecision } from './vote-order.ts';
 
 /** Number of recorded elections that are kept. */
 export const FAILOVERS_KEPT = 20;
-/** Number of marks kept per election; later ones are only counted. */
+/** Maximum number of events (marks) kept per election; later ones are only counted. */
 export const FAILOVER_MARKS_MAX = 2_000;
 
 export interface FailoverCause {
@@ -17,30 +17,30 @@ export interface FailoverCause {
     | 'restarted'
     | 'leaderLost'
     | 'handedOver';
-  /** The affected member; null for the ensemble. */
+  /** Id of the affected member; null if the cause concerns the whole ensemble. */
   readonly member: number | null;
   readonly text: string;
 }
 
-/** An event on a member's lane. */
+/** A mark: an event at one member during an election, drawn on that member's lane of the timeline. */
 export type MarkFacts =
   | ({ readonly kind: 'looking'; readonly round: number } & Caused)
   | { readonly kind: 'voteSent'; readonly to: number; readonly round: number; readonly vote: VoteFacts }
   | {
       readonly kind: 'voteReceived';
       readonly from: number;
-      /** When it was sent; null if the sending was not observed. */
+      /** When the vote was sent, in ms since the start of the election; null if the sending was not observed. */
       readonly sentTMs: number | null;
       readonly round: number;
       readonly state: string;
       readonly vote: VoteFacts;
       /** The receiver's own vote at that moment; null when it had none. */
       readonly against: VoteFacts | null;
-      /** The comparison that decided, and whether the received vote won. */
+      /** The field that decided between the two votes, and whether the received vote won. */
       readonly by: VoteDecision;
       readonly won: boolean;
     }
-  /** State and vote that the member reported to the probe. */
+  /** State and vote that the member reported to the election probe. */
   | { readonly kind: 'voteSeen'; readonly state: PeerState; readonly round: number; readonly vote: VoteFacts }
   /** First observed transaction of the new epoch. */
   | { readonly kind: 'firstCommit'; readonly zxid: number }
@@ -66,23 +66,23 @@ export type MarkFacts =
   | { readonly kind: 'gapClosed'; readonly gapMs: number };
 
 export type FailoverMark = {
-  /** Counts from 0, in the order of arrival. */
+  /** Sequence number of the mark within its election: from 0, in order of arrival. */
   readonly n: number;
   /**
-   * Data source that observed it from outside, and its uncertainty in ± ms; absent if the member reported it
-   * itself.
+   * Data source that observed the event from outside the member, and the uncertainty of its time in ± ms. Both are
+   * absent if the member itself reported the event.
    */
   readonly means?: MeansName;
   readonly resolutionMs?: number;
   /** Time since the start of the election; negative for events that led to it. */
   readonly tMs: number;
-  /** 0 for the ensemble. */
+  /** Server id of the member that the mark is about; 0 for the whole ensemble. */
   readonly member: number;
 } & MarkFacts;
 
 export type LanePhase = 'down' | 'paused' | 'election' | 'discovery' | 'synchronization' | 'broadcast';
 
-/** A phase on a member's lane; `toTMs` is null while it lasts. */
+/** A period that a member spent in one phase; `toTMs` is null while it lasts. */
 export interface LaneBand {
   readonly phase: LanePhase;
   readonly fromTMs: number;
@@ -101,7 +101,7 @@ export interface FailoverRecord {
   readonly id: number;
   readonly cause: FailoverCause;
   readonly state: 'running' | 'ended';
-  /** Wall clock and monotonic clock of the start. Marks count from here. */
+  /** Start of the election, by the wall clock and by the monotonic clock. Each mark's `tMs` is relative to it. */
   readonly startedMs: number;
   readonly startedAtMs: number;
   readonly endedMs: number | null;
@@ -110,28 +110,28 @@ export interface FailoverRecord {
   readonly fromLeader: number | null;
   readonly toLeader: number | null;
   readonly round: number | null;
-  /** When the first member started electing, and when a quorum established the epoch, since the start. */
+  /** When the first member started electing, and when a quorum established the epoch, in ms since `startedAtMs`. */
   readonly lookingTMs: number | null;
   readonly establishedTMs: number | null;
-  /** From the moment when the old leader could commit no more to the next acknowledged write. */
+  /** Length of the write outage: from when the old leader could no longer commit to the next acknowledged write. */
   readonly gapMs: number | null;
   readonly gapSinceMs: number | null;
   /**
-   * Event that ended the gap: an acknowledged write of ours, or a commit that a member reported. If nothing is
-   * written: the tap or the probe, which saw that a quorum accepted the new epoch, or a poll that found a
-   * leader.
+   * How the end of the write outage was detected: by an acknowledged canary write, or by a commit that a member
+   * reported. If nothing was written: the observer tap or election probe saw a quorum accept the new epoch, or a status
+   * poll found a leader.
    */
   readonly gapBy: 'canary' | 'commit' | 'tap' | 'probe' | 'poll' | null;
   /**
-   * Uncertainty in ± ms if it was observed from outside; null if the interval of the poll or of the canary
-   * gives it.
+   * Uncertainty of `gapMs` in ± ms if it was observed from outside. If null, the uncertainty is the interval of the
+   * status polls or of the canary writes.
    */
   readonly gapResolutionMs: number | null;
   readonly lanes: readonly Lane[];
   readonly marks: readonly FailoverMark[];
-  /** Includes marks beyond the limit. */
+  /** Total number of marks, including those dropped from `marks` beyond FAILOVER_MARKS_MAX. */
   readonly markCount: number;
-  /** Read from disk after a restart, so later events do not belong to it. */
+  /** Set if the record was loaded from disk after a restart; new events must not be added to it. */
   readonly isKept?: true;
 }
 

@@ -8,7 +8,7 @@ import { type ReleasedEvent, withReason } from './reason/read-released.ts';
 import type { Reason } from './reason/reason.ts';
 import { verdictOf } from './verdict.ts';
 
-/** English text of the reason `statusPoll`: the mode was read from a status, not reported by the member. */
+/** English text of the reason `statusPoll`: the mode was found by polling, not announced by the member. */
 export const POLLED_MODE = 'status poll';
 
 /**
@@ -24,7 +24,10 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
   return failovers === next.failovers ? next : { ...next, failovers };
 }
 
-/** Observations from outside add nothing if the member reports its own events, and they arrive later. */
+/**
+ * Whether to ignore an event of the election probe or observer tap because it is about an embedded member, whose own
+ * events arrive sooner.
+ */
 function isToldBetter({ members }: EnsembleView, { type, means, member }: TimelineEvent): boolean {
   if (type === 'meansChanged' || means === undefined || means === 'status-poll') return false;
   return members.some(({ id, thread }) => id === member && thread !== null);
@@ -106,7 +109,7 @@ function foldLearner(view: EnsembleView, event: TimelineEvent): EnsembleView {
   return { ...view, members };
 }
 
-/** Compares the fields that a verdict depends on. */
+/** Whether two states of a member agree in all fields that `verdictOf` (the ensemble's overall health) depends on. */
 function sameStanding(a: MemberView, b: MemberView): boolean {
   return (
     a.mode === b.mode &&
@@ -133,7 +136,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     case 'statusUnavailable': {
       const { kind, cause, reason, wallMs } = event;
       if (member.failure?.kind === kind && isSame(member.failure.reason, reason)) return member;
-      // If its disk failed, or it is stopped or starting, no answer is expected.
+      // Ignore the failed poll if the member's disk has failed, or if the member is stopped or starting.
       if (member.failure?.kind === 'disk' || isStopped(member) || member.thread === 'starting') return member;
       const isNews = kind === 'not-serving' && member.thread === null;
       const mode = isNews ? 'looking' : member.mode;
@@ -146,7 +149,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     }
     case 'modeChanged': {
       const isPolled = event.reason.code === 'statusPoll';
-      // If a member reports its mode itself, the answer to a poll may be outdated.
+      // Ignore the polled mode of an embedded member: it reports its mode directly, and the poll may be stale.
       if (isPolled && member.thread !== null) return member;
       if (isStopped(member) || (isPolled && member.phase === 'election')) return member;
       return { ...member, mode: event.mode, asOfMs: event.wallMs, failure: null };
@@ -180,7 +183,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
 
 function withMeans(member: MemberView, event: TimelineEvent & { type: 'meansChanged' }): MemberView {
   const next = { ...member, means: { ...member.means, [event.means]: event.state } };
-  // The phase comes from the probe alone.
+  // For an external member, only the election probe supplies phase and vote, so clear them when it stops.
   const isBlind = event.means === 'election-probe' && event.state.name !== 'on' && member.thread === null;
   return isBlind ? { ...next, phase: null, vote: null, stance: null } : next;
 }
@@ -189,7 +192,7 @@ function polled(member: MemberView, event: TimelineEvent & { type: 'statusPolled
   if (isStopped(member)) return member;
   const status = fromStatus(event.status, member.sessions);
   const isOwn = member.thread !== null && member.mode !== null;
-  // The probe has just seen this member electing, so the polled status is older.
+  // If the election probe has just seen this member electing, ignore the polled mode, which is older.
   const isLooking = !isOwn && member.phase === 'election';
   const mode = isOwn || isLooking ? member.mode : status.mode;
   const phase = isOwn || isLooking || member.phase === null ? member.phase : 'broadcast';
@@ -200,7 +203,7 @@ function polled(member: MemberView, event: TimelineEvent & { type: 'statusPolled
   return { ...member, ...status, mode, phase, zxid, epoch, role, asOfMs: event.wallMs, failure: null };
 }
 
-/** Its thread does not run, so events that still arrive are old. */
+/** Whether the member's thread is killed or paused. Events that still arrive from it are stale. */
 function isStopped({ thread }: MemberView): boolean {
   return thread === 'killed' || thread === 'paused';
 }
@@ -217,7 +220,7 @@ function foldThread(member: MemberView, event: TimelineEvent & { type: 'threadCh
   return isStopped(member) ? { ...next, failure: null } : next;
 }
 
-/** Applies events about a member's part in its ensemble. */
+/** Applies the events that change a member's Zab phase or vote. */
 function foldPart(member: MemberView, event: TimelineEvent): MemberView {
   switch (event.type) {
     case 'electionStarted':
@@ -239,7 +242,7 @@ function foldPart(member: MemberView, event: TimelineEvent): MemberView {
   }
 }
 
-/** Adds to a known value; an unknown count stays unknown. */
+/** Increments or decrements a member's count of connections or sessions; an unknown (null) count stays unknown. */
 function counted(member: MemberView, field: 'connections' | 'sessions', by: 1 | -1): MemberView {
   const value = member[field];
   return value === null ? member : { ...member, [field]: Math.max(0, value + by) };

@@ -14,13 +14,13 @@ import { marksOf } from './failover-marks.ts';
 import { isVoter } from './reach.ts';
 import { isSilent } from './verdict.ts';
 
-/** A record ends this long after the epoch was established, even if a voter has still not joined. */
+/** An election counts as ended this long after the new epoch was established, even if a voter has not joined yet. */
 const STRAGGLERS_MS = 5_000;
 
-/** Uncertainty of the end of a gap if the event does not give it: the interval of the canary. */
+/** Default uncertainty of the end time of a write outage, ms: the interval between canary writes. */
 const CLOSED_WITHIN_MS = 20;
 
-/** Events that end a gap. Any other event only showed that a leader serves. */
+/** Value of `gapBy` for each event that can end a write outage. Any other event counts as `poll`. */
 const GAP_ENDS: { readonly [T in TimelineEvent['type']]?: FailoverRecord['gapBy'] } = {
   writeAcknowledged: 'canary',
   committed: 'commit',
@@ -29,9 +29,9 @@ const GAP_ENDS: { readonly [T in TimelineEvent['type']]?: FailoverRecord['gapBy'
 };
 
 /**
- * Keeps the records of elections. One begins when a serving leader can commit no more, or when members start
- * electing without a leader. `before` is the view before the event; `after` has everything applied but the
- * records.
+ * Applies an event to the list of recorded elections. A new record begins when a serving leader can no longer commit,
+ * or when members start electing without a leader. `before` is the view before the event; `after` is the view with the
+ * event applied to everything except this list.
  */
 export function foldFailovers(
   before: EnsembleView,
@@ -46,7 +46,7 @@ export function foldFailovers(
   }
   const isOfThisRun = last !== undefined && last.isKept !== true;
   if (isOfThisRun && event.type === 'committed' && last.toEpoch === epochOf(event.zxid)) {
-    // The first transaction of the new epoch may be observed after the record has ended.
+    // The first transaction of the new epoch may be observed after the election's record was closed.
     const next = withMarks(last, before, event, event.atMs - last.startedAtMs);
     return next === last ? records : [...records.slice(0, -1), next];
   }
@@ -130,7 +130,7 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
   }
 }
 
-/** Returns the leader that stopped serving; `member` is often a survivor that noticed it first. */
+/** Creates the cause `leaderLost`. Prefers the known leader to `member`, which often only noticed the loss first. */
 function leaderLost({ verdict }: EnsembleView, member: number): FailoverCause {
   const seen = member === 0 ? null : member;
   return { kind: 'leaderLost', member: verdict.kind === 'led' ? verdict.leader : seen, text: '' };
@@ -186,7 +186,7 @@ function withLanes(record: FailoverRecord, { members }: EnsembleView, tMs: numbe
   return changed ? { ...record, lanes } : record;
 }
 
-/** Returns null if nothing is known: then the lane does not change. */
+/** Returns the phase to draw on a member's row of the election chart; null if unknown (the row stays as it is). */
 function lanePhaseOf(member: MemberView): LanePhase | null {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
@@ -215,7 +215,7 @@ function withFacts(
       return { ...record, round: Math.max(record.round ?? 0, event.round) };
     case 'voteSeen': {
       const isLooking = event.state === 'looking';
-      // A member that is joining an epoch was electing shortly before, within the resolution of the probe.
+      // Count a member in the discovery phase as electing: it was, just before, within the probe's time resolution.
       const isOnItsWay = after.members.some(({ id, phase }) => id === event.member && phase === 'discovery');
       const lookingTMs = record.lookingTMs ?? (isLooking || isOnItsWay ? tMs : null);
       const seen = { ...record, lookingTMs, round: Math.max(record.round ?? 0, event.round) };
@@ -243,7 +243,7 @@ function withLeader(record: FailoverRecord, { verdict }: EnsembleView): Failover
   return { ...record, toLeader: verdict.leader };
 }
 
-/** Notes the first observation that a quorum has accepted a later epoch. */
+/** Records the new epoch, its leader and the time when a quorum is first seen to have accepted a later epoch. */
 function withEpochSeen(
   record: FailoverRecord,
   { epoch, verdict }: EnsembleView,
@@ -272,7 +272,7 @@ function withGap(
   const gapBy = GAP_ENDS[event.type] ?? 'poll';
   const gapSinceMs = before.gap.sinceMs;
   const { resolutionMs: sinceMs } = before.gap;
-  // Both ends are uncertain. Reports of the members themselves are exact and have no figure.
+  // Sum the uncertainties of the outage's start and end. Events reported by members are exact (no `resolutionMs`).
   const gapResolutionMs =
     event.resolutionMs === undefined && sinceMs === undefined
       ? null
@@ -282,7 +282,8 @@ function withGap(
 }
 
 /**
- * Whether a leader serves, writes are acknowledged, and every running member has joined or had enough time.
+ * Whether the election is over: a leader serves, writes are acknowledged, and either every running member has joined or
+ * STRAGGLERS_MS has passed.
  */
 function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boolean {
   if (after.gap !== null || after.verdict.kind !== 'led') return false;

@@ -3,11 +3,11 @@ import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
 
 /**
- * Tracks the time in which no write can be acknowledged. It starts with the event after which no leader has a
- * quorum, and ends with the first write that is seen acknowledged or committed after a leader has one again.
- * A commit from before that arrives late moves the start.
+ * Tracks the write outage (`gap`). It starts with the event after which no leader has a quorum, and ends with the first
+ * write that is seen acknowledged or committed after a leader has a quorum again. If a commit under the old leader is
+ * reported late, the start moves to that commit.
  *
- * `before` is the view before the event; `after` has its members and links applied.
+ * `before` is the view before the event; `after` is the view with the event applied to members and links.
  */
 export function foldGap(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
   const couldWrite = isLed(before);
@@ -23,13 +23,13 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
     return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
   }
   if (isEarlierEnd(after, event, gap)) return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
-  // No write would be observed, so a leader that serves has to be enough.
+  // If writes cannot be observed, end the outage as soon as a leader serves.
   if (canWrite && !hasWitness(after)) return { ...noted, gap: null };
   if (!isWrite || event.atMs < gap.sinceAtMs) return noted;
   if (canWrite || isNew(event, before, gap)) return { ...noted, gap: null };
-  // An electing member applies the rest of its log; that acknowledges nothing to a client.
+  // Ignore commits of an electing member: it is only applying the rest of its log, not answering clients.
   if (event.type === 'committed' && isLooking(before, event.member)) return noted;
-  // The old leader's last events were still on their way.
+  // This is a late event about a write under the old leader, so move the start of the outage to it.
   return { ...noted, gap: { sinceMs: event.wallMs, sinceAtMs: event.atMs } };
 }
 
@@ -45,15 +45,15 @@ function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
 }
 
 /**
- * Whether an event shows that the leader was silent before the gap was noticed: survivors can start an
- * election before the dead leader is missed.
+ * Whether a failed poll shows that the leader stopped before the recorded start of the outage. Survivors can start an
+ * election before the poll of the dead leader fails.
  */
 function isEarlierEnd({ failovers, members }: EnsembleView, event: TimelineEvent, gap: Gap): boolean {
   const last = failovers.at(-1);
   const { sinceAtMs, resolutionMs = 0, member } = event;
   const isOfLeader = last?.state === 'running' && last.fromLeader === member;
   if (event.type !== 'statusUnavailable' || !isOfLeader || sinceAtMs === undefined) return false;
-  // A member that reports its own events has reported when it ended.
+  // Correct the start only for an external leader; an embedded one has already reported when it stopped.
   const isSeen = members.some(({ id, thread }) => id === member && thread === null);
   return isSeen && sinceAtMs + resolutionMs < gap.sinceAtMs;
 }
@@ -63,7 +63,7 @@ function isLooking({ members }: EnsembleView, id: number): boolean {
   return member !== undefined && member.phase !== null && member.phase !== 'broadcast';
 }
 
-/** Whether a write alone proves that writes are acknowledged again. */
+/** Whether a write proves that the outage is over: it was sent after the outage began, or is of a later epoch. */
 function isNew(event: TimelineEvent, { epoch }: EnsembleView, gap: Gap): boolean {
   if (event.type === 'writeAcknowledged') return event.sentAtMs >= gap.sinceAtMs;
   return event.type === 'committed' && epoch !== null && epochOf(event.zxid) > epoch;
@@ -73,7 +73,9 @@ function isLed({ verdict }: EnsembleView): boolean {
   return verdict.kind === 'led' || verdict.kind === 'standalone';
 }
 
-/** Whether writes can be observed: through our canary, or because members report their commits. */
+/**
+ * Whether writes can be observed: through the canary session's test writes, or because members report their commits.
+ */
 function hasWitness({ canary, members }: EnsembleView): boolean {
   return canary?.enabled === true || members.some(({ thread }) => thread !== null);
 }

@@ -11,8 +11,8 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
 };
 
 /**
- * Whether an answer shows that its member is in a new epoch. A vote keeps the epoch of the election until a
- * quorum has accepted the next one; then every member repeats its vote with the new epoch (the leader once a
+ * Whether a reply to the election probe shows that the member is in a new epoch. A vote keeps the epoch of the election
+ * until a quorum has accepted the next one; then every member repeats its vote with the new epoch (the leader once a
  * quorum has acknowledged NEWLEADER, a learner at UPTODATE).
  */
 export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boolean {
@@ -20,7 +20,7 @@ export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boole
   return state !== 'looking' && isKnown && vote.peerEpoch > (member.epoch ?? -1);
 }
 
-/** Whether an answer shows that its member has found a leader, even if its election was not observed. */
+/** Whether a reply to the election probe shows that the member has found a leader, even if the election was missed. */
 export function isElectionNew(member: MemberView, { state, round, vote }: VoteSeen): boolean {
   if (state === 'looking') return false;
   const { phase, stance } = member;
@@ -31,7 +31,7 @@ function isOnItsWay({ phase }: MemberView): boolean {
   return phase === 'election' || phase === 'discovery' || phase === 'synchronization';
 }
 
-/** Returns a member after an answer to the probe. Members that report their own events are more accurate. */
+/** Updates a member from its reply to the election probe. Skips embedded members, whose own events are more exact. */
 export function probed(member: MemberView, event: VoteSeen): MemberView {
   if (member.thread !== null) return member;
   const { state, round, vote } = event;
@@ -42,7 +42,7 @@ export function probed(member: MemberView, event: VoteSeen): MemberView {
   }
   const mode = MODES[state];
   const stance = { leader: vote.leader, round };
-  // No election was observed, so nothing has changed since long before.
+  // If no election was observed, assume that the member joined its epoch long ago.
   const isSettled = !isOnItsWay(member) && !isElectionNew(member, event);
   if (!isSettled && !isEpochNew(member, event)) return { ...member, phase: 'discovery', vote: null, stance };
   const epoch = isSettled ? Math.max(member.epoch ?? 0, vote.peerEpoch) : vote.peerEpoch;
@@ -60,15 +60,12 @@ export function probed(member: MemberView, event: VoteSeen): MemberView {
   };
 }
 
-/**
- * Returns a member whose quorum port reported an established epoch to the tap: it leads, and a quorum
- * follows.
- */
+/** Marks a member as the leader, because its quorum port reported an established epoch to the observer tap. */
 export function tapped(
   member: MemberView,
   { epoch, wallMs }: TimelineEvent & { type: 'epochEstablished' },
 ): MemberView {
-  // Only the probe sets the phase of a member, and clears it when it stops.
+  // Leave a null phase unset: the election probe is not running, so nothing would update or clear it later.
   const phase = member.phase === null ? null : ('broadcast' as const);
   return { ...member, mode: 'leader', phase, vote: null, epoch, failure: null, asOfMs: wallMs };
 }

@@ -7,8 +7,8 @@ export interface HistoryEntry {
 }
 
 /**
- * Keeps the latest events of several sources in one order. Returns what happened since event N, or that N is
- * too old.
+ * Ring buffer of the latest events from several sources, numbered in one sequence. `since` returns the events after a
+ * given number, or 'reset' if they are no longer kept.
  */
 export class History {
   private readonly capacity: number;

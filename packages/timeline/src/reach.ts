@@ -1,6 +1,6 @@
 import type { CutLink, Mode, ThreadState } from './event.ts';
 
-/** The fields that decide reachability, in members of both views. */
+/** The fields that decide reachability, common to the `MemberView` of this package and that of the API. */
 export interface Standing {
   readonly id: number;
   readonly role: 'voter' | 'observer' | null;
@@ -8,10 +8,7 @@ export interface Standing {
   readonly thread: ThreadState | null;
 }
 
-/**
- * A member with an unknown role counts as a voter: one voter too many never promises a quorum that does not
- * exist.
- */
+/** Whether a member votes. An unknown role counts as a voter, so that the quorum size is never underestimated. */
 export function isVoter(member: { readonly role: 'voter' | 'observer' | null }): boolean {
   return member.role !== 'observer';
 }
@@ -39,8 +36,8 @@ export function supportersOf<M extends Standing>(
 }
 
 /**
- * Returns the largest number of voters that any present voter could lead. A leader needs a direct link to
- * each member of its quorum.
+ * Returns the largest number of voters that any voter in `present` could lead. A leader needs a direct link to each
+ * member of its quorum.
  */
 export function largestGroup(present: readonly Standing[], cuts: readonly CutLink[]): number {
   const sizes = present.filter(isVoter).map((member) => supportersOf(member, present, cuts).length);

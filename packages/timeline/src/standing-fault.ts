@@ -5,16 +5,13 @@ import type { Caused } from './reason/english-reasons.ts';
  * changes the configuration.
  */
 export type StandingFault =
-  /** This number of voters survives no more failures than one voter fewer. */
+  /** The number of voters is even, which tolerates no more failures than one voter fewer. */
   | { readonly kind: 'evenVoters'; readonly voters: number }
   /**
    * Two servers use the same server id. The address is what the second one reports; null if it reports none.
    */
   | { readonly kind: 'sidTwice'; readonly sid: number; readonly address: string | null }
-  /**
-   * Server `by` and the reporting member have different lines for server `sid`; null where the line is
-   * missing.
-   */
+  /** Server `by` and the reporting member have different `server.<sid>` lines; null where the line is missing. */
   | {
       readonly kind: 'listsDiffer';
       readonly by: number;
@@ -23,7 +20,7 @@ export type StandingFault =
       readonly ours: string | null;
     }
   /**
-   * The reporting member and the one at this address do not connect, because one of them does not accept the
+   * The reporting member and the member at the address `at` do not connect, because one of them does not accept the
    * certificate or the login of the other. `at` is host:port if the reporting member dialled.
    */
   | ({ readonly kind: 'memberRefused'; readonly at: string } & Caused);

@@ -2,7 +2,7 @@ import type { Phase } from './ensemble-view.ts';
 import type { CutLink } from './event.ts';
 import { isCut, isVoter, largestGroup, neededOf, type Standing } from './reach.ts';
 
-/** The fields of a member that the rule needs. */
+/** The fields of a member that `stopSafetyOf` needs. */
 export interface StoppableMember extends Standing {
   readonly state: 'unknown' | 'up' | 'down';
   readonly phase: Phase | null;
@@ -15,16 +15,16 @@ export interface StoppableEnsemble {
   readonly leader: number | null;
 }
 
-/** Effects of stopping one member, as facts from which the page builds a sentence. */
+/** Effects of stopping one member, as data that the page renders as a sentence. */
 export interface StopSafety {
   readonly outcome: /** The leader keeps its quorum. */
     | 'safe'
-    /** It leads, and the others can elect a new leader. */
+    /** The member is the leader, and the others can elect a new leader. */
     | 'newElection'
     | 'quorumLost'
-    /** There is no leader, so no voter can be spared. */
+    /** There is no leader with a quorum, so stopping any voter is unsafe. */
     | 'noQuorum'
-    /** The only server: nothing serves without it. */
+    /** The member is a standalone server, so stopping it ends the service. */
     | 'onlyServer';
   readonly voters: number;
   readonly needed: number;
@@ -33,7 +33,7 @@ export interface StopSafety {
   readonly after: number;
 }
 
-/** Whether its process runs and answers; only such a member can be stopped. */
+/** Whether the member's process runs and answers; only such a member can be stopped. */
 export function isRunning({ state, thread }: StoppableMember): boolean {
   return state === 'up' && thread !== 'killed' && thread !== 'paused';
 }
@@ -53,15 +53,15 @@ export function votersInStep({ members, cuts, leader }: StoppableEnsemble): Stop
   });
 }
 
-/** Returns how many voters may fail before the quorum is lost; negative if there is none. */
+/** Returns how many voters may fail before the quorum is lost; negative if it is already lost. */
 export function failureMarginOf(ensemble: StoppableEnsemble): number {
   const voters = ensemble.members.filter(isVoter).length;
   return votersInStep(ensemble).length - neededOf(voters);
 }
 
 /**
- * Returns whether a member may be stopped now. Stopping a voter that is not in sync costs nothing, and its
- * return is not expected. Null for a member that does not run.
+ * Returns whether a member can safely be stopped now; null if it is not running. Voters that are not in sync count as
+ * already lost, so stopping one of them costs nothing.
  */
 export function stopSafetyOf(ensemble: StoppableEnsemble, id: number): StopSafety | null {
   const { members, cuts, leader } = ensemble;

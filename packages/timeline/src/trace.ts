@@ -1,6 +1,6 @@
 import type { TimelineEvent } from './event.ts';
 
-/** A rule that a trace breaks, and how. */
+/** A broken invariant in a trace of events: the index of the event, the name of the rule, and what was found. */
 export interface Violation {
   readonly index: number;
   readonly rule: string;
@@ -9,7 +9,7 @@ export interface Violation {
 
 type Rule = (trace: readonly TimelineEvent[]) => Violation | null;
 
-/** Checks each event against what is remembered of its member; stops at the first violation. */
+/** Creates a rule that checks each event against state kept per member, and returns the first violation. */
 function perMember<M>(
   rule: string,
   fresh: () => M,
@@ -59,7 +59,7 @@ export const zxidsRise: Rule = perMember(
   },
 );
 
-/** Each mode event changes the mode. */
+/** A `modeChanged` event never repeats the member's previous mode. */
 export const modesChange: Rule = perMember(
   'modesChange',
   () => ({ mode: '' }),
@@ -71,7 +71,7 @@ export const modesChange: Rule = perMember(
   },
 );
 
-/** A session is created once and ends once. One from before the trace may end in it. */
+/** A session is created once and ends once. It may have been created before the trace began. */
 export const sessionsLiveOnce: Rule = perMember(
   'sessionsLiveOnce',
   () => ({ open: new Set<string>(), ended: new Set<string>() }),

@@ -16,7 +16,7 @@ interface Count {
   readonly silent: readonly SilentMember[];
 }
 
-/** State of the whole ensemble, with the facts from which the page builds a sentence. */
+/** Overall health of the ensemble, as data that the page renders as a sentence. */
 export type Verdict =
   /** No member has answered or failed yet. */
   | { readonly kind: 'unknown' }
@@ -38,7 +38,7 @@ export type Verdict =
   /** The servers are not one ensemble: standalone servers beside others, or several leaders. */
   | { readonly kind: 'split'; readonly standalone: readonly number[]; readonly leaders: readonly number[] };
 
-/** Whether a member does not answer. One whose process answers without serving is not silent. */
+/** Whether a member is unresponsive. A member that answers but does not serve requests does not count. */
 export function isSilent(member: MemberView): member is MemberView & { failure: MemberFailure } {
   const { failure } = member;
   return failure !== null && failure.kind !== 'not-serving' && failure.kind !== 'not-whitelisted';
@@ -57,8 +57,8 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const present = heard.filter((member) => !isSilent(member));
   const voters = members.filter(isVoter).length;
   const needed = neededOf(voters);
-  // A leader that was cut off goes on until it notices, but can commit nothing. The same holds for one of an
-  // earlier epoch: a quorum has promised to follow only the later one.
+  // Ignore leaders that cannot commit: one that is cut off but has not noticed yet, and one of an earlier epoch,
+  // because a quorum has promised to follow only the later leader.
   const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
   const able = leaders.filter(
     (leader) =>
@@ -87,7 +87,7 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
 }
 
 /**
- * Returns the present members that may follow this leader. An electing member follows none, and one that is
+ * Returns the members of `present` that may be following this leader. An electing member follows none, and one that is
  * joining a later epoch does not follow a leader of the old one.
  */
 function followersOf(leader: MemberView, present: readonly MemberView[]): MemberView[] {

@@ -8,7 +8,7 @@ import { npm, root } from './steps/run.mjs';
 
 await ensureInstalled();
 await ensureBuilt();
-// Leave out what only a checkout needs. npm would warn about its scripts at each installation.
+// Omit the fields that only a checkout needs. npm would warn about `scripts` at each installation.
 const { scripts, devDependencies, workspaces, overrides, ...manifest } = JSON.parse(
   readFileSync(join(root, 'package.json'), 'utf8'),
 );

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { files, root, text } from './sources.ts';
 
 const pages = files.filter((file) => /^(README\.md|docs\/.*\.md|packages\/README\.md)$/.test(file));
-/** Returns a page without its code. */
+/** Returns the text of a Markdown page without code blocks and inline code. */
 const prose = (page: string): string => text(page).replace(/^```[\s\S]*?^```|`[^`]*`/gm, '');
 
 describe('the manual', () => {

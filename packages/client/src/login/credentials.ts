@@ -2,7 +2,7 @@ import type { LoginPlan } from '../machine/login.ts';
 import { toBytes } from '../multi.ts';
 import { DigestMd5 } from './digest-md5.ts';
 
-/** Text, bytes, or a function that is called for each connection. */
+/** A password or other secret: text, bytes, or a function that returns it and is called for each connection. */
 export type Secret = string | Uint8Array | (() => string | Uint8Array);
 
 /** Credentials for `addauth`. For scheme `digest` the secret is `user:password`. */

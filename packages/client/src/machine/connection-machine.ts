@@ -26,13 +26,13 @@ import type { WatchTable } from './watch-table.ts';
 /** After a connection that lasted this long, redial at once. A shorter one counts as a failed attempt. */
 const STABLE_MS = 1_000;
 /**
- * Ticks arrive many times a second. After a longer gap this process was paused, so the server is not blamed for
- * silence.
+ * A longer gap between two ticks means that this process was paused. The gap then does not count towards the connect
+ * and read timeouts.
  */
 const STALL_MS = 1_000;
-/** Limits a back-off to this part of the session timeout, so that waiting does not make the session expire. */
+/** Limits a back-off to this fraction of the session timeout, so that waiting does not make the session expire. */
 const BACK_OFF_SHARE = 1 / 6;
-/** Number of unresponsive servers that can be tried within one session timeout, however few hosts there are. */
+/** The connect timeout is the session timeout divided by the number of hosts, but at least by this number. */
 const MIN_DIALS = 3;
 /** Longest time between pings, even if the session timeout is long. Same value as Apache's client. */
 const LONGEST_PING_INTERVAL_MS = 10_000;
@@ -40,9 +40,9 @@ const LONGEST_PING_INTERVAL_MS = 10_000;
 const KEEPER_WITHOUT_LEADER = 42;
 
 type Phase = 'idle' | 'waiting' | 'dialling' | 'greeting' | 'login' | 'live' | 'closing' | 'over';
-/** Phases in which a server must answer within its share of the session timeout. */
+/** Phases in which the connect timeout applies. */
 const CONNECTING: readonly Phase[] = ['dialling', 'greeting', 'login'];
-/** Phases in which received bytes count. In all others they belong to an abandoned connection. */
+/** Phases in which received bytes are processed. In other phases they belong to an abandoned connection. */
 const LISTENING: readonly Phase[] = ['greeting', 'login', 'live', 'closing'];
 type FinalState = 'expired' | 'auth-failed' | 'closed';
 
@@ -78,7 +78,7 @@ export class ConnectionMachine<R extends Request> {
   private lastHeardMs = 0;
   private liveSinceMs = 0;
   private isReadOnly = false;
-  /** The caller knows about the current connection, so it must also learn of its loss. */
+  /** True once a connection was reported to the caller. From then on, a lost one is reported as `disconnected`. */
   private isAnnounced = false;
   /** This connection continues an existing session. */
   private isReattached = false;
@@ -174,7 +174,7 @@ export class ConnectionMachine<R extends Request> {
     this.talk.queues.settle(request, ErrorCode.ok);
   }
 
-  // The connection
+  // Connecting and disconnecting
 
   private dial(): void {
     this.server = this.hosts.take();
@@ -241,7 +241,7 @@ export class ConnectionMachine<R extends Request> {
     this.outbox?.deliveries.push({ type: 'state', state });
   }
 
-  // Time
+  // Timeouts and pings
 
   private tick(nowMs: number): void {
     const gap = nowMs - this.nowMs;

@@ -141,7 +141,7 @@ export class Conversation<R extends Request> {
     if (this.write(request, Xid.auth)) this.queues.authInFlight.push(request);
   }
 
-  /** Returns false if the request cannot be encoded; it has then failed. */
+  /** Encodes a request into the send buffer. If that is impossible, fails the request and returns false. */
   private write(request: R, xid: number): boolean {
     const err = writeRequest(this.outgoing, request, xid, this.limits.maxRequestBytes);
     if (err !== ErrorCode.ok) {
@@ -201,7 +201,7 @@ export class Conversation<R extends Request> {
     return this.gate.isRefusal(request.shape.op, err) ? 'too-old' : null;
   }
 
-  /** Delivers a notice that is not a change, such as `restored`, to watchers. */
+  /** Delivers a notice about the watch itself, such as `restored`, to its watchers. */
   notice(told: { readonly notice: WatchNotice; readonly watchers: readonly Watcher[] } | null): void {
     if (told !== null && told.watchers.length > 0) this.deliver({ type: 'watchNotice', ...told });
   }

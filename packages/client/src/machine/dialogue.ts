@@ -3,12 +3,12 @@ import type { Endpoint } from './host-list.ts';
 import type { Request, Watcher, WatchKind } from './request.ts';
 import type { ServerAbilities } from './server-abilities.ts';
 
-/** All inputs of the connection machine. A request is passed in as it is. */
+/** All inputs of the connection machine. A request is itself an input, without a wrapper object. */
 export type MachineInput<R extends Request> =
   | { readonly type: 'start' }
   /** Current time in ms on a monotonic clock. The machine's time changes only with ticks. */
   | { readonly type: 'tick'; readonly nowMs: number }
-  /** `abilities` is shared by all connections to that server. */
+  /** The socket has connected. `abilities` (the operations that the server supports) is shared by its connections. */
   | { readonly type: 'connectionUp'; readonly abilities: ServerAbilities }
   /** The query for the server's version has ended; any answer is already stored in the connection's abilities. */
   | { readonly type: 'versionAsked' }
@@ -30,7 +30,7 @@ export type MachineInput<R extends Request> =
   | { readonly type: 'close'; readonly request: R }
   | R;
 
-/** Notices to persistent watches that are not changes. */
+/** Notices to watchers about the state of the watch itself, as opposed to znode changes. */
 export type WatchNotice =
   /** The connection was lost and restored. Changes in between may have been missed, so read again. */
   | 'restored'
@@ -56,8 +56,8 @@ export type Delivery<R extends Request> =
   | { readonly type: 'state'; readonly state: ClientState };
 
 /**
- * Actions that a step requests. The caller carries them out and empties the outbox after each step. The bytes to send
- * are in `machine.outgoing`.
+ * Side effects that one step of the connection state machine requests. The caller carries them out and empties the
+ * outbox after each step. The bytes to send are in `machine.outgoing`.
  */
 export class MachineOutbox<R extends Request> {
   deliveries: Delivery<R>[] = [];

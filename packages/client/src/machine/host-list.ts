@@ -34,7 +34,7 @@ export class HostList {
     return this.hosts.length;
   }
 
-  /** Returns the next server to probe, without changing which one is dialled next. */
+  /** Returns the next server to ask whether it has a quorum, without changing which one is dialled next. */
   other(): Endpoint {
     this.asked = (this.asked + 1) % this.hosts.length;
     return this.hosts[this.asked] as Endpoint;

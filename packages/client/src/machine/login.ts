@@ -4,7 +4,7 @@ import { writeAuth, writeSasl } from './frames.ts';
 
 /** One SASL login: answers the server's challenges. */
 export interface SaslExchange {
-  /** User name, for messages. */
+  /** User name, for error messages. */
   readonly username: string;
   /**
    * Returns the answer to a challenge; null after the last one.
@@ -17,7 +17,7 @@ export interface SaslExchange {
 /** Credentials that a client sends first on each connection. Secrets are read again each time. */
 export interface LoginPlan {
   readonly auth: readonly { readonly scheme: string; read(): Uint8Array }[];
-  /** Null for no SASL login. */
+  /** Creates the SASL exchange for a connection; null if no SASL login is configured. */
   readonly sasl: (() => SaslExchange) | null;
 }
 
@@ -31,7 +31,7 @@ export class LoginRefused extends Error {
   }
 }
 
-/** Number of connections in a row that must close during a login before this counts as a refusal; one may be chance. */
+/** A login counts as refused after this many consecutive disconnects during it; a single one may be a coincidence. */
 const CLOSED_IS_REFUSED = 2;
 
 /** Sends the configured credentials on each new connection and waits until the server has accepted them. */
@@ -53,7 +53,7 @@ export class Login {
   }
 
   /**
-   * Appends the first packets.
+   * Starts the login: appends the auth packets and the first SASL token to `out`.
    *
    * @throws Error when a secret cannot be read
    */

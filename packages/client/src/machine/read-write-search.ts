@@ -8,13 +8,13 @@ export class ReadWriteSearch {
   private nextAtMs = Infinity;
   private waitMs = FIRST_WAIT_MS;
 
-  /** Restarts with a short wait. */
+  /** Restarts the search for a member with a quorum, resetting the back-off to its shortest delay. */
   begin(nowMs: number): void {
     this.waitMs = FIRST_WAIT_MS;
     this.nextAtMs = nowMs + this.waitMs;
   }
 
-  /** Returns true when it is time to ask, and doubles the next wait. */
+  /** Returns true when it is time to probe another member, and doubles the next wait. */
   isDue(nowMs: number): boolean {
     if (nowMs < this.nextAtMs) return false;
     this.waitMs = Math.min(this.waitMs * 2, LONGEST_WAIT_MS);

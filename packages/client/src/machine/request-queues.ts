@@ -2,7 +2,7 @@ import { ErrorCode } from '@vivarium/jute';
 import { Fifo } from './fifo.ts';
 import type { Request } from './request.ts';
 
-/** Requests without a reply: waiting for a connection, in flight, and credentials to repeat. */
+/** Requests without a reply: waiting for a connection, in flight, and auth requests to resend on reconnect. */
 export class RequestQueues<R extends Request> {
   /** Sent requests, in the order in which their replies must arrive. */
   readonly inFlight = new Fifo<R>();

@@ -1,9 +1,9 @@
 import type { Codec, OpCode } from '@vivarium/jute';
 
-/** Receiver of watch events; the machine only compares these by identity. */
+/** Receiver of watch events; the state machine only compares watchers by identity. */
 export type Watcher = object;
 
-/** Table of the server that holds a watch. */
+/** Kind of a watch, named after the table in which the server keeps it. */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'persistentRecursive';
 
 export interface WatchRegistration {
@@ -19,31 +19,34 @@ export interface RequestShape {
   readonly op: OpCode;
   readonly bodyCodec: Codec<unknown> | null;
   readonly replyCodec: Codec<unknown> | null;
-  /** The most recent operation in the request, if that is not `op` itself. */
+  /** The operation in the request that needs the newest server version, if that is not `op` itself. */
   readonly needs?: number;
-  /** The same request for servers that do not support that operation. Its body is the same; its codecs may differ. */
+  /** Fallback form of the request for servers that are too old for it. It has the same body; its codecs may differ. */
   readonly older?: RequestShape;
 }
 
 /**
- * One request from its call to its end. The same object is the machine's input, waits in its queues, and returns in the
- * outbox with `err` and the reply's `body` filled in. This avoids further allocations per request.
+ * One request from its call to its end. The same object is the state machine's input, waits in its queues, and returns
+ * in the outbox with `err` and the reply's `body` filled in. This avoids further allocations per request.
  */
 export interface Request {
   readonly type: 'request';
-  /** Replaced by its older form if the server is too old. */
+  /** Operation and codecs of the request. Replaced by `shape.older` if the server is too old. */
   shape: RequestShape;
   /**
-   * The record to send; null once it is encoded, so that its data is not kept until the reply; then the record of the
-   * reply. If the server is too old for the request, a sentence that says so.
+   * Holds the request record at first, null once that is encoded (to free its memory), and finally the decoded reply.
+   * If the server is too old for the request, holds the error message.
    */
   body: unknown;
   readonly watch: WatchRegistration | null;
-  /** Deadline on the clock of the ticks; Infinity for none. */
+  /** Deadline in ms, by the clock of the state machine's `tick` inputs; Infinity for none. */
   readonly deadlineAtMs: number;
   phase: 'new' | 'queued' | 'sent' | 'settled';
-  /** 0 until the bytes may have reached a server; after that, a lost connection leaves the outcome unknown. */
+  /** 0 until the request may have reached a server; after that, a lost connection leaves its outcome unknown. */
   xid: number;
-  /** 0, the server's code, or a local one: connectionLoss, sessionExpired, authFailed, requestTimeout, throttledOp. */
+  /**
+   * Result: 0, the server's error code, or one set by the client (connectionLoss, sessionExpired, authFailed,
+   * requestTimeout, throttledOp).
+   */
   err: number;
 }

@@ -31,15 +31,15 @@ export function isRecent(op: number): boolean {
 
 /** Known facts about one server: the release that it reports and the operations that it refused. */
 export class ServerAbilities {
-  /** Null until the server was asked, and if it does not report a version. */
+  /** The server's release; null until the server was asked, or if it reports none. */
   version: ServerVersion | null = null;
-  /** ClickHouse Keeper has its own release numbers, which say nothing about ZooKeeper's operations. */
+  /** Whether the server is ClickHouse Keeper, whose release numbers do not tell which operations it supports. */
   isKeeper = false;
   /** False until the server was asked for its version, with or without success. */
   wasAsked = false;
   private readonly refused = new Set<number>();
 
-  /** Reads the answer to `srvr`; null if there was none. */
+  /** Stores the server's version from its `srvr` response; `answer` is null if it did not respond. */
   learn(answer: string | null): void {
     this.wasAsked = true;
     const found = /^Zookeeper version: (\d+)\.(\d+)\.(\d+)/i.exec(answer ?? '');

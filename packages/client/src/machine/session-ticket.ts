@@ -7,9 +7,12 @@ const PASSWORD_BYTES = 16;
 /** The session that a server granted, with what the client needs to continue it on another server. */
 export class SessionTicket {
   id: SessionId = NO_SESSION;
-  /** 0 until there is a session. */
+  /** Session timeout that the server granted; 0 until there is a session. */
   timeoutMs = 0;
-  /** False for a session of a read-only member: other members do not know it, so it ends with its connection. */
+  /**
+   * Whether the whole ensemble knows the session. False if a read-only member created it: such a session ends with its
+   * connection.
+   */
   isKnown = false;
   private password = new Uint8Array(PASSWORD_BYTES);
 

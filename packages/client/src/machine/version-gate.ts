@@ -15,12 +15,12 @@ const SWITCHABLE: readonly number[] = [OpCode.createTTL, OpCode.reconfig];
  */
 export type Verdict = 'send' | 'ask' | 'refuse';
 
-/** Holds back operations for which the server would close the connection. */
+/** Holds back operations that the server is too old for, because sending one would make it close the connection. */
 export class VersionGate {
   /** True while requests wait for the server's version. */
   isAsking = false;
   private abilities = new ServerAbilities();
-  /** Operation of `SWITCHABLE` that the last reply called unimplemented. */
+  /** The `SWITCHABLE` operation whose reply was just UNIMPLEMENTED: it is either disabled or unsupported. */
   private maybeUnknown: number | null = null;
 
   /** Resets the gate for a new connection. */
@@ -41,7 +41,7 @@ export class VersionGate {
     const op = shape.needs ?? shape.op;
     if (!isRecent(op)) return 'send';
     const verdict = this.judge(op);
-    // The older form works on every server: use it unless the newer one is known to be supported.
+    // The request's fallback form works on every server: use it unless the newer form is known to be supported.
     if (verdict === 'ask' || shape.older === undefined || this.abilities.knows(op) === true) return verdict;
     request.shape = shape.older;
     return this.admit(request);
@@ -65,8 +65,8 @@ export class VersionGate {
   }
 
   /**
-   * Learns from a lost connection, because some servers close it when they do not know an operation. `unanswered` is
-   * the operation of the oldest open request.
+   * Marks an operation as unsupported if the server closed the connection right after it, as some servers do for
+   * unknown operations. `unanswered` is the operation of the oldest request in flight.
    */
   closed(unanswered: number | null, sinceLastSentMs: number): void {
     const op = this.maybeUnknown ?? unanswered;

@@ -33,7 +33,7 @@ export interface RestoreNotice {
 
 /** Sets all watches again on each new connection. */
 export class WatchRestore {
-  /** True until the requests of this connection are written. */
+  /** True until the setWatches requests for the current connection have been written. */
   isDue = false;
   private readonly table: WatchTable;
   private readonly gate: VersionGate;
@@ -49,13 +49,13 @@ export class WatchRestore {
     this.unanswered = 0;
   }
 
-  /** Operation that still awaits a reply, or null. */
+  /** Op code of the setWatches request that still awaits its reply; null if there is none. */
   get pendingOp(): number | null {
     if (this.unanswered === 0) return null;
     return this.table.hasLasting ? OpCode.setWatches2 : OpCode.setWatches;
   }
 
-  /** Appends the requests. Returns `ask` if the server's version must be known first. */
+  /** Appends the setWatches requests to `out`. Returns `ask` if the server's version must be known first. */
   write(out: ByteWriter, lastZxidSeen: Zxid): 'ask' | RestoreNotice | null {
     const verdict = this.table.hasLasting ? this.gate.judge(OpCode.setWatches2) : 'send';
     if (verdict === 'ask') return verdict;
@@ -67,7 +67,7 @@ export class WatchRestore {
     return lost === null ? null : { notice: 'unsupported', watchers: lost };
   }
 
-  /** Handles the reply to one of the requests. */
+  /** Handles the reply to one setWatches request. */
   answered(err: number, offset: number): RestoreNotice | null {
     if (this.unanswered === 0) throw new JuteError('malformed', 'a setWatches reply to no request', offset);
     if (err !== ErrorCode.ok && err !== ErrorCode.unimplemented)

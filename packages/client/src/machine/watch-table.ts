@@ -2,7 +2,7 @@ import { ErrorCode, EventType } from '@vivarium/jute';
 import { isWithin } from '../connect-string.ts';
 import type { Watcher, WatchKind, WatchRegistration } from './request.ts';
 
-/** Watches that stay after an event. */
+/** Kinds of watches that stay registered after they fire. */
 export const LASTING_KINDS = ['persistent', 'persistentRecursive'] as const satisfies WatchKind[];
 const KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'persistentRecursive'];
 /**

@@ -20,9 +20,9 @@ export interface ElectionOptions {
 
 /** States of a candidate; the last two are final. */
 export type CandidateState =
-  /** Creating its node in the line. */
+  /** The candidate is creating its sequential ephemeral node. */
   | { readonly name: 'entering' }
-  /** Waiting in line; it becomes leader when no node is ahead of it. */
+  /** The candidate waits, and becomes leader when no other candidate's node is ahead of its own. */
   | { readonly name: 'standby'; readonly path: string; readonly ahead: string }
   | { readonly name: 'leading'; readonly lease: Lease }
   | { readonly name: 'lost'; readonly error: unknown }
@@ -32,7 +32,7 @@ export interface Participant {
   readonly id: string;
   readonly path: string;
   readonly isLeader: boolean;
-  /** Fencing token that it has if it becomes leader. */
+  /** Fencing token that this candidate has if it becomes leader. */
   readonly token: number;
 }
 
@@ -80,8 +80,8 @@ export class LeaderElection {
   }
 
   /**
-   * Resolves with the lease when this candidate becomes leader. Rejects if it is lost or closed before, or at the
-   * deadline.
+   * Resolves with the lease when this candidate becomes leader. Rejects if the candidate's state becomes `lost` or
+   * `closed` first, or at the deadline.
    */
   leading(options: RecipeOptions = {}): Promise<Lease> {
     this.start();
@@ -139,7 +139,7 @@ export class LeaderElection {
     }
   }
 
-  /** Creates a node in the line and holds it until it is lost. */
+  /** Runs one candidacy: creates the candidate's node, waits for its turn, and leads until the node is lost. */
   private async takePart(term: Term): Promise<void> {
     this.become({ name: 'entering' });
     const place = await Place.take(term, this.line, this.id);

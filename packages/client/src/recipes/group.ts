@@ -34,7 +34,7 @@ export class Membership {
   private current: MembershipState = { name: 'joining' };
   private readonly running: Promise<void>;
 
-  /** Joins at once; `joined` resolves when that is done. */
+  /** Starts joining the group at once; `joined()` resolves when the member's node exists. */
   constructor(client: ZooKeeper, group: string, id: string, payload: NodeData = null) {
     this.client = client;
     this.group = group;
@@ -74,7 +74,7 @@ export class Membership {
     );
   }
 
-  /** Changes the payload of this member, also for when its node is created again. */
+  /** Changes the payload of this member. The new payload is also used if its node has to be recreated. */
   async setPayload(payload: NodeData, options: RecipeOptions = {}): Promise<void> {
     const data = toBytes(payload) ?? new Uint8Array();
     this.payload = data;
@@ -103,7 +103,7 @@ export class Membership {
     }
   }
 
-  /** Creates the node if it is missing; otherwise waits for its next change, whoever owns it. */
+  /** Creates the member's node if it is missing; otherwise waits for its next change, whoever owns it. */
   private async stand(term: Term): Promise<void> {
     const { client, path } = this;
     const { watch, fired } = oneShotWatch();

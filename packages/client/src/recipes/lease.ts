@@ -9,7 +9,7 @@ import { finalCause, type RecipeOptions, within } from './term.ts';
  */
 export type LeaseState = 'held' | 'unconfirmed' | 'lost' | 'released';
 
-/** A lock or leadership, held while its node is the first in a line. */
+/** A lock or leadership, held while the owner's sequential node is first in line. */
 export class Lease {
   /** Path of the node that holds the lease. */
   readonly path: string;

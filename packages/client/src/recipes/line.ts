@@ -11,12 +11,12 @@ import { hasCode, Term } from './term.ts';
 
 const NUMBER_DIGITS = 10;
 
-/** A line of sequential ephemeral nodes below one parent, used by locks and elections. */
+/** A waiting line of sequential ephemeral nodes below one parent, used by locks and elections. */
 export interface Line {
   readonly path: string;
   /** Start of a new node's name, before the number that the server appends, such as `lock-`. */
   readonly prefix: string;
-  /** All prefixes that belong to this line; other nodes are ignored. */
+  /** Name prefixes of the nodes that take part in this waiting line; other children are ignored. */
   readonly prefixes: readonly string[];
   /**
    * Whether names start with `_c_<uuid>-`, as in Curator. This prefix identifies a node if the reply to its create was
@@ -26,7 +26,7 @@ export interface Line {
   readonly acl?: readonly Acl[];
 }
 
-/** Returns the nodes of a line, first one first. Like Curator, it sorts by the text after the prefix. */
+/** Returns the children that wait in a line, in order. Like Curator, it sorts by the text after the prefix. */
 export function inOrder(line: Pick<Line, 'prefixes'>, children: readonly string[]): string[] {
   return children
     .map((name) => ({ name, number: numberIn(line, name) }))
@@ -50,10 +50,10 @@ export type WaitsFor = (places: readonly string[], mine: number) => string | nul
 /** Waits for the node directly ahead, so that each deletion wakes only one client. */
 export const theOneAhead: WaitsFor = (places, mine) => places[mine - 1] ?? null;
 
-/** Nodes that already belong to a `Place`. The search after a lost reply must not return one of them. */
+/** Paths that already belong to a `Place`, per client. After a lost create reply, `findMine` must skip these. */
 const standing = new WeakMap<ZooKeeper, Set<string>>();
 
-/** A node of this client in a line. */
+/** This client's place in the waiting line of a lock or an election: one sequential ephemeral node. */
 export class Place {
   readonly path: string;
   readonly name: string;
@@ -79,8 +79,8 @@ export class Place {
   }
 
   /**
-   * Creates a node at the end of the line. If the term ends before the result is known, any node that was created is
-   * deleted in the background; otherwise it would block the line until the session ends.
+   * Creates a node at the end of the line. If the operation is cancelled (`term` ends) before the result is known, any
+   * node that was created is deleted in the background; otherwise it would block the line until the session ends.
    */
   static async take(term: Term, line: Line, data: NodeData): Promise<Place> {
     const { client } = term;
@@ -243,7 +243,7 @@ async function withdraw(client: ZooKeeper, line: Line, mark: string, data: NodeD
     const found = await findMine(term, line, mark, data);
     if (found !== null) await deleteSurely(term, found.path);
   } catch {
-    // The session has ended, so its node is deleted too.
+    // The session has ended, so the server deletes its ephemeral node anyway.
   } finally {
     term.end();
   }

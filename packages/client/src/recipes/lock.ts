@@ -12,7 +12,7 @@ const WRITE = '__WRIT__';
 export interface AcquireOptions extends RecipeOptions {
   /** Data of the lock's node, for people who inspect it: for example a host name. */
   readonly data?: NodeData;
-  /** Called with the own node and the node ahead whenever the lock has to wait. */
+  /** Called with this client's node and the node ahead of it whenever `acquire` has to wait. */
   readonly onWait?: (mine: string, ahead: string) => void;
 }
 
@@ -79,7 +79,7 @@ function acquire(
       await place.turn(term, waitsFor, (ahead) => onWait?.(place.path, ahead));
       return new Lease(client, place);
     } catch (error) {
-      // Do not await this: without a connection, it takes until the next one.
+      // Do not await this: while the client is disconnected, it would block until the reconnect.
       void place.leave().catch(() => undefined);
       throw error;
     }

@@ -17,8 +17,8 @@ export interface RecipeOptions {
 const LONGEST_TIMER_MS = 0x7fff_ffff;
 
 /**
- * The period in which an operation must finish. It ends with the session, the caller's signal or the deadline,
- * whichever is first; everything that waits in it then rejects with the reason.
+ * The cancellation scope of an operation. It ends when the session ends, the caller's signal aborts or the deadline
+ * passes; everything that waits in it then rejects with the reason.
  */
 export class Term {
   readonly client: ZooKeeper;
@@ -51,7 +51,7 @@ export class Term {
     return this.controller.signal;
   }
 
-  /** Reason for the end of the term; undefined while it lasts. */
+  /** Why this scope was cancelled; undefined if it has not been. */
   get reason(): unknown {
     return this.signal.aborted ? this.signal.reason : undefined;
   }
@@ -76,7 +76,7 @@ export class Term {
     }
   }
 
-  /** Waits for a promise; rejects if the term ends first. */
+  /** Waits for a promise; rejects if this scope is cancelled first. */
   until<T>(promised: Promise<T>): Promise<T> {
     const { signal } = this;
     return new Promise<T>((resolve, reject) => {
@@ -93,7 +93,7 @@ export class Term {
   }
 }
 
-/** Runs `work` in its own term. */
+/** Runs `work` in a new cancellation scope (`Term`), and cleans the scope up afterwards. */
 export async function within<T>(
   client: ZooKeeper,
   options: RecipeOptions,

@@ -48,7 +48,7 @@ export class TreeCache {
    * order.
    */
   private readonly names = new Map<string, Set<string>>();
-  /** Paths that are being read, with the read that must follow; null for none. */
+  /** Paths with a read in flight, each mapped to the depth of its queued re-read; null if none is queued. */
   private readonly reading = new Map<string, Depth | null>();
   private readonly waiting: (() => void)[] = [];
   private inFlight = 0;
@@ -74,7 +74,7 @@ export class TreeCache {
     this.term = new Term(client, { signal: this.ending.signal });
     const unsubscribe = client.subscribe((state) => {
       if (state.name === 'disconnected') this.hasGap = true;
-      // A recursive watch needs no check here: it reports `restored` itself.
+      // Reload here only with one-shot watches: a recursive watch triggers the reload with its `restored` event.
       else if (state.name === 'connected' && this.means === 'one-shot') this.reload();
     });
     this.term.signal.addEventListener('abort', unsubscribe);

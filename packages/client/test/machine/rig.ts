@@ -72,7 +72,7 @@ export function frame(write: (out: ByteWriter) => void): Uint8Array {
   return out.copy();
 }
 
-/** Creates the messages of a server. */
+/** Builders for the frames that a server sends. */
 export const server = {
   accept: (session: bigint, timeoutMs: number, readOnly = false) =>
     frame((out) => {
@@ -168,7 +168,7 @@ export class Rig {
     limits: Partial<MachineLimits> = {},
     plan: LoginPlan = { auth: [], sasl: null },
   ) {
-    // This random number keeps the order of the hosts and makes every back-off as long as possible.
+    // This fixed `random` value leaves the hosts unshuffled and makes every back-off as long as possible.
     this.machine = new ConnectionMachine(
       new HostList(hosts, () => 0.999999),
       { ...LIMITS, ...limits },
@@ -188,7 +188,7 @@ export class Rig {
     this.step({ type: 'connectionUp', abilities: this.abilities });
   }
 
-  /** Passes in the answer to `srvr`. */
+  /** Feeds the server's `srvr` response into the state machine. */
   versionAsked(answer: string | null): void {
     this.abilities.learn(answer);
     this.step({ type: 'versionAsked' });

@@ -15,7 +15,7 @@ const exchange = (): SaslExchange => ({
   },
 });
 
-/** Reads the credentials for each connection from `login=digest,sasl`. */
+/** Builds the login plan from a transcript option such as `login=digest,sasl`. */
 function planIn(words: readonly string[]): LoginPlan {
   const schemes =
     words
@@ -30,8 +30,8 @@ function planIn(words: readonly string[]): LoginPlan {
 }
 
 /**
- * Runs a transcript and returns it as it happened. Lines without indentation are inputs of the machine, indented lines
- * are its output. The transcript is correct if the result equals the text.
+ * Replays a transcript and returns it with the actual output. Unindented lines are inputs of the state machine,
+ * indented lines are its output. The test passes if the result equals `text`.
  */
 export function play(text: string): string {
   const inputs = text.split('\n').filter((line) => !line.startsWith('  '));

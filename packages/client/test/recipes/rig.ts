@@ -19,7 +19,7 @@ export interface Relay {
   loseNextReply(): Promise<void>;
 }
 
-/** A member with its files, and clients whose sessions a test can expire. */
+/** Test fixture: a server with its data directory, and clients whose sessions a test can expire. */
 export class Rig {
   readonly folder = mkdtempSync(join(tmpdir(), 'recipes-'));
   private readonly ends: (() => Promise<unknown>)[] = [];

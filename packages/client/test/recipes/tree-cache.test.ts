@@ -8,7 +8,7 @@ beforeEach(async () => {
 });
 afterEach(() => rig.end());
 
-/** Reads the subtree with a client. */
+/** Reads the actual subtree from the server into a map from path to data, to compare the cache with. */
 async function truth(client: ZooKeeper, path: string, into = new Map<string, string>()) {
   const { data } = await client.getData(path);
   into.set(path, Buffer.from(data ?? []).toString());

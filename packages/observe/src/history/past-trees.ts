@@ -8,20 +8,20 @@ import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';
 import type { TreeHistory } from './tree-history.ts';
 import { operationsOf } from './txn-facts.ts';
 
-/** Number of trees kept in memory, and their size together. The newest one stays whatever its size. */
+/** Cache limits: number of trees and their total size. The most recent tree stays whatever its size. */
 const TREES_MAX = 4;
 const BYTES_MAX = 256 * 1024 * 1024;
-/** Memory of a znode besides its name and data. */
+/** Estimated memory overhead of a znode, excluding its name and data. */
 const NODE_BYTES = 160;
-/** A tree that nobody has read for so long is dropped, ms. */
+/** A cached tree is evicted if it has not been read for this long, ms. */
 const UNUSED_MS = 600_000;
-/** Nobody may do anything. */
+/** Deny-all ACL. */
 const CLOSED: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
 const LARGE_BYTES = 786_432;
 
-/** The tree after one transaction, for the identity of the dashboard's connection. It never changes. */
+/** Immutable view of the tree after a past transaction, limited to what the dashboard's connection may read. */
 export interface PastTree {
-  /** The last transaction in it. */
+  /** Zxid of the last transaction applied to this tree. */
   readonly zxid: number;
   /** When that transaction happened, ms by the leader's clock; null if its log is no longer kept. */
   readonly timeMs: number | null;
@@ -32,12 +32,12 @@ export interface PastTree {
 }
 
 export interface PastTreesPorts {
-  /** Null without a tap. */
+  /** Returns the recorded transaction history; null if no QuorumTap replicates the ensemble. */
   readonly history: () => TreeHistory | null;
-  /** The current tree; null without a tap. */
+  /** Returns the current tree; null if no QuorumTap replicates the ensemble. */
   readonly now: () => DataTree | null;
   readonly identities: () => readonly AuthId[];
-  /** Seed for the trees, see DataTree. */
+  /** Seed of the trees' name hashes; see DataTree. */
   readonly hashSeed: number;
 }
 
@@ -48,12 +48,12 @@ interface Kept {
 }
 
 /**
- * Opens earlier states of the tree and keeps the last few in memory. A znode is hidden if its ACL refuses the identity
- * today or refused it then; subscribe this to the current tree's transactions, so that it learns new ACLs.
+ * Rebuilds past states of the tree and caches the last few. A znode is hidden if its past or its current ACL denies the
+ * dashboard access. Subscribe this object to the replica's transactions, so that it sees ACL changes.
  */
 export class PastTrees implements TxnListener {
   readonly #ports: PastTreesPorts;
-  /** By zxid, the last used at the end. */
+  /** LRU cache by zxid, most recently used last. */
   readonly #kept = new Map<number, Kept>();
   readonly #cleaning: ReturnType<typeof setInterval>;
   /** Trees are opened one after the other, to limit memory. */
@@ -106,7 +106,7 @@ export class PastTrees implements TxnListener {
     }
   }
 
-  /** Closes a znode of a kept tree, and drops the tree because others may remember what they have read. */
+  /** Sets a deny-all ACL on a znode of a cached tree, and evicts the tree because callers may have cached its data. */
   async #close(zxid: number, opening: Kept['tree'], path: string): Promise<void> {
     const past = await opening.catch(() => null);
     if (past?.reader.isReadableNow(path)) {
@@ -140,7 +140,7 @@ export class PastTrees implements TxnListener {
     };
   }
 
-  /** Drops trees above the limits, and those that were not used for this time, ms. */
+  /** Evicts trees that exceed the cache limits or have been unused for `unusedMs`. */
   #drop(unusedMs: number): void {
     const nowMs = performance.now();
     let bytes = [...this.#kept.values()].reduce((sum, each) => sum + each.bytes, 0);
@@ -153,7 +153,7 @@ export class PastTrees implements TxnListener {
   }
 }
 
-/** Closes the znodes of a past tree that the identity may not read today. */
+/** Sets a deny-all ACL on each znode of `past` that `ids` may not read in the current tree. */
 async function hideClosed(past: DataTree, now: DataTree, ids: readonly AuthId[]): Promise<void> {
   await inSlices(
     () => now.slotLimit,

@@ -45,8 +45,8 @@ export async function recoverHistory(directory: string, hashSeed: number): Promi
 }
 
 /**
- * Returns the first readable of these snapshots, which are sorted newest first. Without one the logs start where the
- * ensemble started.
+ * Loads the first readable of `snapshots`, which are sorted newest first. If the list is empty, returns an empty tree:
+ * the logs then begin with the ensemble's first transaction.
  */
 export async function newestSnapshot(
   directory: string,

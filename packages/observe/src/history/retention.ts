@@ -13,15 +13,15 @@ export interface RetentionLimits {
   readonly ageMaxMs: number;
 }
 
-/** One to start from, and another in case it cannot be read. */
+/** Snapshots that are always kept: one to recover from, and a fallback in case it is unreadable. */
 const SNAPSHOTS_NEEDED = 2;
-/** Share of the space for snapshots. The rest is for logs, which also serve without a snapshot before them. */
+/** Share of the space for snapshots. The rest is for logs, which can be queried even without a preceding snapshot. */
 const SNAPSHOT_SHARE = 0.5;
 
 /**
- * Returns the files to delete, oldest first, so that the history stays within its limits. There is a snapshot for each
- * log, from which moments of that log are opened. What is needed to recover the newest state always stays: the two
- * newest snapshots and the logs after the older of them.
+ * Returns the files to delete, oldest first, so that the history stays within its limits. Each log has a snapshot from
+ * which its past states are rebuilt. Never deletes what recovery needs: the two newest snapshots and the logs after the
+ * older of them.
  */
 export function planRetention(
   files: readonly HistoryFile[],
@@ -49,7 +49,7 @@ export function planRetention(
   const logs = logFiles(names);
   for (const [at, log] of logs.entries()) {
     const next = logs[at + 1];
-    // A log ends where the next one begins: only then is it known to be older than the snapshot.
+    // Delete a log only if the next log's first zxid proves that the oldest needed snapshot covers all of it.
     if (next === undefined || next.zxid > oldest.zxid + 1) break;
     const file = sizes.get(log.name);
     if (file === undefined || (bytes <= bytesMax && nowMs - file.writtenMs <= ageMaxMs)) break;

@@ -6,7 +6,7 @@ import type { TxnTime } from './past-state.ts';
 import type { TreeHistory } from './tree-history.ts';
 import { factsOf, mentions } from './txn-facts.ts';
 
-/** The nearest changes of a subtree around a moment; null where none is kept. */
+/** The last change to a subtree before a given transaction, and the first after it; null if the history has none. */
 export interface SubtreeSteps {
   readonly before: TxnTime | null;
   readonly after: TxnTime | null;

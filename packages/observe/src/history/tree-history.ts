@@ -48,21 +48,21 @@ import { recoverHistory } from './recover-history.ts';
 import { type HistoryFile, planRetention, type RetentionLimits } from './retention.ts';
 
 export interface TreeHistoryOptions extends Partial<RetentionLimits> {
-  /** Created if missing. Contains nothing else. */
+  /** Directory used only for the history; created if missing. */
   readonly directory: string;
-  /** Seed for the recovered tree, see DataTree. */
+  /** Seed of the recovered tree's name hashes; see DataTree. */
   readonly hashSeed: number;
   readonly wallMs: () => number;
   /** Size after which a log file ends and a snapshot is written. Default: 32 MiB. */
   readonly segmentBytes?: number;
-  /** Called once if nothing more can be kept, with the reason. */
+  /** Called once, with the reason, if the history stops recording. */
   readonly onFault: (cause: string, reason: Reason) => void;
 }
 
 const LIMITS: RetentionLimits = { bytesMax: 512 * 1024 * 1024, ageMaxMs: 7 * 24 * 3_600_000 };
 const SEGMENT_BYTES = 32 * 1024 * 1024;
 const SNAPSHOT_CHUNK_BYTES = 1024 * 1024;
-/** Bytes that may wait for the disk. Above it the history gives up, to limit memory. */
+/** Maximum bytes buffered for writing. Above this the history stops recording, to limit memory. */
 const WAITING_BYTES_MAX = 256 * 1024 * 1024;
 const TEMPORARY = 'vivarium-new-snapshot';
 const LAST_COPY = 'vivarium-last-copy';
@@ -72,12 +72,12 @@ const UNREADABLE = 'unreadable';
 type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
 
 /**
- * Keeps what the tap saw on disk in ZooKeeper's own formats: logs in `version-2`, limited in bytes and age, with a
- * snapshot before each, so that any moment needs one snapshot and one log. It acknowledges nothing and therefore does
- * not wait for fsync: what is lost in a crash of the machine is requested from the leader again.
+ * Stores the transactions that QuorumTap receives in ZooKeeper's own formats: logs in `version-2`, limited in bytes and
+ * age, with a snapshot before each, so that any moment needs one snapshot and one log. It acknowledges nothing and
+ * therefore does not wait for fsync: what is lost in a crash of the machine is requested from the leader again.
  */
 export class TreeHistory {
-  /** State on disk at the start. */
+  /** The tree and sessions recovered from disk at startup. */
   readonly recovered: RecoveredState;
   /** Why an older history was set aside at the start; null if there was none or it was intact. */
   readonly setAside: string | null;
@@ -129,12 +129,12 @@ export class TreeHistory {
     }
   }
 
-  /** Wall clock of the last whole copy from a leader, ms; 0 for never. */
+  /** Wall-clock time of the last full sync (SNAP) from a leader, ms; 0 for never. */
   get lastCopyMs(): number {
     return this.lastCopy;
   }
 
-  /** Records on disk that a leader was asked for a whole copy. */
+  /** Records on disk that a full sync was requested from a leader. */
   noteCopy(wallMs: number): void {
     this.lastCopy = wallMs;
     this.later(() => writeFile(join(this.options.directory, LAST_COPY), String(wallMs)));
@@ -152,7 +152,7 @@ export class TreeHistory {
     this.later(() => this.flush(live));
   }
 
-  /** Continues from a whole copy, which replaced everything before it. */
+  /** Continues from the snapshot of a full sync. If `isOlder`, deletes the existing history first. */
   replace(state: RecoveredState, isOlder: boolean): void {
     this.later(async () => {
       await this.endFile();
@@ -161,7 +161,7 @@ export class TreeHistory {
     });
   }
 
-  /** Deletes everything, because it belongs to another ensemble or was rolled back. */
+  /** Deletes the whole history. Used when it belongs to another ensemble or the ensemble was rolled back. */
   clear(): void {
     this.batch.reset();
     this.batchFrom = null;
@@ -203,13 +203,13 @@ export class TreeHistory {
     return timeOfTxn(this.directory, zxid);
   }
 
-  /** Returns the first kept transaction after a zxid that is wanted; null if there is none. */
+  /** Returns the first kept transaction after `zxid` that matches `isWanted`; null if there is none. */
   async firstAfter(zxid: Zxid, isWanted: EntryFilter = () => true): Promise<TxnTime | null> {
     await this.tail;
     return txnAfter(this.directory, zxid, isWanted);
   }
 
-  /** Returns the last kept transaction before a zxid that is wanted; null if there is none. */
+  /** Returns the last kept transaction before `zxid` that matches `isWanted`; null if there is none. */
   async lastBefore(zxid: Zxid, isWanted: EntryFilter): Promise<TxnTime | null> {
     await this.tail;
     return txnBefore(this.directory, zxid, isWanted);
@@ -239,7 +239,7 @@ export class TreeHistory {
     }
   }
 
-  /** Resolves when the operating system has received everything. */
+  /** Closes the history. Resolves when all buffered data are handed to the operating system. */
   async close(): Promise<void> {
     this.later(() => this.endFile());
     await this.tail;
@@ -302,10 +302,7 @@ export class TreeHistory {
     await this.writeSnapshot({ tree: new DataTree(this.options.hashSeed), sessions: new Map() }, ZERO_ZXID);
   }
 
-  /**
-   * Writes the current state: the tree may contain transactions newer than the last write, which no earlier
-   * log file holds.
-   */
+  /** Writes a snapshot of the live state. It may include transactions that are not in any log file yet. */
   private async writeSnapshot({ tree, sessions }: Live, zxid = tree.lastProcessedZxid): Promise<void> {
     const listed = [...sessions].map(([sessionId, timeoutMs]: [SessionId, number]) => ({
       sessionId,

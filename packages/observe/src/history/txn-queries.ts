@@ -13,7 +13,7 @@ export interface TxnsWanted {
   readonly most: number;
 }
 
-/** Returns transactions from disk, oldest first; `more` if there are others. */
+/** Returns up to `most` matching transactions from disk, oldest first. `more` is true if further ones match. */
 export async function findTxns(
   history: TreeHistory,
   { from, to, path, session, most }: TxnsWanted,
@@ -45,7 +45,7 @@ export async function findTxns(
 export interface NodeChange {
   readonly txn: TxnFacts;
   readonly change: 'created' | 'data' | 'acl' | 'deleted';
-  /** -1 if the transaction does not contain it. */
+  /** Data version after the change, or the ACL version for `acl`; -1 for `deleted`. */
   readonly version: number;
   /** Null if the data are null or may not be read, and for `deleted` and `acl`. */
   readonly data: Uint8Array | null;
@@ -74,7 +74,7 @@ export async function nodeChanges(
     for (const change of changesIn(txn, entry.length, path)) {
       if (change.acl !== undefined) acl = change.acl;
       const isHidden = !(acl === null ? isReadableNow : allows(acl, Perms.read, ids));
-      // The bytes are a view of a buffer that the next read overwrites.
+      // Copy the data, because they are a view of a buffer that the next read overwrites.
       const data = isHidden || change.data === null ? null : change.data.slice();
       changes.push({ ...change.facts, data, isHidden });
       if (changes.length > most) {

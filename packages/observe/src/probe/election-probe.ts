@@ -15,14 +15,14 @@ import { isSameState } from '../is-same-state.ts';
 import { between, type Since } from '../since.ts';
 import { addressOf } from '../status-poller.ts';
 
-/** Time between two questions to a member: during an election, and otherwise. */
+/** Poll intervals: during an election, and otherwise. */
 export const PROBE_BUSY_MS = 20;
 export const PROBE_IDLE_MS = 500;
 /** Reconnect after this long without an answer. */
 const PATIENCE_MS = 2_000;
-/** Minimum time between two dials to a member that refuses. */
+/** Minimum time between connection attempts to a member that refuses connections. */
 const REDIAL_MS = 100;
-/** Continues to ask often this long after all members have found a leader. */
+/** How long fast polling continues after all members have found a leader. */
 const AFTERWARDS_MS = 2_000;
 
 export interface ProbedMember {
@@ -33,7 +33,8 @@ export interface ProbedMember {
 
 export interface ElectionProbeOptions {
   /**
-   * Chosen once per installation and ensemble, and kept: members remember every server id that ever asked.
+   * Server id that the probe uses. It is chosen once per installation and ensemble and then reused, because members
+   * remember every server id that has ever contacted them.
    */
   readonly sid: number;
   readonly members: readonly ProbedMember[];
@@ -49,7 +50,7 @@ interface Probed {
   dialogue: ProbeDialogue | null;
   isOpen: boolean;
   askedAtMs: number;
-  /** When the last answered question was sent; null before the first. */
+  /** When the last answered request was sent; null before the first. */
   heardAtMs: number | null;
   isAnswered: boolean;
   dialledAtMs: number;
@@ -65,7 +66,7 @@ export class ElectionProbe {
   private readonly options: ElectionProbeOptions;
   private readonly clock: Clock;
   private readonly probed: readonly Probed[];
-  /** Cancels the next turn; null while stopped. */
+  /** Cancels the timer of the next poll round; null while the probe is stopped. */
   private cancel: (() => void) | null = null;
   private means: MeansState = { name: 'off' };
   private busyUntilMs = 0;
@@ -106,7 +107,7 @@ export class ElectionProbe {
     this.tellMeans({ name: 'off' });
   }
 
-  /** Asks often for a while. */
+  /** Polls at the fast rate for `AFTERWARDS_MS`. */
   hurry(): void {
     const wasIdle = this.clock.nowMs() >= this.busyUntilMs;
     this.busyUntilMs = this.clock.nowMs() + AFTERWARDS_MS;
@@ -119,8 +120,8 @@ export class ElectionProbe {
   }
 
   /**
-   * Asks all members. The next turn is planned first: an answer may call `hurry` or `stop` during this one,
-   * and a second planned turn could not be cancelled.
+   * Polls all members. Schedules the next round first, because an answer may call `hurry` or `stop` during this one,
+   * and a second timer could not be cancelled.
    */
   private turn(): void {
     this.cancel?.();
@@ -179,7 +180,7 @@ export class ElectionProbe {
       if (this.cancel === null) return;
       const code = each.heard === null ? 'electionPortClosedFirst' : 'electionPortClosed';
       this.fail(each, { code, at: whereOf(each) });
-      // The closed member may have been the leader.
+      // Poll faster: the member that closed the connection may have been the leader.
       if (each.heard !== null) this.hurry();
       each.heard = null;
     });
@@ -221,7 +222,7 @@ export class ElectionProbe {
   }
 
   private fail(each: Probed, reason: Reason): void {
-    // Keep the first reason: that the connection closed is only its consequence.
+    // Do not overwrite an earlier failure reason with "connection closed", which is only its consequence.
     const isConsequence = reason.code === 'electionPortClosed' || reason.code === 'electionPortClosedFirst';
     if (each.means.name === 'failed' && (each.socket === null || isConsequence)) return;
     this.tellMember(each, { name: 'failed', ...because(reason) });
@@ -235,7 +236,7 @@ export class ElectionProbe {
     this.judge();
   }
 
-  /** The probe works if at least one member answers. */
+  /** Updates the state of this data source: `on` if any member answers, `failed` if probing fails for all. */
   private judge(): void {
     const failed = this.probed.filter(({ means }) => means.name === 'failed');
     const [first] = failed;

@@ -13,7 +13,7 @@ interface NameList {
   readonly names: readonly string[];
 }
 
-/** Number of sorted lists kept for the next page. */
+/** Number of sorted lists cached for pagination. */
 const LISTS_MAX = 8;
 /** Shorter lists are sorted again for each page. */
 const WORTH_KEEPING = 500;
@@ -42,8 +42,8 @@ export class ChildLists {
     const kept = this.lists.get(key);
     const pzxid = tree.pzxid(node);
     if (kept !== undefined && kept.tree === tree) {
-      // A list sorted by time must not change between pages. In one sorted by name the position is found
-      // again by the name.
+      // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable. When
+      // sorting by name, the cursor also works in a fresh list.
       const isGoneThrough = after !== null && order !== 'name';
       if (isGoneThrough || (kept.pzxid === pzxid && order !== 'mtime')) return kept.names;
     }
@@ -69,8 +69,8 @@ function sorted(tree: DataTree, node: NodeId, order: ChildrenAsked['order']): st
 }
 
 /**
- * Returns the index of the first name behind `after`. Sorted by time, a name that was deleted starts the list
- * again.
+ * Returns the index of the first name after the cursor `after`; 0 if the list is sorted by time and no longer contains
+ * that name.
  */
 function startAfter(names: readonly string[], after: string, { order, isDescending }: ChildrenAsked): number {
   if (order !== 'name') return names.indexOf(after) + 1;

@@ -18,7 +18,7 @@ import type { TreeReplica } from './tree-replica.ts';
 
 const EXCERPT_BEFORE_BYTES = 32;
 const EXCERPT_BYTES = 160;
-/** Subtrees up to this size are counted exactly and without a pause. */
+/** Subtrees of up to this many znodes are counted without yielding to the event loop, so the count is exact. */
 const COUNTED_AT_ONCE = 20_000;
 /** The root, which has no name. */
 const ROOT: NodeId = 0;
@@ -45,7 +45,7 @@ export interface TextHit {
 export interface TrueKind {
   readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl';
   readonly ttlMs: number | null;
-  /** The stored owner: a session, or the mark of a container or TTL node. */
+  /** The raw `ephemeralOwner`: a session id, or the special value of a container or TTL node. */
   readonly owner: bigint;
 }
 
@@ -58,8 +58,8 @@ interface Tally {
 }
 
 /**
- * Reads a replica for one identity: only what it could find by listing and reading over a connection. Long
- * reads let other work run in between; changes during that time may or may not be included.
+ * Reads the replicated tree with ACL checks: shows only what a client with the given auth ids could list and read. Long
+ * reads yield to the event loop, so concurrent changes may or may not be included.
  */
 export class ReplicaReader {
   private readonly replica: TreeReplica;
@@ -79,7 +79,7 @@ export class ReplicaReader {
     return this.tree.nodeCount;
   }
 
-  /** Throws ZooKeeperError: NONODE, NOAUTH. */
+  /** Returns one page of a znode's children with their stats. Throws ZooKeeperError: NONODE, NOAUTH. */
   children(path: string, asked: ChildrenAsked) {
     const { tree } = this;
     const node = this.readableAt(path);
@@ -94,7 +94,7 @@ export class ReplicaReader {
     return { stat: wholeStat(tree, node), total: tree.numChildren(node), rows, more: names.more };
   }
 
-  /** Throws the same errors as `children`. */
+  /** Counts the znodes, ephemerals and bytes of a subtree. Throws ZooKeeperError: NONODE, NOAUTH. */
   async subtreeSize(path: string, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
@@ -252,7 +252,7 @@ export class ReplicaReader {
   maySee(path: string): boolean {
     const { tree } = this;
     const ids = this.ids();
-    // Look up only the lowest existing node by its path, which may have thousands of names.
+    // Find the deepest existing ancestor by path, then follow parent links: a path may have thousands of segments.
     let above = NO_NODE;
     for (
       let end = path.lastIndexOf('/');
@@ -291,7 +291,7 @@ function count(tree: DataTree, node: NodeId, sight: Sight, tally: Tally): void {
 }
 
 /**
- * Returns the stat with the stored owner, which distinguishes containers and TTL nodes from persistent ones.
+ * Returns the stat with the raw `ephemeralOwner`, which distinguishes containers and TTL nodes from persistent ones.
  */
 function wholeStat(tree: DataTree, node: NodeId): Stat {
   return { ...tree.stat(node), ephemeralOwner: tree.ephemeralOwner(node) as SessionId };

@@ -8,11 +8,11 @@ export interface ReplicaSession {
   readonly timeoutMs: number;
   /** Ephemeral nodes that the reader could find by listing. */
   readonly ephemerals: readonly string[];
-  /** Number of other ones, below nodes that the reader may not list. */
+  /** Number of the session's ephemerals that are hidden because the reader may not list one of their ancestors. */
   readonly hidden: number;
 }
 
-/** Returns all sessions of the ensemble for one identity, except those that are local to a member. */
+/** Returns all global (not member-local) sessions, each with the ephemerals that the given auth ids may see. */
 export function sessionsOf(
   { sessions, tree }: TreeReplica,
   ids: readonly AuthId[],

@@ -2,13 +2,13 @@ import { type AuthId, type DataTree, NO_NODE } from '@vivarium/engine';
 import type { Stat } from '@vivarium/jute';
 import { isReadable } from './sight.ts';
 
-/** Number of znodes visited before other work may run. */
+/** Number of znodes to visit before yielding to the event loop. */
 const CHUNK = 256;
 
-/** A znode found by listing. */
+/** A znode visited by `walkTree`. */
 export interface WalkedNode {
   readonly path: string;
-  /** As clients see it. */
+  /** The stat as a ZooKeeper client would receive it. */
   readonly stat: Stat;
   /** Whether its data may be read and its children listed. */
   readonly isReadable: boolean;

@@ -26,7 +26,7 @@ export class Sight {
     this.ids = ids;
   }
 
-  /** Whether the node is the top or below it, and all nodes above it can be listed, from the root on. */
+  /** Whether the node is in the subtree of `top` and all its ancestors, up to the root, can be listed. */
   sees(node: NodeId): boolean {
     if (node === NO_NODE) return false;
     if (node >= this.known.length) this.grow(node);
@@ -37,7 +37,7 @@ export class Sight {
     return isSeen;
   }
 
-  /** Like `sees`, but without the cache: a slot may have been reused for another node. */
+  /** Like `sees`, but bypasses the cache, because a deleted node's id may have been reused for another node. */
   confirms(node: NodeId): boolean {
     let at = node;
     while (at !== this.top && at !== NO_NODE) at = this.tree.parent(at);
@@ -60,7 +60,7 @@ export class Sight {
   }
 }
 
-/** Whether all nodes above can be listed. */
+/** Whether `ids` may list all ancestors of the node. */
 export function isOnOpenWay(tree: DataTree, node: NodeId, ids: readonly AuthId[]): boolean {
   for (let at = tree.parent(node); at !== NO_NODE; at = tree.parent(at)) {
     if (!isReadable(tree, at, ids)) return false;

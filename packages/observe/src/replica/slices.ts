@@ -1,6 +1,6 @@
-/** Longest time without letting other work run, ms. */
+/** Longest time without yielding to the event loop, ms. */
 const SLICE_MS = 8;
-/** Number of steps between two looks at the clock. */
+/** Number of steps between clock checks. */
 const STEPS = 512;
 
 /**

@@ -5,11 +5,11 @@ import { isOnOpenWay, isReadable } from './sight.ts';
 import { inSlices } from './slices.ts';
 import type { TreeReplica, TxnListener } from './tree-replica.ts';
 
-/** Shortest time between two complete counts, ms. Changed ACLs can require one. */
+/** Minimum time between two full recounts of the tree, ms. An ACL change can require a recount. */
 const RECOUNT_MS = 60_000;
-/** Number of children that are compared to find the largest. */
+/** Maximum number of children that `largestBelow` compares. */
 const COMPARED_MAX = 20_000;
-/** Length before each name in a list of children, bytes. */
+/** Size of the length prefix of each name in a getChildren reply, bytes. */
 const LENGTH_BYTES = 4;
 
 /** Size of a subtree, the node itself included. */
@@ -19,7 +19,7 @@ export interface SubtreeCount {
   readonly ephemerals: number;
   /** Number of direct children. */
   readonly children: number;
-  /** Whether the identity may not list the children. What is below them is not counted. */
+  /** True if the ACL forbids listing this node's children. Their subtrees are then not counted. */
   readonly isClosed: boolean;
 }
 
@@ -30,7 +30,7 @@ export interface LargeNode {
   readonly bytes: number;
 }
 
-/** Counts for each slot of the tree. */
+/** Subtree counts in typed arrays, indexed by node id. */
 class Columns {
   nodes = new Uint32Array(0);
   ephemerals = new Uint32Array(0);
@@ -63,7 +63,7 @@ function larger<A extends Uint8Array | Uint32Array | Float64Array>(from: A, to: 
 export class SubtreeCounts implements TxnListener {
   readonly #replica: TreeReplica;
   readonly #ids: () => readonly AuthId[];
-  /** Znodes with at least this many bytes of data, or in the list of their children, are remembered. */
+  /** Threshold for `large()`: bytes of a znode's data or of its child list. */
   readonly #largeBytes: number;
   #columns = new Columns();
   /** The counted copy of the tree, and the identities that it was counted for. */
@@ -73,7 +73,7 @@ export class SubtreeCounts implements TxnListener {
     readonly atMs: number;
   } | null = null;
   #counting: Promise<void> | null = null;
-  /** Slots from here on are not counted yet. */
+  /** Progress of the full count: nodes with this id or a higher one are not counted yet. */
   #countedTo = 0;
   #areAclsNew = false;
   readonly #large = new Set<NodeId>();
@@ -149,7 +149,7 @@ export class SubtreeCounts implements TxnListener {
     if (this.#counted?.tree !== tree) return;
     const { op, paths } = factsOf(txn, bytes);
     if (operationsOf(txn).some(({ type }) => type === OpCode.setACL)) this.#areAclsNew = true;
-    // Old servers do not list what a closed session deletes.
+    // Look up the session's ephemerals, because old servers do not list them in a closeSession transaction.
     const owned = op === 'closeSession' ? tree.ephemeralsOf(txn.header.sessionId) : [];
     for (const path of [...paths, ...owned]) {
       const node = tree.find(path);
@@ -189,7 +189,7 @@ export class SubtreeCounts implements TxnListener {
     await inSlices(
       () => tree.slotLimit,
       (node) => {
-        // The tap replaces the tree when it gets a whole copy.
+        // Stop counting if a full sync (SNAP) from the leader has replaced the tree.
         if (this.#replica.tree !== tree) return false;
         this.#columns.fit(node + 1);
         this.#countedTo = node + 1;
@@ -199,7 +199,7 @@ export class SubtreeCounts implements TxnListener {
       undefined,
     );
     if (this.#replica.tree !== tree) return;
-    // Nodes can have been created since the last slice.
+    // Count the nodes that were created since the count last yielded to the event loop.
     for (let node = this.#countedTo; node < tree.slotLimit; node += 1)
       if (tree.isLive(node)) this.#add(tree, node);
     this.#countedTo = Number.POSITIVE_INFINITY;
@@ -210,7 +210,7 @@ export class SubtreeCounts implements TxnListener {
     this.#move(tree, node, 1);
   }
 
-  /** Adds a node to the counts of itself and all nodes above it, or removes it. */
+  /** Adds a node to (1) or subtracts it from (-1) its own counts and those of its ancestors. */
   #move(tree: DataTree, node: NodeId, by: 1 | -1): void {
     const { nodes, ephemerals, dataBytes, listBytes, isCounted } = this.#columns;
     isCounted[node] = by === 1 ? 1 : 0;

@@ -2,7 +2,7 @@ import { type AuthId, type DataTree, NO_NODE, type NodeId, ownerKind } from '@vi
 import type { Stat } from '@vivarium/jute';
 import { isReadable } from './sight.ts';
 
-/** Number of listed differences. Above it, the rest of the tree is not compared. */
+/** Maximum number of differences to list. The comparison stops there. */
 const LISTED_MAX = 100_000;
 
 /** Difference between a znode and its earlier state. */
@@ -22,10 +22,10 @@ export interface Difference {
   readonly nodes: number;
 }
 
-/** A znode that exists at one moment or both. */
+/** A znode that exists in the past tree, the later tree, or both. */
 export interface ComparedNode {
   readonly what: NodeChangeKind | 'same';
-  /** Null if it did not exist then; `hidden` if it may not be read. */
+  /** Stat in the past tree; null if the znode did not exist then, `hidden` if it may not be read. */
   readonly before: Stat | 'hidden' | null;
   readonly after: Stat | 'hidden' | null;
 }
@@ -67,13 +67,13 @@ export class TreeDifference {
     let node = root;
     while (node !== NO_NODE && !this.isCut) {
       const isAdded = this.#visit(node);
-      // An added subtree is counted as a whole, and the children of a closed node may not be listed.
+      // An added subtree is counted as a whole, and the children of an unreadable node may not be listed.
       const isSkipped = isAdded || !isReadable(now, node, this.#ids);
       node = isSkipped ? behind(now, node, root) : now.nextBelow(node, root);
     }
   }
 
-  /** Compares one node and finds its removed children. Returns true if it did not exist. */
+  /** Compares one node with its past state and finds its removed children. Returns true if the node is new. */
   #visit(node: NodeId): boolean {
     const now = this.#now;
     const isWritten = now.mzxid(node) > this.#zxid;
@@ -120,12 +120,12 @@ export class TreeDifference {
   }
 }
 
-/** Returns the names of the children at both moments, sorted. A moment in which they may not be listed has none. */
+/** Returns the sorted union of the child names in both trees. Skips a tree in which `ids` may not list them. */
 export function childNames(then: DataTree, now: DataTree, path: string, ids: readonly AuthId[]): string[] {
   return [...new Set([...listed(then, path, ids), ...listed(now, path, ids)])].sort();
 }
 
-/** Compares one node. */
+/** Compares the znode at `path` in the past tree and in the later tree. */
 export function comparedNode(
   then: DataTree,
   now: DataTree,
@@ -155,8 +155,8 @@ function statOf(tree: DataTree, node: NodeId, ids: readonly AuthId[]): Stat | 'h
 }
 
 /**
- * Whether data, ACL and kind are the same. Versions may differ: a restored node starts again at 0. The ACL is compared
- * only if it was set again, because a past tree hides nodes by closing them.
+ * Whether data, ACL and kind are the same. Versions may differ: a restored node starts again at 0. ACLs are compared
+ * only if the aversion or czxid differs, because a past tree hides nodes by giving them a deny-all ACL.
  */
 function isSameNode(then: DataTree, before: NodeId, now: DataTree, after: NodeId): boolean {
   const isSameIncarnation = then.stat(before).czxid === now.stat(after).czxid;
@@ -174,7 +174,7 @@ function isEqual(a: Uint8Array | null, b: Uint8Array | null): boolean {
   return a.every((byte, at) => byte === b[at]);
 }
 
-/** Returns the node after the subtree of `node` in the subtree of `top`. */
+/** Returns the next node of a pre-order walk of `top`, skipping the descendants of `node`; NO_NODE at the end. */
 function behind(tree: DataTree, node: NodeId, top: NodeId): NodeId {
   for (let at = node; at !== top; at = tree.parent(at)) {
     const next = tree.nextSibling(at);

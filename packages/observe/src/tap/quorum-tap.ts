@@ -15,22 +15,19 @@ import { isSameState } from '../is-same-state.ts';
 import type { TreeReplica } from '../replica/tree-replica.ts';
 import { addressOf } from '../status-poller.ts';
 
-/** Minimum time between two copies of the whole tree, because the leader has to read all of it for each one. */
+/** Minimum time between two full syncs (SNAP), because each one makes the leader read its whole tree. */
 export const COPY_INTERVAL_MS = 600_000;
 const MINUTE_MS = 60_000;
 const CONNECT_TIMEOUT_MS = 1_000;
-/** Pause between two rounds over all members: while searching for a leader, and later. */
+/** Delay between rounds of connection attempts: `BUSY_MS` just after losing the leader, `IDLE_MS` otherwise. */
 const BUSY_MS = 20;
 const IDLE_MS = 1_000;
 const TICK_MS = 500;
-/** Search for a leader often this long after the last one was lost. */
+/** How long to retry at the fast rate after losing the leader. */
 const BUSY_FOR_MS = 30_000;
-/**
- * Minimum time between two commits of an epoch that are sent to the timeline, which draws them but does not
- * count.
- */
+/** Throttle interval for commit events within an epoch. The timeline only draws them, so it does not need all. */
 const TELL_MS = 50;
-/** Limit of one packet; a member's own limit is far below. */
+/** Maximum size of a packet from the leader. Far above the limit that members apply themselves. */
 const PACKET_BYTES_MAX = 64 * 1024 * 1024;
 
 /** A member that may lead, with its quorum port. */
@@ -54,7 +51,7 @@ export interface QuorumTapOptions {
   readonly clock?: Clock;
 }
 
-/** Result of an attempt. */
+/** Result of one connection attempt to a member's quorum port. */
 interface Attempt {
   readonly outcome: 'refused' | 'lost' | 'streamed';
   readonly reason: Reason;
@@ -78,9 +75,9 @@ export class QuorumTap {
   private streamed: { readonly member: number; readonly epoch: number } | null = null;
   private toldAtMs = Number.NEGATIVE_INFINITY;
   private copies = 0;
-  /** The leader can only send a copy of the whole tree, and it is too early for one. */
+  /** True if catching up needs a full sync (SNAP), but `COPY_INTERVAL_MS` has not passed since the last one. */
   private needsCopy = false;
-  /** Leader that closed the connection during the last copy; null if it was complete. */
+  /** Leader that closed the connection during the last full sync (SNAP); null if that sync completed. */
   private cutOffAt: string | null = null;
 
   constructor(options: QuorumTapOptions) {
@@ -92,7 +89,7 @@ export class QuorumTap {
     return this.means;
   }
 
-  /** Member that is tapped; null if none is. */
+  /** Id of the leader that is streaming transactions to us; null if there is none. */
   get leader(): number | null {
     return this.streamed?.member ?? null;
   }
@@ -121,7 +118,7 @@ export class QuorumTap {
   /** Reconnects when the leader changes; a partitioned old leader may never close the connection. */
   leaderChanged(id: number): void {
     this.busyUntilMs = this.clock.nowMs() + BUSY_FOR_MS;
-    // The new leader may still have everything that is missing here in its log.
+    // A full sync may be unnecessary: the new leader's log may still have all the transactions that we lack.
     this.needsCopy = false;
     if (this.streamed !== null && this.streamed.member !== id) this.socket?.destroy();
     this.wake();
@@ -156,7 +153,7 @@ export class QuorumTap {
       if (!this.running) break;
       const attempt = await this.converse(target);
       if (attempt.outcome === 'streamed') return attempt;
-      // A leader that closes the connection is a better explanation than a follower that refuses it.
+      // Prefer to report a lost connection (from a leader) over a refused one, which is normal for a follower.
       if (said.outcome !== 'lost') said = attempt;
     }
     return said;
@@ -285,14 +282,14 @@ export class QuorumTap {
     this.emit(id, committedEvent(header, body, entry.length));
   }
 
-  /** Starts again from nothing: the known history belongs to another ensemble. */
+  /** Clears the history and the replica. Used when they belong to another ensemble or may be inconsistent. */
   private begin(): void {
     const { replica, history, hashSeed } = this.options;
     history.clear();
     replica.replace({ tree: new DataTree(hashSeed), sessions: new Map(), lastZxid: ZERO_ZXID });
   }
 
-  /** Time until the next whole copy may be requested. */
+  /** Returns the time until the next full sync (SNAP) may be requested. */
   private waitMs(): number {
     const { lastCopyMs } = this.options.history;
     return lastCopyMs === 0 ? 0 : Math.max(0, lastCopyMs + COPY_INTERVAL_MS - this.clock.wallMs());

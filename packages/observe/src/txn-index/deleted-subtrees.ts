@@ -1,4 +1,4 @@
-/** Deletions further apart are not one action, ms. */
+/** Longest gap between deletions that count as one recursive delete, ms. */
 const TOGETHER_MS = 60_000;
 /** Number of deletions that are remembered for each session. */
 const REMEMBERED_MAX = 100_000;
@@ -8,7 +8,7 @@ interface Deletion {
   readonly path: string;
   readonly position: number;
   readonly timeMs: number;
-  /** Deletions below it that it already counts. */
+  /** Number of deleted descendants merged into this deletion. */
   readonly below: number;
 }
 
@@ -19,7 +19,10 @@ interface Deletion {
 export class DeletedSubtrees {
   readonly #bySession = new Map<bigint, Deletion[]>();
 
-  /** Notes a deletion. Returns the deletions directly before it that lie below its path, and their whole number. */
+  /**
+   * Records a deletion and merges into it the session's immediately preceding deletions below `path`. Returns their row
+   * positions (`joined`) and the total number of deleted descendants (`below`).
+   */
   add(
     session: bigint,
     path: string,

@@ -5,7 +5,7 @@ import type { TxnListener } from '../replica/tree-replica.ts';
 import { type IndexedOp, indexedOps, RowFlag, type TreeBefore } from './indexed-op.ts';
 import type { TxnIndex } from './txn-index.ts';
 
-/** Transactions that wait while the history is read. More than that are read from the history, too. */
+/** Most live transactions to buffer during `catchUp`. Any beyond that are read from the history instead. */
 const WAITING_MAX = 200_000;
 
 export interface IndexFeedPorts {
@@ -27,7 +27,7 @@ export class IndexFeed implements TxnListener {
   readonly #index: TxnIndex;
   readonly #ports: IndexFeedPorts;
   readonly #tree: TreeBefore;
-  /** Live transactions until the history has been read; null afterwards. */
+  /** Buffer for live transactions that arrive before `catchUp` has finished; null afterwards. */
   #waiting: Taken[] | null = [];
   #ops: readonly IndexedOp[] = [];
   #isStopped = false;
@@ -50,7 +50,9 @@ export class IndexFeed implements TxnListener {
     this.#ops = indexedOps(txn, this.#tree).map((op) => this.#seen(op));
   }
 
-  /** A path is hidden if it is so before or after, because the transaction may add or delete the ACL that decides. */
+  /**
+   * Indexes a transaction. Marks a path as hidden if ACLs hide it before or after, as the transaction may change them.
+   */
   after({ header }: TxnEntry): void {
     if (this.#isStopped) return;
     const { zxid, timeMs, sessionId: session } = header;
@@ -59,7 +61,7 @@ export class IndexFeed implements TxnListener {
     else if (this.#waiting.length < WAITING_MAX) this.#waiting.push({ zxid, timeMs, session, ops });
   }
 
-  /** Reads what the index misses from the history. Resolves when the index is complete. */
+  /** Indexes the transactions in the history that the index lacks. Resolves when the index is up to date. */
   async catchUp(history: TreeHistory): Promise<void> {
     const oldest = await history.oldestZxid();
     if (oldest !== null) await this.#index.cut(oldest);
@@ -98,7 +100,7 @@ function isEphemeral(tree: DataTree | null, path: string): boolean {
   return tree !== null && node !== NO_NODE && ownerKind(tree.ephemeralOwner(node)) === 'session';
 }
 
-/** Knows the ephemeral znodes that were created since the start of a log. */
+/** Stand-in for the tree during log replay: tracks only the ephemerals that the replayed transactions created. */
 class LoggedTree implements TreeBefore {
   readonly #owners = new Map<string, SessionId>();
   readonly #paths = new Map<SessionId, Set<string>>();

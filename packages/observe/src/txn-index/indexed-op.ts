@@ -11,7 +11,7 @@ export const INDEXED_OPS = [
   'reconfig',
   'createSession',
   'closeSession',
-  /** Transactions that nobody observed; `note` is their number. */
+  /** Placeholder for a gap of missed transactions; the row's `note` holds their count. */
   'unseen',
 ] as const;
 export type IndexedOpName = (typeof INDEXED_OPS)[number];
@@ -19,24 +19,30 @@ export type IndexedOpName = (typeof INDEXED_OPS)[number];
 export const RowFlag = {
   /** The znode is ephemeral. */
   ephemeral: 1,
-  /** The servers did it themselves: a session expired, or a znode without use was deleted. */
+  /** Initiated by the servers: a session expired, or an ephemeral, container or TTL znode was cleaned up. */
   unasked: 2,
   /** The dashboard's identity could not see this path. */
   hidden: 4,
   /** Belongs to the same transaction as the row before. */
   continues: 8,
-  /** A znode above it was deleted right afterwards by the same session; that row counts this one. */
+  /**
+   * Part of a recursive delete: the same session deleted an ancestor right afterwards. The ancestor's row counts this
+   * delete in its `note`.
+   */
   joined: 16,
 } as const;
 
-/** A change of one path, or the begin or end of a session. */
+/** A change of one path, or the start or end of a session. */
 export interface IndexedOp {
   readonly op: IndexedOpName;
-  /** Null for sessions. */
+  /** Path of the changed znode; null for session operations. */
   readonly path: string | null;
-  /** Sum of `RowFlag`. */
+  /** Bit mask of `RowFlag` values. */
   readonly flags: number;
-  /** Version of the data after `setData`; ephemeral znodes deleted by `closeSession`; else 0. */
+  /**
+   * New version for `setData` and `reconfig`; number of ephemerals for `closeSession`, of merged descendants for
+   * `delete`, and of missed transactions for `unseen`; otherwise 0.
+   */
   readonly note: number;
 }
 
@@ -46,7 +52,7 @@ export interface TreeBefore {
   ephemeralsOf(session: SessionId): readonly string[];
 }
 
-/** The request id of a session's end that no client asked for. */
+/** The cxid of a `closeSession` that the server issued itself, on expiry. */
 const NOBODY_ASKED = 0;
 
 /** Returns what a transaction changed; nothing for a failed one. */

@@ -1,10 +1,10 @@
-/** The path of the root, which every table contains. */
+/** Id of the root path `/`, which every table contains. */
 const ROOT = 0;
-/** Deeper paths are kept whole below this level, so that one path adds a limited number of entries. */
+/** Depth limit. The last level stores the rest of a deeper path as one name, which bounds the entries per path. */
 const LEVELS_MAX = 32;
 const SLASH = 0x2f;
 
-/** Paths as a tree of names in typed arrays. A path costs its last name and eight bytes. */
+/** Interns paths as a trie in typed arrays. Each path takes eight bytes plus the bytes of its last segment. */
 export class PathTable {
   /** Parent of each path. A parent always comes before its children. */
   #parents: Uint32Array;
@@ -14,7 +14,7 @@ export class PathTable {
   #count: number;
   /** Ids by path; null until the first path is added. */
   #ids: Map<string, number> | null = null;
-  /** For each path the one directly below the root that contains it; filled together with `#ids`. */
+  /** Id of each path's top-level ancestor (`/a` for `/a/b/c`); filled together with `#ids`. */
   #tops: number[] = [];
 
   constructor(parents = new Uint32Array(1), ends = new Uint32Array(1), names = new Uint8Array(0)) {
@@ -28,7 +28,7 @@ export class PathTable {
     return this.#count;
   }
 
-  /** The arrays to store; the constructor takes them back. */
+  /** The table's arrays for serialization. Pass them to the constructor to restore the table. */
   get columns(): readonly [parents: Uint32Array, ends: Uint32Array, names: Uint8Array] {
     const { [this.#count - 1]: bytes = 0 } = this.#ends;
     return [
@@ -59,16 +59,16 @@ export class PathTable {
     return this.#parents[id] as number;
   }
 
-  /** Returns the path directly below the root that contains this one. Only for tables that are written to. */
+  /** Returns the id of a path's top-level ancestor. Only for tables that are written to. */
   topOf(id: number): number {
     this.#known();
     return this.#tops[id] as number;
   }
 
-  /** Returns 1 for each path that equals `path` or lies below it. */
+  /** Returns a mask indexed by path id: 1 for `path` and its descendants, otherwise 0. */
   below(path: string): Uint8Array {
     const wanted = levelsOf(path).map(({ name }) => Buffer.from(name));
-    /** Number of wanted names that a path starts with; -1 if it left the way to the wanted path. */
+    /** For each path, the number of leading segments that match `path`; -1 after a mismatch. */
     const reached = new Int8Array(this.#count);
     const found = new Uint8Array(this.#count);
     found[ROOT] = wanted.length === 0 ? 1 : 0;
@@ -85,7 +85,7 @@ export class PathTable {
     return found;
   }
 
-  /** Compares a name; one below the last level contains the rest of its path. */
+  /** Whether an entry's name equals `wanted`. At the last level, a name that starts with `wanted/` matches too. */
   #startsWith(id: number, wanted: Buffer, level: number): boolean {
     const name = this.#nameOf(id);
     if (name.length < wanted.length || (name.length > wanted.length && level !== LEVELS_MAX - 1))

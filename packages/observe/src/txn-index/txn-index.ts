@@ -5,20 +5,20 @@ import { type IndexedOp, RowFlag } from './indexed-op.ts';
 import { readHead, SEGMENT_ROWS, type SegmentHead, TxnSegment, type Writer } from './txn-segment.ts';
 
 export interface TxnIndexOptions {
-  /** Created if missing. Contains nothing else. */
+  /** Directory used only for the index; created if missing. */
   readonly directory: string;
   readonly wallMs: () => number;
-  /** Size on disk. Default: 256 MiB, about five million rows. */
+  /** Maximum size on disk. Default: 256 MiB, about five million rows. */
   readonly bytesMax?: number;
-  /** Default: 30 days. */
+  /** How long rows are retained. Default: 30 days. */
   readonly ageMaxMs?: number;
   /** Called if a segment cannot be written or read, with the reason. */
   readonly onFault: (cause: string) => void;
 }
 
-/** A part of the index. `rows` is null while only the file has them. */
+/** A full segment of the index. `rows` is null if the rows are only on disk. */
 interface Part {
-  /** Position of its first row. */
+  /** Position of the segment's first row in the whole index. */
   readonly base: number;
   readonly head: Pick<SegmentHead, 'fromMs' | 'toMs' | 'lastZxid' | 'writers'>;
   readonly bytes: number;
@@ -30,8 +30,8 @@ const NAME = /^txns-([0-9a-f]{12})$/;
 const HEAD_BYTES = 65_536;
 
 /**
- * Says which session changed which path when. Rows are kept in columns, in files of 65,536, so that a million of them
- * are searched in a fraction of a second and cost no memory.
+ * Index of which session changed which path when. Rows are stored by column, in files of 65,536 rows, so that a million
+ * rows can be searched in a fraction of a second without keeping them in memory.
  */
 export class TxnIndex {
   readonly #options: TxnIndexOptions;
@@ -59,7 +59,7 @@ export class TxnIndex {
     this.#lastMs = Math.max(current.toMs, parts.at(-1)?.head.toMs ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Opens the index without its damaged files; see `cut`. */
+  /** Opens the index and deletes damaged segment files. `cut` deals with the gaps that this leaves. */
   static async open(options: TxnIndexOptions): Promise<TxnIndex> {
     const { directory } = options;
     await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -85,7 +85,8 @@ export class TxnIndex {
   }
 
   /**
-   * Drops everything after the first missing file if a history that starts at `oldestZxid` can supply it again.
+   * If a segment file is missing, drops all later segments so that they are rebuilt from the history. Does nothing if
+   * the history, which starts at `oldestZxid`, does not reach back to the gap.
    */
   async cut(oldestZxid: number): Promise<void> {
     const hole = this.#parts.findIndex(({ base }, at) => {
@@ -122,11 +123,9 @@ export class TxnIndex {
       .flatMap(({ base, head }) => head.writers.map((each) => ({ ...each, position: base + each.row })));
   }
 
-  /**
-   * Adds a transaction, also one that changed nothing, so that missing ones are noticed. Ignores those that it knows.
-   */
+  /** Adds a transaction; ignores duplicates. Pass even those that changed nothing, so that gaps can be detected. */
   add(zxid: number, timeMs: number, session: bigint, ops: readonly IndexedOp[]): void {
-    // After a rollback numbers are used again, at a later time.
+    // Compare the time too, because zxids are reused after a rollback.
     if (zxid <= this.#lastZxid && timeMs <= this.#lastMs) return;
     const missed = missedBetween(this.#lastZxid, zxid);
     if (missed > 0)
@@ -143,8 +142,8 @@ export class TxnIndex {
   }
 
   /**
-   * Visits the rows of a time or of positions, oldest first, until `visit` returns false. A segment may also contain rows of
-   * other times. `base` is the position of its first row.
+   * Visits the segments that overlap a range of times and positions, oldest first, until `visit` returns false. A
+   * segment may also contain rows outside the range. `base` is the position of its first row.
    */
   async scan(
     { fromMs, toMs, from = 0, to = Number.POSITIVE_INFINITY }: Range,
@@ -170,7 +169,7 @@ export class TxnIndex {
     const position = this.#base + this.#current.rows;
     const { joined, below } = this.#deleted.add(session, op.path, position, timeMs);
     for (const each of joined) {
-      // Rows of an earlier segment may be on disk; they stay single deletions.
+      // Flag only rows of the current segment. Earlier segments may be on disk, so their deletes stay separate.
       const row = each - this.#base;
       if (row >= 0) this.#current.flags[row] = (this.#current.flags[row] as number) | RowFlag.joined;
     }
@@ -215,7 +214,7 @@ export class TxnIndex {
   async #read(base: number): Promise<TxnSegment | null> {
     const rows = await readRows(this.#options.directory, nameOf(base), false);
     if (rows !== null) return rows;
-    // The next start reads it from the history, if that reaches back far enough.
+    // Delete the damaged segment. The next start rebuilds it if the history reaches back far enough.
     this.#parts = this.#parts.filter((part) => part.base !== base);
     await rm(join(this.#options.directory, nameOf(base)), { force: true });
     this.#options.onFault(`${nameOf(base)} is damaged`);
@@ -235,7 +234,7 @@ export class TxnIndex {
   }
 }
 
-/** Times in ms and positions, both inclusive. */
+/** Time range in ms and optional range of row positions. All bounds are inclusive. */
 export interface Range {
   readonly fromMs: number;
   readonly toMs: number;
@@ -251,7 +250,7 @@ async function readPart(directory: string, name: string) {
     const { size } = await file.stat();
     let bytes = Buffer.alloc(Math.min(size, HEAD_BYTES));
     await file.read(bytes, 0, bytes.length, 0);
-    // Many sessions make a long first line.
+    // With many sessions the header line can exceed HEAD_BYTES; read the whole file then.
     if (!bytes.includes('\n')) {
       bytes = Buffer.alloc(size);
       await file.read(bytes, 0, size, 0);

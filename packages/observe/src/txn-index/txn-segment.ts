@@ -2,15 +2,15 @@ import { adler32 } from '@vivarium/jute';
 import { INDEXED_OPS, type IndexedOp, RowFlag } from './indexed-op.ts';
 import { PathTable } from './path-table.ts';
 
-/** Rows of a whole segment. Positions of rows count across segments, so never change this for stored ones. */
+/** Rows per full segment. Row positions are global across segments, so changing this breaks stored indexes. */
 export const SEGMENT_ROWS = 65_536;
-/** The path of rows about sessions. */
+/** Path id of session rows, which have no path. */
 export const NO_PATH = 0xffffffff;
 const VERSION = 1;
-/** More than this many pairs of sessions and subtrees are not listed. */
+/** Most (session, subtree) pairs that a segment lists. */
 const WRITERS_MAX = 5_000;
 
-/** Writes of a session at and below a path directly below the root. */
+/** The writes of one session to one top-level subtree. */
 export interface Writer {
   readonly session: bigint;
   readonly top: string;
@@ -27,7 +27,7 @@ export interface SegmentHead {
   /** Earliest and latest time of its rows. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Newest transaction when it was written, which may have changed nothing. */
+  /** Last indexed zxid when the segment was written. It has no row if that transaction changed nothing. */
   readonly lastZxid: number;
   readonly sessions: number;
   readonly paths: number;
@@ -36,15 +36,15 @@ export interface SegmentHead {
   readonly writers: readonly Writer[];
 }
 
-/** Rows of the index in columns. */
+/** Up to `SEGMENT_ROWS` rows of the transaction index, stored as one typed array per column. */
 export class TxnSegment {
   readonly zxids: Float64Array;
   readonly times: Float64Array;
-  /** Positions in `sessionIds`. */
+  /** Each row's session, as an index into `sessionIds`. */
   readonly sessions: Uint32Array;
   readonly paths: Uint32Array;
   readonly notes: Int32Array;
-  /** Positions in `INDEXED_OPS`. */
+  /** Each row's operation, as an index into `INDEXED_OPS`. */
   readonly ops: Uint8Array;
   readonly flags: Uint8Array;
   readonly sessionIds: bigint[];
@@ -142,7 +142,7 @@ export class TxnSegment {
   /** Reads a segment from the content of its file; null if it is damaged. `isOpen`: rows will be added. */
   static decode(bytes: Uint8Array, head: SegmentHead, isOpen = false): TxnSegment | null {
     const start = bytes.indexOf(NEWLINE) + 1;
-    // Copied, because columns must start at a multiple of their size.
+    // Copy the bytes to align them: a typed array must start at a multiple of its element size.
     const body = new Uint8Array(bytes.subarray(start));
     const { rows, sessions, paths, nameBytes } = head;
     if (body.length !== rows * ROW_BYTES + sessions * 8 + paths * 8 + nameBytes) return null;
@@ -205,7 +205,7 @@ export class TxnSegment {
 const NEWLINE = 0x0a;
 const ROW_BYTES = 8 + 8 + 4 + 4 + 4 + 1 + 1;
 
-/** Returns what the first line of a file says; null if it is no segment of this version. */
+/** Parses the JSON header line of a segment file; null if the file is not a segment of this format version. */
 export function readHead(bytes: Uint8Array): SegmentHead | null {
   const end = bytes.indexOf(NEWLINE);
   if (end === -1) return null;
@@ -257,7 +257,7 @@ interface ColumnType<T> {
   new (buffer: ArrayBufferLike, offset: number, length: number): T;
 }
 
-/** Returns a function that returns one column after the other as a view. */
+/** Returns a function that reads consecutive columns from `buffer` as typed-array views. */
 function taker(buffer: ArrayBufferLike): <T>(type: ColumnType<T>, length: number) => T {
   let offset = 0;
   return (Type, length) => {
@@ -267,7 +267,7 @@ function taker(buffer: ArrayBufferLike): <T>(type: ColumnType<T>, length: number
   };
 }
 
-/** One number for a session and a path: there are fewer sessions than rows. */
+/** Packs a session index and a path id into one key. It fits in 53 bits, as the index is below SEGMENT_ROWS. */
 function pairOf(session: number, path: number): number {
   return session * 0x1_0000_0000 + path;
 }

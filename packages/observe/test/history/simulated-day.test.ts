@@ -15,13 +15,13 @@ import { Entries } from '../entries.ts';
 const { VIVARIUM_DAY_HOURS: hours = '1', VIVARIUM_DAY_SEED: seed = '1' } = process.env;
 const HOURS = Number(hours);
 const HOUR_MS = 3_600_000;
-/** Writes of the demo and of the canary: 18 a second. */
+/** Interval between writes. The demo clients and the canary together write 18 times per second. */
 const WRITE_MS = 55;
 const MIB = 1024 * 1024;
-/** Less than what is written, so that old files have to go. */
+/** Size limit of the history. The test writes more than this, so old files must be deleted. */
 const HISTORY_MAX = HOURS * 2 * MIB;
 const SEGMENT = HISTORY_MAX / 8;
-/** A file of the index has 65,536 rows, which are about an hour. */
+/** Size limit of the index. One index file holds 65,536 rows, about an hour of writes. */
 const INDEX_MAX = Math.max(4, HOURS / 2) * MIB;
 const GROWTH_MAX = 24 * MIB;
 
@@ -33,7 +33,7 @@ afterEach(async () => {
   await rm(directory, { recursive: true });
 });
 
-/** Returns numbers below a limit that follow from the seed. */
+/** Returns a seeded random generator of integers in [0, below). */
 function randomFrom(start: number): (below: number) => number {
   let state = start;
   return (below) => {
@@ -124,7 +124,7 @@ it(`keeps disk and memory within their limits for ${HOURS} simulated hours of th
   await history.close();
   await index.close();
   expect(writtenBytes).toBeGreaterThan(HISTORY_MAX);
-  // The newest file and its snapshot may come on top, until the next purge.
+  // Until the next purge, the history may exceed its limit by the newest log and its snapshot.
   expect(await history.bytes()).toBeLessThan(HISTORY_MAX + 3 * SEGMENT);
   expect(await bytesIn(join(directory, 'index'))).toBeLessThan(INDEX_MAX + 2 * MIB);
   expect(index.lastZxid).toBe(zxid);

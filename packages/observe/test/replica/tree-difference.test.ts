@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { childNames, comparedNode, TreeDifference, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries } from '../entries.ts';
 
-/** Applies transactions to two trees, and the later ones only to the second. */
+/** Builds two trees to compare: both get the `first` transactions, and only the second gets the `later` ones. */
 function trees(
   first: (entries: Entries) => ReturnType<Entries['create']>[],
   later: (entries: Entries) => ReturnType<Entries['create']>[],

@@ -31,7 +31,7 @@ interface Row {
   readonly note: number;
 }
 
-/** Returns the rows of a time at and below a path. */
+/** Returns the index rows within a time range whose path is `top` or below it. */
 async function found(index: TxnIndex, range = ALWAYS, top = '/'): Promise<Row[]> {
   const rows: Row[] = [];
   await index.scan(range, (segment) => {
@@ -184,7 +184,7 @@ describe('the index of a history', () => {
     await first.feed.catchUp(first.history);
     first.take(entries.set('/a', 'x', 1));
     first.take(entries.create('/secret'));
-    // Killed: the index was not closed.
+    // Simulate a crash: close the history but not the index.
     await first.history.close();
     const second = await begun();
     second.take(entries.delete('/a'));

@@ -56,7 +56,7 @@ export function broker(root: string, id: number): Actor {
   };
 }
 
-/** Updates the partitions, one run at a time, while this broker is the controller. */
+/** Returns a function that re-elects the partition leaders while this broker is the controller. Runs never overlap. */
 function settling(part: Part, root: string, ids: Group, fail: (error: unknown) => void) {
   let epoch: number | null = null;
   let isWanted = false;

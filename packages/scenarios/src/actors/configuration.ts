@@ -5,11 +5,11 @@ export interface Publishing {
   readonly path: string;
   readonly everyMs: number;
   readonly versions: number;
-  /** Returns the text of a version; versions are counted from 1. */
+  /** Returns the content of the configuration's version number `count`, counted from 1. */
   readonly text: (count: number) => string;
 }
 
-/** Publishes one version after the other. If a reply was lost, it publishes the same version again. */
+/** Publishes one version of a configuration after the other. If a reply was lost, it publishes that version again. */
 export function publisher(work: Publishing): Actor {
   return (part) => unlessAborted(part.signal, publishAll(part, work));
 }

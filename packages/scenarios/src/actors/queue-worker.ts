@@ -5,7 +5,7 @@ export interface Producing {
   readonly path: string;
   readonly everyMs: number;
   readonly items: number;
-  /** Pauses while this many items are waiting, because there may be no consumer. Default: no limit. */
+  /** The producer pauses while the queue has this many items, as there may be no consumer. Default: no limit. */
   readonly waitingMax?: number;
   readonly text: (count: number) => string;
 }

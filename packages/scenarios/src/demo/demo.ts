@@ -7,14 +7,14 @@ import { DEMO_ROOT, type DemoActor, type DemoActorName, demoProgram } from './pr
 import { TroupeMember } from './troupe-member.ts';
 
 const FACTS_KEPT = 50;
-/** Writes per second that each large actor adds to the budget while it is on. */
+/** Writes per second by which the demo's rate limit rises for each running actor with `isLarge`. */
 const LARGE_WRITES_PER_SECOND = 15;
 
 export interface DemoOptions {
   readonly stage: Stage;
-  /** Stage for the client that deletes data: it writes even during a pause, because the user asked for it. */
+  /** Environment of the client that removes demo data. It writes even during a pause, since the user asked for it. */
   readonly sweeping: Stage;
-  /** Write budget that all clients share. */
+  /** Write rate limiter that all demo clients share. */
   readonly budget: WriteBudget;
   /** Called after every change of `state()`. */
   readonly onChange: () => void;
@@ -36,7 +36,7 @@ export interface DemoActorState {
   readonly isSimulated: boolean;
   readonly clients: readonly DemoClientState[];
   readonly trouble: string | null;
-  /** Path that it needs but somebody else has created. It waits until that path is deleted. */
+  /** Path that the actor needs but somebody else has created, or null. The actor waits until it is deleted. */
   readonly takenRoot: string | null;
 }
 
@@ -52,7 +52,7 @@ interface Troupe {
 export class Demo {
   private readonly options: DemoOptions;
   private readonly troupes: ReadonlyMap<DemoActorName, Troupe>;
-  /** Limit of the budget without large actors. */
+  /** Write rate limit, per second, while no actor with `isLarge` runs. */
   private readonly smallLimit: number;
 
   constructor(options: DemoOptions) {
@@ -143,7 +143,7 @@ export class Demo {
     try {
       await Promise.all(troupes.map(({ members }) => this.off(members)));
       const roots = troupes.flatMap(({ actor }) => actor.roots);
-      // With all actors, delete the root too, which includes what scenarios have left.
+      // When removing all actors, also delete the demo root, with any leftovers of scenarios.
       await this.sweep(name === null ? [DEMO_ROOT, ...roots.filter((root) => !isInDemo(root))] : roots);
     } finally {
       for (const troupe of troupes) troupe.isRemoving = false;
@@ -163,7 +163,7 @@ export class Demo {
     await ended;
   }
 
-  /** Called after clients were switched on or off. */
+  /** Recomputes the write rate limit and calls `onChange`, after clients were switched on or off. */
   private changed(): void {
     const isLargeOn = ({ actor, members }: Troupe) =>
       actor.isLarge === true && members.some((member) => member.isOn);

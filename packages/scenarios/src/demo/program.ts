@@ -25,7 +25,7 @@ export type DemoActorName =
 export interface Role {
   readonly id: string;
   readonly actor: Actor;
-  /** Average time until a session ends in the way of `end`. Default: it does not end. */
+  /** Average lifetime of a session; `end` says how it ends. Default: unlimited. */
   readonly livesMs?: number;
   /** Average time until the next session. */
   readonly awayMs?: number;
@@ -41,7 +41,7 @@ export interface DemoActor {
   readonly roots: readonly string[];
   /** True if the actor imitates the znodes of a product, such as Kafka, without running it. */
   readonly isSimulated: boolean;
-  /** True if it has thousands of znodes. It adds writes to the budget while it is on. */
+  /** True if the actor has thousands of znodes. The demo's write rate limit is raised while it runs. */
   readonly isLarge?: boolean;
   readonly roles: readonly Role[];
 }

@@ -8,7 +8,7 @@ import type { Role } from './program.ts';
 const WITHDRAW_MS = 3_000;
 /** Delay after a failed session before the next attempt. */
 const AGAIN_MS = 1_000;
-/** The same if somebody else uses the paths of the demo. */
+/** Retry delay if somebody else has created a path that the demo needs. */
 const TAKEN_AGAIN_MS = 60_000;
 
 /** A demo client that runs its role in one session after the other until it is switched off. */
@@ -43,7 +43,7 @@ export class TroupeMember {
     return this.running;
   }
 
-  /** "0x…"; null without a session. */
+  /** Session id in hexadecimal ("0x…"); null without a session. */
   get sessionId(): string | null {
     const state = this.onStage?.performer.client.state;
     return state !== undefined && 'sessionId' in state ? state.sessionId : null;

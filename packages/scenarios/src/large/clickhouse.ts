@@ -30,7 +30,7 @@ export function largeClickHouse(): DemoActor {
       const actor = serviceClient(tree, {
         owns: tables.map((table) => [`${replicaPath(table, shard, replica)}/is_active`, `UUID_${replica}`]),
         everyMs: 3_000,
-        // An insert: the block is remembered, the log gets an entry, and the oldest of both are removed.
+        // Simulate an insert: replace the oldest block and the oldest log entry, and update the log pointer.
         write(transaction, root, count) {
           const path = `${root}${tablePath(tables[count % 2] as string, shard)}`;
           const block = `${path}/blocks/${blockName(count % 100)}`;

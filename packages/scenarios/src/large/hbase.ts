@@ -29,7 +29,7 @@ export function largeHBase(): DemoActor {
     const actor = serviceClient(tree, {
       owns: [[`/rs/${serverName(host, 16_020)}`, 'PBUF']],
       everyMs: 60_000,
-      // It has replicated more of its oldest log file.
+      // Simulate replication progress in the region server's oldest WAL.
       write: (transaction, root, count) =>
         transaction.setData(`${root}${walPath(host, 0)}`, `PBUF\b${count}`),
     });

@@ -3,7 +3,7 @@ export function numbered(prefix: string, n: number): string {
   return `${prefix}${String(n).padStart(10, '0')}`;
 }
 
-/** Returns the numbers from `first`, `count` of them. */
+/** Returns `count` consecutive numbers, starting at `first`. */
 export function numbers(count: number, first = 0): readonly number[] {
   return Array.from({ length: count }, (_, at) => first + at);
 }

@@ -7,11 +7,11 @@ const AGAIN_MS = 1_000;
 
 /** Behaviour of a simulated product's client. Paths are relative to the root of its tree. */
 export interface ServiceDuties {
-  /** Ephemeral nodes of its session. */
+  /** Ephemeral nodes that the client creates in each session. */
   readonly owns: readonly TreeNode[];
   /** Ephemeral node that only one of several clients can own. */
   readonly role?: TreeNode;
-  /** Ephemeral node that exists until the client gets its role. */
+  /** Ephemeral node that marks the client as a standby until it owns the `role` node. */
   readonly standby?: TreeNode;
   /** Average time between two writes, ms. */
   readonly everyMs: number;
@@ -49,7 +49,7 @@ function seatOf({ client }: Part, root: string, [path, data]: TreeNode): Members
   return new Membership(client, `${root}${path.slice(0, slash)}`, path.slice(slash + 1), data);
 }
 
-/** Creates all ephemeral nodes at once. Those of a crashed predecessor exist until its session expires. */
+/** Creates all ephemeral nodes in one transaction. Retries while a crashed predecessor's session still owns them. */
 async function register({ client, stage, signal }: Part, root: string, owns: readonly TreeNode[]) {
   for (;;) {
     const transaction = client.multi();
@@ -75,7 +75,7 @@ async function work(part: Part, root: string, { everyMs, write }: ServiceDuties)
       await transaction.commit({ signal });
     } catch (error) {
       if (signal.aborted) return;
-      // MultiError: somebody has deleted one of the nodes. The next write concerns others.
+      // Ignore a MultiError: somebody has deleted one of the nodes, and the next write uses other nodes.
       if (!(error instanceof MultiError) && !isOutcomeUnknown(error)) throw error;
     }
   }

@@ -12,7 +12,7 @@ import type { WriteBudget } from './write-budget.ts';
 
 type Stat = Created['stat'];
 
-/** A client whose writes wait for a shared budget. Opening and closing its session count as one write each. */
+/** A client whose writes wait for a shared rate limiter. Opening and closing its session count as one write each. */
 export class BudgetedClient extends ZooKeeper {
   private readonly budget: WriteBudget;
   private readonly evenPaused: boolean;

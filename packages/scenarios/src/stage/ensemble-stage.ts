@@ -7,9 +7,9 @@ export interface EnsembleStageOptions {
   /** Servers as `host:port,…`, without a chroot. */
   readonly connectString: string;
   readonly budget: WriteBudget;
-  /** Let the clients write even while the budget is paused. */
+  /** Lets the clients write even while the write rate limiter (`budget`) is paused. */
   readonly evenPaused?: boolean;
-  /** Short, so that the sessions of crashed clients expire soon. Default: 6 s. */
+  /** Session timeout of the clients; short, so that the sessions of crashed clients expire soon. Default: 6 s. */
   readonly sessionTimeoutMs?: number;
   readonly random: () => number;
   readonly wallMs: () => number;

@@ -4,7 +4,7 @@ import type { ZooKeeper } from '@vivarium/client';
 export interface Performer {
   readonly name: string;
   readonly client: ZooKeeper;
-  /** Closes its session. */
+  /** Closes the client's session. */
   leave(): Promise<void>;
   /** Simulates a crash: nothing more is sent, and the session lives on until it expires. */
   die(): Promise<void>;

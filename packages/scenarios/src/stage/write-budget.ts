@@ -2,8 +2,8 @@ const WINDOW_MS = 1_000;
 const RATE_OVER_MS = 10_000;
 
 /**
- * Limits the writes in any one second and admits them in the order of the requests. The caller provides the clock:
- * `nowMs` is monotonic, `after` calls back once after a number of ms.
+ * Rate limiter for writes, with a sliding window of one second; admits them in request order. The caller provides the
+ * clock: `nowMs` is monotonic, and `after` is a one-shot timer in ms.
  */
 export class WriteBudget {
   private perSecond: number;
@@ -46,7 +46,7 @@ export class WriteBudget {
     });
   }
 
-  /** Counts a write that cannot wait for the budget. */
+  /** Counts a write against the rate limit without waiting, for writes that cannot be delayed. */
   count(): void {
     this.total += 1;
     this.went.push(this.nowMs());

@@ -109,7 +109,7 @@ async function membersIn({ world }: CommandCall, path: string): Promise<string> 
 }
 
 const SERVER_ID = /^\d{1,15}$/;
-/** Answers of Apache's leaders, which do not know this request, and of standalone servers. */
+/** Errors from servers that do not support a handover: Apache's leaders and standalone servers. */
 const NOT_ASKABLE: ReadonlySet<number> = new Set([
   ErrorCode.badArguments,
   ErrorCode.reconfigDisabled,

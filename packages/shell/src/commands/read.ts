@@ -187,8 +187,8 @@ const addauth: Command = {
     try {
       await call.zk.addAuth(scheme, call.words[2] ?? '', call.request);
     } catch (error) {
-      // Ignore a refusal: it ends the session, which the shell reports itself. Apache's shell does not wait for the
-      // reply at all.
+      // Ignore failed authentication: it ends the session, which the shell reports itself. Apache's shell does not wait
+      // for the reply at all.
       if (!(error instanceof ZooKeeperError)) throw error;
     }
     return { scheme };

@@ -13,7 +13,7 @@ const STATS = flag('s', 'stats');
 const VERSION = valued('v', 'version');
 const TTL_MAX_MS = 1_099_511_627_775;
 const BATCH = 1000;
-/** Number of transactions in flight, as in Apache's client. */
+/** Maximum number of delete batches that `deleteall` has in flight, as in Apache's client. */
 const BATCHES_AT_ONCE = 10;
 
 const create: Command = {
@@ -77,7 +77,7 @@ function kindOf(call: CommandCall): { readonly mode: CreateModeName; readonly tt
 /** Apache's client rejects an ACL without entries before sending it. */
 const emptyAcl = (): ShellError => new ShellError('Acl is not valid : null', { code: 'INVALIDACL' });
 
-/** Prints an additional line for two errors, as zkCli.sh does. */
+/** Prints the extra line that zkCli.sh prints for an invalid ACL or an ephemeral node on a local session. */
 function tellMore(call: CommandCall, error: unknown): void {
   if (!(error instanceof ZooKeeperError)) return;
   if (error.code === ErrorCode.invalidACL) call.world.err(keeperMessage(error));

@@ -1,16 +1,16 @@
 import type { MemberView, QuorumView } from '@vivarium/engine';
 import type { Judge } from './judge.ts';
 
-/** Limits for what a member may hold, whatever clients and faults do. */
+/** Upper limits on a member's queues and connections, which must hold under any load and any faults. */
 export interface Limits {
-  /** Unanswered requests. Above this the member makes clients wait. */
+  /** Limit of unanswered requests. Above it, the member makes clients wait. */
   readonly outstanding: number;
   readonly connections: number;
-  /** Inputs waiting for a running process. */
+  /** Limit of queued inputs that the member's process has not handled yet. */
   readonly backlog: number;
 }
 
-/** Expected numbers for the clients of one member when no request is pending. */
+/** Numbers of connections, watches and sessions that a member should hold when no request is pending. */
 export interface Guests {
   readonly connections: number;
   readonly watches: number;
@@ -20,7 +20,7 @@ export interface Guests {
 
 type Views = { readonly view: MemberView; readonly quorum: QuorumView | null; readonly backlog: number };
 
-/** Checks I32 during a run. */
+/** Checks during a run that a member's queues and memory stay within their limits (I32). */
 export function checkLimits(
   sid: number,
   { view, quorum, backlog }: Views,
@@ -38,7 +38,8 @@ export function checkLimits(
 }
 
 /**
- * Checks I32 when everything is answered and no client is active: whatever is held now would be held forever.
+ * Checks for leaks (I32) once all requests are answered and no client is active: whatever a member still holds then, it
+ * would hold forever.
  */
 export function checkQuiet(
   sid: number,

@@ -15,7 +15,7 @@ const SEARCH_STEPS_MAX = 400_000;
 
 export interface Evidence {
   readonly history: History;
-  /** The surviving log, by zxid. */
+  /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly Sighting[];
   /**
@@ -26,7 +26,7 @@ export interface Evidence {
 
 export interface Searches {
   readonly keys: number;
-  /** Number of searches that were aborted. The run is then inconclusive, not passed. */
+  /** Number of linearizability searches that were aborted. If any were, the run is inconclusive, not passed. */
   readonly timeouts: number;
 }
 

@@ -66,7 +66,7 @@ export const PLACES: Readonly<Record<InvariantId, readonly [Place, ...Place[]]>>
   I27: [witness, liveness],
   I28: [checker('each step', 'recovery.ts'), checker('each step', 'sent-trees.ts')],
   I29: [checker('each step', 'recovery.ts')],
-  // A run uses only one kind of ACL; unit tests cover the others.
+  // A simulated run uses only one kind of ACL; unit tests cover the others.
   I30: [
     witness,
     unit('packages/engine/test/tree/acl.test.ts'),

@@ -7,13 +7,13 @@ import type { Judge } from './judge.ts';
 
 interface SentTree {
   readonly zxid: Zxid;
-  /** The file that had the snapshot's name before. */
+  /** An older file with the same name as the received snapshot, if there was one. */
   readonly earlier: SimFile | undefined;
 }
 
 /**
- * Checks I28 for a member that received a tree older than its log. After a crash at any moment it must
- * recover that tree or its earlier state, and never replay its own log on top of the tree.
+ * Checks recovery (I28) of a member that received a snapshot older than the end of its log. After a crash at any moment
+ * it must recover that snapshot or its earlier state, and never replay its own log on top of the snapshot.
  */
 export class SentTrees {
   private readonly judge: Judge;
@@ -23,17 +23,17 @@ export class SentTrees {
     this.judge = judge;
   }
 
-  /** Call when a member starts to store a received tree while its log ends at `held`. */
+  /** Call when a member starts to store a snapshot from its leader while its own log ends at the zxid `held`. */
   storing(sid: number, zxid: Zxid, held: number, directory: SimDirectory): void {
     if (held > zxid) this.trees.set(sid, { zxid, earlier: directory.find(snapshotName(zxid)) });
   }
 
-  /** Call when the log after the tree was deleted. */
+  /** Call when the member has deleted its log entries after the received snapshot. */
   cut(sid: number): void {
     this.trees.delete(sid);
   }
 
-  /** Returns true if the member recovered the tree in place of its own, longer history. */
+  /** Returns true if the member recovered the received snapshot instead of its own, longer history. */
   recovered(sid: number, { lastZxid, snapshot }: Recovered, directory: SimDirectory): boolean {
     const tree = this.trees.get(sid);
     this.trees.delete(sid);

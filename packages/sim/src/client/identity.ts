@@ -1,7 +1,7 @@
 import { type Acl, base64, Perms, sha1 } from '@vivarium/jute';
 import type { Access } from '../history/call.ts';
 
-/** Returns a client's id of the digest scheme. */
+/** Returns a client's ACL id in the digest scheme: `user:hash`. */
 function userOf(client: number): string {
   return `c${client}:${base64(sha1(new TextEncoder().encode(passwordOf(client))))}`;
 }

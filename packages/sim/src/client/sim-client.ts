@@ -28,7 +28,7 @@ const BACK_OFF_US_MAX = 300_000;
 
 export interface ClientOptions {
   readonly client: number;
-  /** Server ids to which it may connect. */
+  /** Ids of the servers to which the client may connect. */
   readonly members: readonly number[];
   readonly timeoutMs: number;
   /** Called when the client sees something that must never happen. */
@@ -219,7 +219,7 @@ export class SimClient {
   private openSession(id: SessionId, timeoutMs: number): SessionRecord {
     const nowUs = this.schedule.nowUs;
     if (this.history.sessions.has(id)) this.options.protest('I21', `session ${id} was given out twice`);
-    // The member starts the timeout when it receives our request, which is not before we sent it.
+    // Set `touchedUs` to when the request was sent: the member cannot have started the session timeout earlier.
     const session = {
       id,
       client: this.id,

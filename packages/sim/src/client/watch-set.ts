@@ -10,7 +10,7 @@ export class WatchSet {
   private readonly persistent = new Set<string>();
   private readonly recursive = new Set<string>();
 
-  /** Counts like a member: a persistent watch counts for the znode and for its children. */
+  /** Number of watches as a server counts them: a persistent watch is both a data watch and a child watch. */
   get size(): number {
     const { data, exists, children, persistent, recursive } = this;
     return data.size + exists.size + children.size + 2 * persistent.size + recursive.size;

@@ -5,8 +5,8 @@ interface Entry {
 }
 
 /**
- * Planned actions by true time, in microseconds since the start of the run. Actions with the same time run in
- * the order in which they were added.
+ * Event queue of the simulation, ordered by simulated time in microseconds since the start of the run. Actions with the
+ * same time run in the order in which they were added.
  */
 export class Schedule {
   nowUs = 0;

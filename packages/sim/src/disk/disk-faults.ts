@@ -10,7 +10,8 @@ export interface DiskOptions {
 }
 
 /**
- * Current behaviour of one machine's disk, which the nemesis changes. Times are microseconds of true time.
+ * Current behaviour of one machine's disk, which the fault injector (`Nemesis`) changes. Times are microseconds since
+ * the start of the run.
  */
 export class DiskFaults {
   readonly sectorBytes: number;
@@ -50,8 +51,8 @@ export class DiskFaults {
   }
 
   /**
-   * Turns the power off just before the given number of syncs has finished, so between two steps of a longer
-   * operation.
+   * Schedules a power loss just before sync number `syncs`, counted from now, finishes. This interrupts a longer
+   * operation between two of its steps.
    */
   losePowerAt(syncs: number, lose: () => void): void {
     this.powerLoss = { syncsLeft: syncs, lose };

@@ -22,8 +22,8 @@ export function renameTemporary(directory: SimDirectory, name: keyof Epochs): vo
 }
 
 /**
- * Returns the epochs of a member at startup, by the rules of `settledEpochs`. Throws LogError for
- * contradictions.
+ * Returns a member's accepted and current epoch at startup, by the rules of `settledEpochs`. Throws LogError if the
+ * files contradict each other.
  */
 export function settleEpochs(directory: SimDirectory, lastZxid: Zxid): Epochs {
   try {

@@ -12,7 +12,7 @@ import type { Zxid } from '@vivarium/jute';
 import { readLog, recover } from './recover.ts';
 import type { SimDirectory } from './sim-directory.ts';
 
-/** Returns a range of the log; see HistoryStretch. */
+/** Reads the transactions that a learner lacks from the log files; see `HistoryStretch`. */
 export function readHistory(directory: SimDirectory, range: HistoryRange): HistoryEntry[] {
   const stretch = new HistoryStretch(range);
   const names = directory.names();
@@ -23,7 +23,7 @@ export function readHistory(directory: SimDirectory, range: HistoryRange): Histo
   return stretch.result(names);
 }
 
-/** False if a cut at `zxid` would leave an older state. */
+/** True if the state at `zxid` can still be recovered after truncating there; a gap in the log can prevent that. */
 export function mayCutAfter(directory: SimDirectory, zxid: Zxid): boolean {
   const names = directory.names();
   if (planTruncation(names, names, zxid) === null) return false;

@@ -2,7 +2,7 @@ import { DataTree, planPurge, SNAPSHOTS_RETAINED_MIN, SnapshotError, snapshotFil
 import { readSnapshot } from './recover.ts';
 import type { SimDirectory } from './sim-directory.ts';
 
-/** Deletes what autopurge may delete, like the host. Returns the number of files. */
+/** Deletes the files that autopurge would delete on a real server. Returns their number. */
 export function purge(directory: SimDirectory): number {
   const names = directory.names();
   const verified = new Set<string>();

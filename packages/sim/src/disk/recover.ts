@@ -19,22 +19,22 @@ import type { SimDirectory } from './sim-directory.ts';
 
 const CHUNK_BYTES = 64 * 1024;
 
-/** Content of a directory as read by the engine. */
+/** State that the engine recovered from a data directory. */
 export interface Recovered {
   readonly tree: DataTree;
   readonly sessions: Map<SessionId, number>;
   readonly lastZxid: Zxid;
-  /** The first transaction that was skipped because of `until`. */
+  /** Zxid of the first transaction that was not replayed because recovery stopped before it; null if none. */
   readonly beyond: Zxid | null;
   readonly snapshot: NamedFile | null;
-  /** Point at which to cut the directory before the first write, see Replacement; usually null. */
+  /** Zxid after which to truncate before the first write, to finish an interrupted `Replacement`; usually null. */
   readonly cutAt: Zxid | null;
   readonly logs: readonly (LogFileEnd & { readonly name: string })[];
 }
 
 /**
- * Reads a directory up to `wanted` without changing it. Throws LogError for files from which a server must
- * not start.
+ * Recovers the state up to the zxid `wanted` without changing the directory. Throws LogError for files from which a
+ * server must not start.
  */
 export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGER as Zxid): Recovered {
   const names = directory.names();
@@ -62,7 +62,7 @@ export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGE
   const from = snapshot?.zxid ?? ZERO_ZXID;
   tree.lastProcessedZxid = from;
   const replay = new Replay(tree, sessions, snapshot === null ? null : from);
-  // The tree at zxid 0 is empty, even if its snapshot is unreadable.
+  // An unreadable snapshot at zxid 0 does not count as missed, because the tree at zxid 0 is empty.
   for (const file of skipped) if (file.zxid > ZERO_ZXID) replay.missed.add(file.zxid);
   const mayReplay = snapshot !== null || skipped.some((file) => file.zxid === ZERO_ZXID);
   const logs: (LogFileEnd & { name: string })[] = [];

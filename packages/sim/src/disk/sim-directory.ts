@@ -1,7 +1,7 @@
 import type { Prng } from '../prng/prng.ts';
 import { SimFile } from './sim-file.ts';
 
-/** Maps names to files. Changes of names become durable with `sync`, in their order. */
+/** A simulated directory. Creates, renames and deletes become durable with `sync`, in their order. */
 export class SimDirectory {
   private readonly files = new Map<string, SimFile>();
   private durable: ReadonlyMap<string, SimFile> = new Map();

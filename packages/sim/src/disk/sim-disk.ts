@@ -19,7 +19,7 @@ import type { SimDirectory } from './sim-directory.ts';
 import type { SimFile } from './sim-file.ts';
 import { SnapshotLane } from './snapshot-lane.ts';
 
-/** The surroundings of a running member's disk. */
+/** Dependencies of a `SimDisk`. */
 export interface DiskParts {
   readonly directory: SimDirectory;
   /** The folder with zoo.cfg, which survives a replaced data disk. */
@@ -36,7 +36,7 @@ interface Group {
   readonly firstZxid: Zxid;
   lastZxid: Zxid;
   readonly pieces: Uint8Array[];
-  /** True if its records belong in a new file. */
+  /** True if this group of records must start a new log file. */
   readonly rolls: boolean;
 }
 
@@ -49,9 +49,9 @@ type Errand = (done: () => void) => void;
 const GROUP_BYTES_MAX = 1024 * 1024;
 
 /**
- * Carries out the disk orders of one running member like the host's LogStore: one sync at a time, orders that
- * arrive meanwhile form the next group, and nothing is written after a failure. It ends with the process; the
- * directory remains.
+ * Executes the disk commands (`DiskOrder`) of one running member like the production `LogStore`: one sync at a time,
+ * records that arrive meanwhile form the next group, and nothing is written after a failure. This object ends with the
+ * member's process; the directory remains.
  */
 export class SimDisk {
   private readonly parts: DiskParts;
@@ -79,7 +79,7 @@ export class SimDisk {
     );
   }
 
-  /** Stops when the process ends. Pending writes are lost. */
+  /** Call when the member's process ends. Pending writes are lost. */
   stop(): void {
     this.isOver = true;
     this.snapshots.stop();
@@ -110,7 +110,7 @@ export class SimDisk {
     if (!this.isOver) this.parts.report(report);
   }
 
-  /** Runs after the next sync, unless the process has ended or the disk has failed. */
+  /** Calls `run` after the next sync, unless the process has ended or the disk has failed. */
   private afterSync(run: () => void): void {
     const { faults, schedule } = this.parts;
     schedule.at(faults.syncEnd(schedule.nowUs), () => {
@@ -181,7 +181,7 @@ export class SimDisk {
     });
   }
 
-  /** Recovers after a cut. Returns null and stops the disk if the files are unreadable. */
+  /** Recovers the state after a truncation. Returns null and stops the disk if the files are unreadable. */
   private reread(): Recovered | null {
     try {
       return recover(this.directory);
@@ -208,7 +208,7 @@ export class SimDisk {
         this.vouchFor(epoch);
         this.afterSync(done);
       });
-      // Later records are queued after this operation.
+      // The new epoch's records are queued behind this write of the epoch file.
     }
     const bytes = records.copy();
     const last = this.queue.at(-1);
@@ -267,14 +267,14 @@ export class SimDisk {
   }
 
   /**
-   * Starts a new log file. Its header and zeros are durable before it gets its name; the name becomes durable
-   * with the first group.
+   * Starts a new log file. Its header and preallocated zeros are durable before it gets its name; the name becomes
+   * durable with the first group of records.
    */
   private roll(firstZxid: Zxid): void {
     if (this.file !== null) this.file.truncate(this.end);
     const name = logName(firstZxid);
-    // If a received tree has replaced the history, a file with this name may exist. Like the host, replace
-    // it.
+    // If a snapshot from the leader has replaced the history, a file with this name may exist. Overwrite it, as the
+    // real server does.
     const file = this.directory.create(name);
     const header = new ByteWriter(FILE_HEADER_BYTES);
     fileHeader.write(header, { magic: LOG_MAGIC, version: 2, dbId: 0 });

@@ -10,7 +10,7 @@ interface Write {
  * unsynced write may be on the disk or not.
  */
 export class SimFile {
-  /** The content that a running system reads. */
+  /** The file's content as seen through the page cache, including unsynced writes. */
   private cached = new Uint8Array(4096);
   private cachedLength = 0;
   /** Overwritten bytes of unsynced writes, needed to restore the content on disk. */
@@ -21,7 +21,7 @@ export class SimFile {
     return this.cachedLength;
   }
 
-  /** Returns the content that a running system reads. Do not modify it. */
+  /** Returns the file's content, including unsynced writes. Do not modify it. */
   contents(): Uint8Array {
     return this.cached.subarray(0, this.cachedLength);
   }

@@ -14,7 +14,7 @@ import type { SimFile } from './sim-file.ts';
 
 type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
 
-/** Writes snapshots like the host: temporary name, sync, rename, sync of the directory. */
+/** Writes snapshots like the real server: temporary name, sync, rename, sync of the directory. */
 export class SnapshotLane {
   private readonly directory: SimDirectory;
   private readonly faults: DiskFaults;
@@ -40,7 +40,7 @@ export class SnapshotLane {
     this.report = report;
   }
 
-  /** Stops when the process ends. An unfinished snapshot keeps its temporary name. */
+  /** Call when the member's process ends. An unfinished snapshot keeps its temporary name. */
   stop(): void {
     this.isOver = true;
   }
@@ -86,7 +86,7 @@ export class SnapshotLane {
     });
   }
 
-  /** Writes the replacement note durably, before the snapshot gets its name; see Replacement. */
+  /** Durably writes the marker file for a snapshot that replaces a longer log, before its rename; see `Replacement`. */
   private noteReplacement(zxid: Zxid, held: Zxid): void {
     const note = this.directory.create(REPLACEMENT_NAME);
     note.append(new TextEncoder().encode(replacementText({ zxid, held })));

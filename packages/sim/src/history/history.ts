@@ -8,7 +8,7 @@ export interface Operation {
   readonly session: SessionId;
   readonly xid: number;
   readonly call: Call;
-  /** Server id of the member that received it. */
+  /** Server id of the member that received the request. */
   readonly member: number;
   readonly invokedUs: number;
   returnedUs: number;

@@ -28,10 +28,10 @@ import type { Reached } from '../run/reached.ts';
 import type { TraceHash } from '../run/trace-hash.ts';
 import { MemberLinks } from './member-links.ts';
 
-/** Twice the production value. Nothing may depend on it, and ticks are most steps of a run. */
+/** Tick interval, twice that of production: ticks are most of a run's steps, and nothing may depend on their rate. */
 const TICK_US = 20_000;
 
-/** An input without `at`, which the host adds. */
+/** A member's input without its timestamp `at`, which `MemberHost` adds. */
 export type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
 
 /** A member as the simulator needs it: the production one, or one with a planted bug. */
@@ -41,7 +41,7 @@ export interface SimMember {
   sessionViews(): SessionView[];
   ephemerals(): Map<SessionId, string[]>;
   treeDigest(): bigint;
-  /** Only for members of an ensemble. */
+  /** Returns the member's quorum state; absent for a standalone member. */
   quorumView?(): QuorumView;
   readonly lastApplied?: Zxid;
 }
@@ -50,18 +50,18 @@ export interface Boot {
   readonly config: MemberConfig;
   readonly recovered: RecoveredState;
   readonly seed: number;
-  /** Null for a standalone member. */
+  /** Quorum configuration and stored epochs; null for a standalone member. */
   readonly ensemble: { readonly peer: PeerConfig; readonly epochs: Epochs } | null;
 }
 export type MemberFactory = (boot: Boot) => SimMember;
 
 /** Callbacks for the checks during a run. */
 export interface HostObserver {
-  /** `epochs` is null for a standalone member. */
+  /** Called when the member has recovered its state from disk. `epochs` is null for a standalone member. */
   recovered(host: MemberHost, recovered: Recovered, epochs: Epochs | null): void;
   /** Called when the member refuses to start from its files. */
   refused(host: MemberHost, error: LogError): void;
-  /** Called before the orders of a step are carried out. */
+  /** Called after each step of the member, before the disk and network commands of that step are executed. */
   stepped(host: MemberHost): void;
   truncated(host: MemberHost, recovered: Recovered): void;
   appended(host: MemberHost, records: Uint8Array): void;
@@ -72,7 +72,7 @@ export interface HostObserver {
 
 export interface HostParts {
   readonly config: MemberConfig;
-  /** Null for a standalone member. */
+  /** Quorum configuration; null for a standalone member. */
   readonly peer: PeerConfig | null;
   readonly schedule: Schedule;
   readonly network: Network;
@@ -93,7 +93,7 @@ interface Connection {
   isGone: boolean;
 }
 
-/** Runs one member: carries out its orders on the disk and the network, and passes events back as inputs. */
+/** Runs one member: executes its commands on the simulated disk and network, and passes events back as inputs. */
 export class MemberHost {
   readonly sid: number;
   readonly directory = new SimDirectory();
@@ -104,9 +104,9 @@ export class MemberHost {
   recovered: Recovered | null = null;
   /** Last zxid that was reported to the member as durable. */
   flushedZxid = 0;
-  /** Incremented at each start, to ignore results of orders from before. */
+  /** Incremented at each start, so that I/O results meant for an earlier process are ignored. */
   private life = 0;
-  /** True if durable data were taken from it that the other members still have. */
+  /** True from a misdirected write until the member serves again. It may lack durable data that the others have. */
   isRobbed = false;
   private disk: SimDisk | null = null;
   private links: MemberLinks | null = null;
@@ -138,7 +138,7 @@ export class MemberHost {
     return this.backlog.length;
   }
 
-  /** Recovers and starts. Returns false if the member refuses its files. */
+  /** Recovers from disk and starts the member. Returns false if recovery rejects the files. */
   start(): boolean {
     if (this.member !== null) return true;
     const { schedule, network, faults, observer, config, factory } = this.parts;
@@ -184,7 +184,7 @@ export class MemberHost {
     // A signal leaves the page cache intact. After a failed sync the content of the disk is unknown.
     if (cause !== 'signal') {
       this.directory.losePower(faults.crashPrng, faults.sectorBytes);
-      // Draw no random numbers for an empty directory, so that runs without reconfiguration keep their seeds.
+      // Skip an empty directory: drawing random numbers for it would change every seeded run without reconfiguration.
       if (this.configuration.names().length > 0)
         this.configuration.losePower(faults.crashPrng, faults.sectorBytes);
     }
@@ -333,7 +333,7 @@ export class MemberHost {
     const { trace } = this.parts;
     if (outbox.events.length > 0) this.parts.reached.note(this.sid, outbox.events);
     outbox.events.length = 0;
-    // Most ticks produce no orders.
+    // Fast path: most ticks produce no output.
     if (outbox.isEmpty) return;
     for (const [id, writer] of outbox.replies) {
       const connection = this.connections.get(id);

@@ -48,7 +48,7 @@ export class Network implements Medium {
     const attempt = (): void => {
       if (isDecided || !wire.isOpen) return;
       const node = this.nodeOf(to);
-      // Retry until it gets through or times out.
+      // Retry while the target is powered off or unreachable, until the connection attempt times out.
       if (node.isDark || this.isBlocked(from, to) || this.isBlocked(to, from)) {
         this.schedule.after(500_000, attempt);
         return;

@@ -13,7 +13,7 @@ export interface Endpoint {
 
 interface Item {
   readonly dueUs: number;
-  /** Null marks the end of the stream. */
+  /** Bytes to deliver; null marks the end of the stream. */
   readonly bytes: Uint8Array | null;
   readonly isWhole: boolean;
 }
@@ -26,7 +26,7 @@ interface Direction {
   lastDueUs: number;
 }
 
-/** The network as a wire needs it. */
+/** The part of the simulated network that a connection (`Wire`) depends on. */
 export interface Medium {
   readonly schedule: Schedule;
   readonly prng: Prng;
@@ -37,13 +37,13 @@ export interface Medium {
 
 export type Side = 0 | 1;
 
-/** Observes a wire; `side` is the sender. */
+/** Observes the traffic on a simulated connection; `side` is the sender. */
 export interface Tap {
   sent(side: Side, bytes: Uint8Array): void;
   arrived(side: Side, bytes: number): void;
 }
 
-/** A connection: it keeps the order, and loses data only when it closes. */
+/** A simulated TCP connection: it delivers bytes in order, and loses data only when it closes. */
 export class Wire {
   readonly nodes: readonly [string, string];
   tap: Tap | null = null;
@@ -110,7 +110,7 @@ export class Wire {
     this.medium.forget(this);
   }
 
-  /** Ends a failed dial. */
+  /** Reports a failed connection attempt to the side that dialled. */
   refuse(cause: string, refused: boolean): void {
     const end = this.ends[0];
     this.ends[0] = null;
@@ -118,7 +118,7 @@ export class Wire {
     end?.closed(cause, refused);
   }
 
-  /** Delivers what is due in both directions. Call it again when a blockade ends. */
+  /** Delivers the bytes that are due in both directions. Call it again when a blocked link is unblocked. */
   pump(): void {
     this.deliver(0);
     this.deliver(1);

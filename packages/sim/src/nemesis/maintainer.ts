@@ -20,7 +20,7 @@ export class Maintainer {
       if (this.isOver) return;
       const { sid } = prng.pick(world.hosts);
       const to = prng.chance(1, 2) ? sid : null;
-      // Only the leader acts on it. During a partition there may be an old one too.
+      // Ask every member: only a leader acts on the request, and during a partition there may be an old leader too.
       for (const host of world.hosts) host.wantHandOver(to);
       this.start();
     });

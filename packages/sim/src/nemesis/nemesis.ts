@@ -15,7 +15,7 @@ const RECOVERY_US = 30_000_000;
 /** Injects faults one after another, and repairs each some time later. */
 export class Nemesis {
   readonly counts = new Map<FaultKind, number>();
-  /** Until this time a fault may still have effects; microseconds of true time. */
+  /** Until this time a fault may still have effects; microseconds since the start of the run. */
   troubleUntilUs = 0;
   private readonly world: World;
   private readonly prng: Prng;
@@ -160,12 +160,12 @@ export class Nemesis {
     return [...hosts.map((each) => each.node), ...actors.map((each) => `c${each.client.id}`)];
   }
 
-  /** Separates two groups, in both directions or in one. */
+  /** Partitions the network into two groups, blocking traffic in both directions or in one. */
   private partition(isOneWay: boolean): boolean {
     return this.split(this.prng.shuffled(this.nodes()), isOneWay);
   }
 
-  /** Separates two groups, except for one member that is connected to both. */
+  /** Partitions the network into two groups, except for one member that stays connected to both. */
   private bridge(): boolean {
     const [, ...nodes] = this.prng.shuffled(this.nodes());
     return nodes.length > 1 && this.split(nodes, false);

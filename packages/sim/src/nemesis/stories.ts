@@ -4,8 +4,7 @@ import type { World } from '../run/world.ts';
 import type { Blockades } from './blockades.ts';
 
 /**
- * Tools for a scenario. `later` runs a function after some milliseconds, unless everything was repaired by
- * then.
+ * Context of a scripted fault sequence. `later` runs a function after `ms`, unless all faults have been healed by then.
  */
 export interface Stage {
   readonly world: World;
@@ -15,8 +14,8 @@ export interface Stage {
 }
 
 /**
- * Isolated leader: a leader that nobody hears keeps logging its clients' requests, crashes, and returns when
- * the others have a new leader but no new transactions. It then has to be told to drop its own.
+ * Isolated leader: a leader whose packets reach nobody keeps logging its clients' requests, crashes, and returns when
+ * the others have a new leader but no new transactions. It must then be told to truncate its uncommitted entries.
  */
 export function lastWords({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
   const { network, actors, hosts } = world;
@@ -52,7 +51,7 @@ export function staleAck({ world, prng, blockades, later }: Stage, leader: Membe
   return true;
 }
 
-/** Most syncs that a new epoch causes on a member: two for each epoch file, and the history in between. */
+/** Most disk syncs that a new epoch causes on a member: two for each epoch file, plus those for the history. */
 const SYNCS_OF_AN_EPOCH = 7;
 
 function losePowerAtAStep(prng: Prng, host: MemberHost): void {
@@ -82,9 +81,7 @@ export function leftBehind(
   return true;
 }
 
-/**
- * Waits for a member to reach a certain step towards a new epoch, and turns its power off shortly afterwards.
- */
+/** Cuts a member's power shortly after a chosen event of a leader change, such as accepting the new epoch. */
 export class Traps {
   private readonly stage: Stage;
   private armed: 'learnerSyncing' | 'epochProposed' | 'epochAccepted' | 'elected' | null = null;
@@ -100,7 +97,7 @@ export class Traps {
     return true;
   }
 
-  /** Turns this member's power off when it is next synchronized. */
+  /** Cuts this member's power during its next synchronization with a leader. */
   await(sid: number): void {
     this.awaited = sid;
   }

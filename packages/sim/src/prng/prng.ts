@@ -1,10 +1,10 @@
 import { Prng as Uniform } from '@vivarium/engine';
 
-/** The engine's generator with additional methods for a simulation. Probabilities are ratios of integers. */
+/** The engine's random number generator, with more methods for simulations. Probabilities are ratios of integers. */
 export class Prng extends Uniform {
   /** Returns an integer from 0 to `limit` - 1; `limit` may be up to 2^32. */
   override below(limit: number): number {
-    // A remainder would favour small numbers. The high part of a product has a bias below one in 2^20 here.
+    // Scale instead of using modulo, which would favour small numbers. The bias is below one in 2^20 here.
     return Math.floor((this.next() * limit) / 0x100000000);
   }
 

@@ -17,13 +17,13 @@ import type { World } from './world.ts';
 
 /** Largest clock error, with some margin; parts per million. */
 const DRIFT_PPM_MAX = 1000;
-/** Members know the time to the millisecond. */
+/** Tolerance when comparing times, because members' clocks have a resolution of one millisecond. */
 const GRAIN_US = 2000;
 
 const LIMITS_EVERY_US = 1_000_000;
-/** The client's current connection and those that it closed without the member knowing yet. */
+/** Allows for a client's current connection plus closed ones that the member has not noticed yet. */
 const CONNECTIONS_PER_CLIENT_MAX = 10;
-/** With more waiting inputs, a stopped process would never catch up. */
+/** Limit of a member's queued inputs. With more, a paused process would never catch up. */
 const BACKLOG_MAX = 100_000;
 
 /** Checks that have to run during the simulation, because their subject is not visible afterwards. */
@@ -77,7 +77,7 @@ export class OnlineChecks implements HostObserver {
       this.ensemble.recovered(host.sid, lastZxid, snapshot?.zxid ?? ZERO_ZXID);
       if (!host.isRobbed) this.ensemble.mayLead(host.sid, epochs.current);
     }
-    // The leader discarded the rest of the log, so it counts as durable no longer.
+    // If a leader's snapshot replaced the log, the discarded entries no longer count as durable.
     if (this.sentTrees.recovered(host.sid, recovered, host.directory)) host.flushedZxid = lastZxid;
     checkRecovery(host.sid, recovered, host.flushedZxid, host.directory, this.judge);
   }

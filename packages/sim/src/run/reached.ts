@@ -21,7 +21,7 @@ type Name = (typeof NAMES)[number];
 export class Reached {
   readonly counts = new Map<Name, number>();
 
-  /** Called for every event. */
+  /** Callback for every event that a member emits. */
   heard: (sid: number, event: Outbox['events'][number]) => void = () => {};
 
   /** Call when a change of the members was acknowledged. */

@@ -34,7 +34,7 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 export const SUPER_PASSWORD = 'super:test';
 const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 
-/** Gives each client about 1.25 calls a second, whatever the length of its bursts. */
+/** Longest pause between bursts, per call of the longest burst. Gives each client about 1.25 calls a second. */
 const PAUSE_PER_CALL_US = 800_000;
 
 /** Parameters of a run, all derived from its seed. */
@@ -131,7 +131,7 @@ function mixOf(prng: Prng): Mix {
     'sync',
   ] as const;
   const mix = { ...swarm(kinds, prng), closeSession: prng.chance(1, 2) ? 1 : 0 };
-  // Without created and changed registers a run would show nothing.
+  // Always include creates, sets and gets; without them a run would test nothing.
   return { ...mix, create: mix.create + 4, set: mix.set + 3, get: mix.get + 3 };
 }
 

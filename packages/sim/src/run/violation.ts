@@ -37,7 +37,7 @@ export type InvariantId = keyof typeof INVARIANTS;
 
 export interface Violation {
   readonly invariant: InvariantId;
-  /** True time in the run, microseconds. The end of the run for checks that run afterwards. */
+  /** Time of the violation, in microseconds since the start of the run. For end-of-run checks, the end time. */
   readonly atUs: number;
   readonly message: string;
 }

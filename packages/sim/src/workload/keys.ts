@@ -1,8 +1,6 @@
 import type { Prng } from '../prng/prng.ts';
 
-/**
- * Number of operations after which a register is replaced, so that the search over its history stays small.
- */
+/** Operations on one register (test znode) before a new one is used, to keep the linearizability search small. */
 const REGISTER_OPERATIONS_MAX = 120;
 
 /** Paths that the clients use. There are few of them, so that clients collide. */

@@ -80,7 +80,7 @@ export class Actor {
     }
   }
 
-  /** Creates a parent that may not exist yet. Returns false if there is none. */
+  /** Sends a create for one parent node that may not exist yet. Returns false if no create was needed. */
   private makeMissing(): boolean {
     for (const [path, tried] of this.missing) {
       const err = tried?.reply?.err;

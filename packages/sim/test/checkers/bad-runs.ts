@@ -343,7 +343,7 @@ function synced(judge: Judge, last: number) {
 
 const { proposal, commit, newLeader, ack } = PacketType;
 
-/** One run for each flag of I10. */
+/** For each kind of I10 violation (a packet out of turn), one run that causes it. */
 export const RAISED_FLAGS: Readonly<Record<string, (judge: Judge) => void>> = {
   messageIllegal: (judge) => synced(judge, 0).say(false, PacketType.ping, 0),
   proposalInconsistent: (judge) => {
@@ -363,7 +363,7 @@ export const RAISED_FLAGS: Readonly<Record<string, (judge: Judge) => void>> = {
     say(false, proposal, zxid(1, 1), A.slice(12, 32));
     say(false, commit, zxid(1, 1));
     say(false, newLeader, zxid(1, 0));
-    // The learner has stored nothing of this on its disk.
+    // The learner acknowledges NEWLEADER although the proposal is not on its disk.
     say(true, ack, zxid(1, 0));
   },
   stateInconsistent: (judge) => {

@@ -12,7 +12,7 @@ const BEGIN = makeZxid(1, 0);
 const END = makeZxid(1, 3);
 const IN_BETWEEN = makeZxid(1, 2);
 
-/** Creates a log with three transactions, then replaces it with a tree that is older than all of them. */
+/** Creates a log with three transactions, then replaces it with a snapshot that is older than all of them. */
 function sentBack(): MemberLog {
   const log = new MemberLog();
   for (const counter of [1, 2, 3]) log.append(logged(counter));

@@ -67,7 +67,7 @@ interface Witnessed {
   readonly entries: readonly TxnEntry[];
 }
 
-/** Changes a history in one of several ways, each of which defines whether the result is wrong. */
+/** Applies one random mutation to a history. `isWrong` is true if the mutation makes the history invalid. */
 function tampered({ operations, entries }: Witnessed, prng: Prng): Witnessed & { readonly isWrong: boolean } {
   const writes = operations.filter(({ call, reply }) => isWrite(call) && reply !== null);
   const reads = operations.filter(({ call, reply }) => isRead(call) && reply !== null);
@@ -121,7 +121,7 @@ function testify({ operations, entries }: Witnessed): string[] {
   return found;
 }
 
-/** Generous, because other test files run at the same time. */
+/** Long test timeout, because other test files run at the same time. */
 const TIMEOUT_MS = 300_000;
 
 describe('ten thousand random changes of valid histories', () => {

@@ -7,7 +7,7 @@ import { BAD_RUNS, RAISED_FLAGS, soundLink } from './bad-runs.ts';
 
 const ROOT = new URL('../../../../', import.meta.url);
 const IDS = Object.keys(INVARIANTS) as InvariantId[];
-/** Normal runs do not count the checks of these: I29 needs damaged files, and I31 is checked once at the end. */
+/** Invariants with no check count in normal runs: I29 needs damaged files, and I31 is checked once at the end. */
 const UNCOUNTED: readonly InvariantId[] = ['I29', 'I31'];
 
 /** Only few runs contain clients that access private nodes of others, so start with a seed that does. */

@@ -42,7 +42,7 @@ function cutAt(operation: RegisterOperation, endUs: number): RegisterOperation[]
   if (operation.returnedUs <= endUs) return [operation];
   const isRead = operation.parts.every(({ call }) => call.type === 'getData' || call.type === 'exists');
   if (isRead) return [];
-  // A write without a reply may have been applied, unless it failed, because then it had no effect.
+  // A write that returned after `endUs` gets an unknown outcome. Drop it if it failed, because it had no effect.
   if (operation.parts.some(({ outcome }) => outcome !== null && outcome.err !== 0)) return [];
   const parts = operation.parts.map(({ call }) => ({ call, outcome: null }));
   return [{ ...operation, returnedUs: Number.POSITIVE_INFINITY, parts }];

@@ -22,7 +22,7 @@ import { Prng } from '../../src/prng/prng.ts';
 
 const HELD = makeZxid(3, 6);
 const TREE = makeZxid(2, 1);
-/** Time after which all disk orders are complete. */
+/** Simulated time after which all disk operations are complete. */
 const OVER_US = 40_000;
 const STEP_US = 500;
 
@@ -48,7 +48,7 @@ class Machine {
     settle(directory, recover(directory));
     const faults = new DiskFaults(this.prng, { sectorBytes: 512, preAllocBytes: 0, syncUs: 1000 });
     const report = (done: DiskReport): void => {
-      // Truncate the log after storing the tree, like a real member (see HistoryChange).
+      // Truncate the log after storing the snapshot, like a real member (see HistoryChange).
       if (done.type === 'snapshotStored') this.disk.execute({ type: 'truncate', ticket: 1, zxid: done.zxid });
     };
     this.disk = new SimDisk({
@@ -64,7 +64,7 @@ class Machine {
     schedule.run(OVER_US);
   }
 
-  /** Stores a tree from a leader and loses power `lostAfterUs` later. */
+  /** Stores a snapshot from a leader and loses power `lostAfterUs` later. Returns the recovered state. */
   take(isNoted: boolean, lostAfterUs: number): Recovered {
     const tree = new DataTree();
     tree.create('/sent', null, [], 0n, 1, TREE, 0);

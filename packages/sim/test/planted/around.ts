@@ -9,7 +9,7 @@ import {
 import type { SessionId, TxnHeader, Zxid } from '@vivarium/jute';
 import type { Boot, MemberFactory, SimMember } from '../../src/index.ts';
 
-// Creates members with one bug each by wrapping or patching production members, whose code contains nothing for this.
+// Creates members with one planted bug each by wrapping or patching production members, which have no hooks for this.
 
 export function sound({ config, recovered, seed, ensemble }: Boot): Member | EnsembleMember {
   if (ensemble === null) return new Member(config, recovered, seed);
@@ -21,15 +21,15 @@ type Again = (input: MemberInput) => void;
 export interface Wrong {
   /** Replaces an input: returns the same one, another one, several or none. */
   readonly before?: (input: MemberInput) => readonly MemberInput[];
-  /** Changes the member's orders; `again` passes one more input to it. */
+  /** Changes the member's output after a step; `again` passes one more input to the member. */
   readonly after?: (outbox: Outbox, again: Again, input: MemberInput) => void;
 }
 
-/** Wraps a member and changes its inputs and orders. */
+/** Wraps a member and changes its inputs and outputs to plant a bug. */
 export class Around implements SimMember {
   private readonly inner: Member | EnsembleMember;
   private readonly wrong: Wrong;
-  /** Only for members of an ensemble. */
+  /** Returns the member's quorum state; absent for a standalone member. */
   readonly quorumView?: () => QuorumView;
 
   constructor(inner: Member | EnsembleMember, wrong: Wrong) {
@@ -78,7 +78,7 @@ interface Verifier {
   isQuorum(sids: Iterable<number>): boolean;
 }
 
-/** Private parts of a member that the bugs change. */
+/** Private fields of a member that the planted bugs change. */
 export interface Insides {
   readonly service: {
     readonly watches: Record<'addData' | 'addPersistent', (path: string, watcher: object) => void>;

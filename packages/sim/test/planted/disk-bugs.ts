@@ -7,7 +7,7 @@ import { Around, insidesOf, sound } from './around.ts';
 
 type EpochName = 'accepted' | 'current';
 
-/** Treats log entries as durable as soon as it has ordered the write. */
+/** Planted bug: the member treats log entries as durable as soon as it has requested the write. */
 export const answersBeforeFlush: MemberFactory = (boot) => {
   let told = 0;
   return new Around(sound(boot), {
@@ -20,7 +20,7 @@ export const answersBeforeFlush: MemberFactory = (boot) => {
   });
 };
 
-/** Treats an epoch, and everything ordered before it, as stored as soon as it has ordered the write. */
+/** Planted bug: the member treats an epoch, and all earlier writes, as stored as soon as it requests the write. */
 function storesAtOnce(name: EpochName): MemberFactory {
   return (boot) =>
     new Around(sound(boot), {
@@ -38,8 +38,8 @@ export const acksNewLeaderUnflushed = storesAtOnce('current');
 export const promisesUnstored = storesAtOnce('accepted');
 
 /**
- * Stores the leader's epoch before the received history, but reports both only when both are stored. The result is
- * wrong only after a crash between the two.
+ * Planted bug: the member stores the leader's epoch before the received history, but reports both only when both are
+ * stored. The result is wrong only after a crash between the two.
  */
 export const storesEpochFirst: MemberFactory = (boot) => {
   const inner = sound(boot) as EnsembleMember;
@@ -75,7 +75,7 @@ export const storesEpochFirst: MemberFactory = (boot) => {
   });
 };
 
-/** Truncates its state in memory as the leader asks, but not its log. */
+/** Planted bug: on TRUNC, the member truncates its state in memory but not its log. */
 export const ignoresTrunc: MemberFactory = (boot) => {
   const member = sound(boot);
   const { peer } = insidesOf(member);
@@ -90,7 +90,7 @@ export const ignoresTrunc: MemberFactory = (boot) => {
   });
 };
 
-/** Names its snapshots after the next transaction instead of the last one. */
+/** Planted bug: the member names its snapshots after the next zxid instead of the last one. */
 export const snapshotsSayTooMuch: MemberFactory = (boot) =>
   new Around(sound(boot), {
     after: ({ diskOrders }) => {

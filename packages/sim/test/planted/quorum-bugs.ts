@@ -5,13 +5,13 @@ import { Around, insidesOf, of, sound } from './around.ts';
 
 // Bugs in elections, epochs and replication.
 
-/** Starts one zxid too low, so that one zxid is used twice. */
+/** Planted bug: the member starts one zxid too low, so that one zxid is used twice. */
 export const reusesZxid: MemberFactory = (boot) => {
   const lastZxid = Math.max(0, boot.recovered.lastZxid - 1) as Zxid;
   return sound({ ...boot, recovered: { ...boot.recovered, lastZxid } });
 };
 
-/** Gives its own vote and acknowledgement more weight than all others together. */
+/** Planted bug: the member gives its own vote and acknowledgement more weight than all others together. */
 export const decidesAlone: MemberFactory = (boot) => {
   if (boot.ensemble === null) return sound(boot);
   const { peer } = boot.ensemble;
@@ -20,7 +20,7 @@ export const decidesAlone: MemberFactory = (boot) => {
   return sound({ ...boot, ensemble: { ...boot.ensemble, peer: { ...peer, membership } } });
 };
 
-/** Counts one vote or acknowledgement twice. */
+/** Planted bug: the member counts one vote or acknowledgement twice. */
 export const countsOneTwice: MemberFactory = (boot) => {
   const member = sound(boot);
   const { identity } = insidesOf(member).peer;
@@ -36,7 +36,7 @@ export const countsOneTwice: MemberFactory = (boot) => {
   return member;
 };
 
-/** Counts acknowledgements of entries that the learner has since been told to truncate. */
+/** Planted bug: the leader counts acknowledgements of entries that the learner has since been told to truncate. */
 export const countsOldAcks: MemberFactory = (boot) => {
   const member = sound(boot);
   const { peer } = insidesOf(member);
@@ -74,7 +74,10 @@ export const votesWithApplied = of(VotesWithApplied);
 export const appliesEarly = of(AppliesEarly);
 export const neverCommitsTheLast = of(NeverCommitsTheLast);
 
-/** Hands over while proposals are open, so that learners repeat writes that a quorum still commits. */
+/**
+ * Planted bug: the leader hands over without waiting for outstanding proposals. Learners then resend those writes,
+ * although the originals can still be committed.
+ */
 export const handsOverEarly: MemberFactory = (boot) => {
   const member = sound(boot);
   const { peer } = insidesOf(member);
@@ -88,7 +91,7 @@ export const handsOverEarly: MemberFactory = (boot) => {
   });
 };
 
-/** Lets a quorum of the old members decide alone about new ones. */
+/** Planted bug: the leader commits a reconfiguration with a quorum of the old voters only. */
 export const asksOnlyTheOld: MemberFactory = (boot) => {
   const member = sound(boot);
   const { configuration } = insidesOf(member).peer;
@@ -100,7 +103,7 @@ export const asksOnlyTheOld: MemberFactory = (boot) => {
   return member;
 };
 
-/** Forgets at a restart which members were proposed. */
+/** Planted bug: the member forgets a proposed configuration at a restart. */
 export const forgetsProposedMembers: MemberFactory = (boot) => {
   if (boot.ensemble === null) return sound(boot);
   const peer = { ...boot.ensemble.peer, proposed: null };

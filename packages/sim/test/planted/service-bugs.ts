@@ -5,7 +5,7 @@ import { Around, insidesOf, of, sound } from './around.ts';
 
 // Bugs in sessions, watches, ACLs and the tree.
 
-/** Never sends watch events. */
+/** Planted bug: the member never sends watch events. */
 export const dropsEvents: MemberFactory = (boot) =>
   new Around(sound(boot), {
     after: (outbox) => {
@@ -19,7 +19,7 @@ export const dropsEvents: MemberFactory = (boot) =>
     },
   });
 
-/** Expires sessions too early, because the clock for expiry is ahead of the one that records activity. */
+/** Planted bug: sessions expire too early, because the clock for expiry is ahead of the one that records activity. */
 export const expiresEarly: MemberFactory = (boot) =>
   new Around(sound(boot), {
     before: (input) => {
@@ -29,17 +29,17 @@ export const expiresEarly: MemberFactory = (boot) =>
     },
   });
 
-/** Forgets all sessions at a restart. */
+/** Planted bug: the member forgets all sessions at a restart. */
 export const forgetsSessions: MemberFactory = (boot) =>
   sound({ ...boot, recovered: { ...boot.recovered, sessions: new Map() } });
 
-/** Ignores ACLs. */
+/** Planted bug: the member ignores ACLs. */
 export const ignoresAcls: MemberFactory = (boot) =>
   sound({ ...boot, config: { ...boot.config, skipAcl: true } });
 
 const LAST_ZXID_SEEN = [8, 16] as const;
 
-/** Accepts clients that have seen a newer zxid than this member has. */
+/** Planted bug: the member accepts clients that have seen a newer zxid than it has. */
 export const takesWhoKnowsMore: MemberFactory = (boot) => {
   const fresh = new Set<number>();
   return new Around(sound(boot), {
@@ -81,7 +81,7 @@ class LeavesAnEphemeral extends EnsembleMember {
   }
 }
 
-/** Loses a session that it proposed as leader if the session is committed after it has lost the leadership. */
+/** Planted bug: a member loses a session that it proposed as leader if it is committed after the member steps down. */
 class ForgetsOnTheWay extends EnsembleMember {
   override commit(...[upTo, turn]: Parameters<EnsembleMember['commit']>): void {
     const { sessions } = insidesOf(this).service;
@@ -101,7 +101,7 @@ export const appliesHalfAMulti = of(LeavesTheLastOut);
 export const leavesAnEphemeral = of(LeavesAnEphemeral);
 export const forgetsOnTheWay = of(ForgetsOnTheWay);
 
-/** Treats persistent watches as one-shot watches. */
+/** Planted bug: the member treats persistent watches as one-shot watches. */
 export const spendsStandingWatches: MemberFactory = (boot) => {
   const member = sound(boot);
   return new Around(member, {

@@ -6,7 +6,7 @@ import { root } from './run.mjs';
 const RELEASED = '43779e6';
 const LENGTH_MAX = 72;
 const PREFIX = /^(test|docs|bench|sim): /;
-/** First words of a statement, which is not an instruction. */
+/** Matches first words that begin a statement instead of an imperative. */
 const STATEMENT = /^(a|an|the|this|that|these|it|one|who|what|when|where|which|there|each|every|now)$/i;
 /** Matches "Added" and "Adding", but not "Feed" and "Bring". */
 const NOT_IMPERATIVE = /[^e]ed$|..[^r]ing$/i;

@@ -14,7 +14,7 @@ export function currentCommit() {
   return git('status', '--porcelain', '--untracked-files=no') === '' ? commit : `${commit} with changes`;
 }
 
-/** Starts a check with a random first seed. The check of another commit starts anew. */
+/** Creates the state of a release check, with a random first seed. The state is valid only for this commit. */
 export function begin(commit) {
   return { commit, startedAt: new Date().toISOString(), firstSeed: randomInt(SEED_MAX), stages: {} };
 }

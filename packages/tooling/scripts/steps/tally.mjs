@@ -37,7 +37,7 @@ export class Tally {
     }
   }
 
-  /** Prints the closing line and ends the process accordingly. */
+  /** Prints the summary and exits: with 0 if at least one test passed and none failed, otherwise with 1. */
   close() {
     for (const name of this.flaky) console.log(`FLAKY ${name}`);
     for (const name of this.names) console.log(`FAILED ${name}`);

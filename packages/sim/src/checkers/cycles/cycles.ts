@@ -31,7 +31,7 @@ class CycleCheck {
   private readonly readsAreLinearizable: boolean;
   private readonly judge: Judge;
   private readonly graph = new OrderGraph();
-  /** Versions of each creation of a path. */
+  /** Versions of each znode, keyed by path and czxid, so that a recreated znode starts a new list. */
   private readonly znodes = new Map<string, Version[]>();
 
   constructor(operations: readonly Operation[], readsAreLinearizable: boolean, judge: Judge) {
@@ -127,7 +127,7 @@ class CycleCheck {
       const { writer, readers } = version;
       if (writer !== null) for (const reader of readers) this.graph.before(writer, reader);
       if (before !== null) this.relatePair(before, version);
-      // If the writer of a version is unknown, use its readers instead.
+      // Keep a version even if its writer is unknown: `relatePair` then uses its readers instead.
       before = version;
     }
   }
@@ -151,8 +151,8 @@ class CycleCheck {
   }
 
   /**
-   * Adds real-time order. One node per return, linked in a chain, keeps the number of edges proportional to
-   * the number of operations.
+   * Adds edges for real-time order. Each reply gets a helper node, and these form a chain, which keeps the number of
+   * edges proportional to the number of operations.
    */
   private relateTimes(): void {
     const { graph } = this;

@@ -4,11 +4,11 @@ import type { Logged } from './member-log.ts';
 
 interface Primary {
   readonly sid: number;
-  /** Its proposals, in order. */
+  /** The proposals of this primary (established leader), in order. */
   readonly proposed: Logged[];
 }
 
-/** Records what primaries propose at the moment they do, not when others receive it. */
+/** Records the proposals of primaries (established leaders) when they are made, not when others receive them. */
 export class Broadcasts {
   private readonly judge: Judge;
   private readonly primaries = new Map<number, Primary>();

@@ -74,8 +74,8 @@ export class CommittedLog {
   }
 
   /**
-   * Call when a member serves in `epoch` with its tree at `applied`. `order` lists what it applied while
-   * serving.
+   * Records what a member serving in `epoch` has delivered: everything up to the zxid `applied`. `order` lists the
+   * zxids that it applied while serving.
    */
   delivered(sid: number, epoch: number, applied: Zxid, order: readonly Zxid[]): void {
     const log = this.log(sid);
@@ -93,7 +93,7 @@ export class CommittedLog {
     this.compare(sid, epoch, log, applied);
   }
 
-  /** Call when a received tree has replaced the member's own. */
+  /** Call when a snapshot from the leader has replaced the member's own tree. */
   replaced(sid: number, zxid: Zxid): void {
     this.judge.looked('I14');
     const log = this.log(sid);
@@ -112,13 +112,13 @@ export class CommittedLog {
   }
 
   /**
-   * Checks a member that restarts with an epoch on disk. The epoch is stored after the history with which it
-   * started, because it can win an election against members that have more transactions.
+   * Checks a member that restarts with an epoch on disk. It must have the history with which that epoch started,
+   * because the epoch lets it win an election against members that have more transactions.
    *
-   * If nobody came to lead the epoch, part of the history may be missing: 1. The epoch started with the
-   * history of its intended leader, which includes everything committed until then. 2. A later leader may
-   * still commit other proposals.
-   * 3. A quorum has stored the epoch of that later leader and no longer elects anyone because of this one.
+   * If the epoch never had an established leader, entries first committed in a later epoch may be missing:
+   * 1. The epoch started with the history of its intended leader, which includes everything committed until then.
+   * 2. A later leader may still commit other proposals.
+   * 3. A quorum has then stored that leader's epoch, so the older epoch cannot win an election.
    */
   mayLead(sid: number, epoch: number, wasLed: boolean): void {
     const newest = wasLed ? Number.POSITIVE_INFINITY : epoch;
@@ -126,8 +126,8 @@ export class CommittedLog {
   }
 
   /**
-   * Checks that the member has the whole history. Entries first delivered in an epoch after `newest` may be
-   * missing.
+   * Checks that the member's log has all committed entries of the epochs before `epoch` (I13). Entries first delivered
+   * in an epoch after `newest` may be missing.
    */
   private checkComplete(sid: number, epoch: number, newest: number, how: string): void {
     const log = this.log(sid);
@@ -197,7 +197,7 @@ export class CommittedLog {
     }
   }
 
-  /** Compares the log with the history, starting where the last comparison ended. */
+  /** Compares a member's log with the committed history, starting where the last comparison ended. */
   private compare(sid: number, epoch: number, log: MemberLog, applied: Zxid): void {
     const { history, deliveredIn } = this;
     let place = placeAfter(history, log.compared);

@@ -27,11 +27,11 @@ export function readRecords(records: Uint8Array): Logged[] {
 /** The log of one member, by zxid, with how much of it was compared with the agreed history. */
 export class MemberLog {
   readonly entries: Logged[] = [];
-  /** Received trees, by zxid. After each of them the log may have a gap or uncommitted entries. */
+  /** Zxids of the snapshots received from leaders. After each, the log may have a gap or uncommitted entries. */
   private readonly bases: Zxid[] = [];
   /**
-   * Log entries after the newest received tree that are not truncated yet. A restart before the truncation
-   * finds them.
+   * Log entries after the newest received snapshot that are not truncated yet. If the member restarts before the
+   * truncation, it finds them on disk.
    */
   private excess: readonly Logged[] = [];
   /** Last zxid up to which the log equals the agreed history. */
@@ -39,7 +39,7 @@ export class MemberLog {
   /** Last delivered zxid while the member serves; null otherwise. */
   delivered: Zxid | null = null;
 
-  /** Zxid of the last received tree. */
+  /** Zxid of the last snapshot received from a leader. */
   get base(): Zxid {
     return this.bases.at(-1) ?? (0 as Zxid);
   }
@@ -48,9 +48,7 @@ export class MemberLog {
     return Math.max(this.base, this.entries.at(-1)?.zxid ?? 0) as Zxid;
   }
 
-  /**
-   * Appends an entry. Returns false if it is not after all others; it then replaces those that contradict it.
-   */
+  /** Appends an entry. If its zxid is not the highest, first drops the entries from that zxid on, and returns false. */
   append(logged: Logged): boolean {
     const isNext = logged.zxid > (this.entries.at(-1)?.zxid ?? 0);
     if (!isNext) this.entries.length = this.after((logged.zxid - 1) as Zxid);
@@ -67,8 +65,8 @@ export class MemberLog {
   }
 
   /**
-   * Resets the log to what a restart found after a tree at `tree`. Ordered writes may not have reached the
-   * disk.
+   * Resets the log to what a restart recovered: a snapshot at `tree` and entries up to `lastZxid`. Writes that the
+   * member had requested may not have reached the disk.
    */
   recovered(lastZxid: Zxid, tree: Zxid): void {
     this.entries.push(...this.excess);
@@ -77,7 +75,7 @@ export class MemberLog {
   }
 
   replaced(zxid: Zxid): void {
-    // Entries after the tree no longer belong to the member's history. They may be logged again.
+    // Entries after the received snapshot no longer belong to the member's history. They may be logged again.
     this.excess = this.entries.splice(this.after(zxid));
     this.bases.push(zxid);
     this.compared = zxid;

@@ -9,7 +9,7 @@ export interface Packet {
   readonly end: number;
 }
 
-/** Follows a snapshot: a string of ten characters. */
+/** The marker that a leader sends after a snapshot: the string "BenWasHere" with its length prefix. */
 const SIGNATURE = [0, 0, 0, 10, ...new TextEncoder().encode('BenWasHere')];
 
 /**

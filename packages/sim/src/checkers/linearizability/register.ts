@@ -108,7 +108,7 @@ function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
   return byPath;
 }
 
-/** False for calls that tell nothing: reads without a reply, and answers that the session has expired. */
+/** False for calls that say nothing about a register, such as unanswered reads and session errors. */
 function mattersTo(call: Call, reply: Outcome | null): boolean {
   if (ELSE.has(call.type)) return false;
   if (reply !== null) return reply.err !== ErrorCode.sessionExpired && reply.err !== ErrorCode.sessionMoved;

@@ -2,11 +2,11 @@ import { type RegisterOperation, type RegisterState, step } from './register.ts'
 
 export type Verdict = 'linearizable' | 'violation' | 'timeout';
 
-/** Start or end of an operation, in a linked list. Placing an operation removes both. */
+/** Start or end of an operation, in a linked list. Both are unlinked when the search linearizes the operation. */
 interface Mark {
   readonly operation: RegisterOperation;
   readonly index: number;
-  /** End of this operation, for a start. Null for an end, and for a start without one. */
+  /** The matching end mark of a start mark. Null in end marks, and if the operation never returned. */
   end: Mark | null;
   readonly isStart: boolean;
   previous: Mark | null;
@@ -45,7 +45,7 @@ export function search(history: readonly RegisterOperation[], stepsMax: number):
       continue;
     }
     if (mark !== null && !mark.isStart) {
-      // None of the remaining answered operations can come before this end.
+      // No remaining answered operation fits before this end mark, so try those with an unknown result.
       mark = unknown.next;
       if (mark !== null) continue;
     }
@@ -64,7 +64,7 @@ function isAnswered(operation: RegisterOperation): boolean {
   return Number.isFinite(operation.returnedUs);
 }
 
-/** True if an operation with an unknown result was invoked before the next remaining end. */
+/** True if `mark`'s operation, whose result is unknown, was invoked before the first remaining operation returned. */
 function mayHaveBegun(mark: Mark, head: Mark): boolean {
   for (let each = head.next; each !== null; each = each.next) {
     if (!each.isStart) return mark.operation.invokedUs <= each.operation.returnedUs;

@@ -7,7 +7,7 @@ const NOBODY = 0n as SessionId;
 /** A znode in its simplest form. */
 export interface ReferenceNode {
   value: string;
-  /** The only client with access, or null for all. */
+  /** The only client that the znode's ACL allows; null if it is open to all. */
   ownedBy: number | null;
   aversion: number;
   readonly isContainer: boolean;
@@ -29,11 +29,11 @@ export interface ReferenceNode {
 export interface Change {
   readonly type: 'created' | 'deleted' | 'dataChanged';
   readonly path: string;
-  /** The only client that may get the event, or null for all. */
+  /** The only client that the znode's ACL allows to get the watch event; null if all may. */
   readonly ownedBy: number | null;
 }
 
-/** The znodes in the simplest possible form: a map instead of the engine's arrays and arenas. */
+/** Reference model of the znode tree: a plain map instead of the engine's arrays and arenas. */
 export class ReferenceTree {
   readonly nodes = new Map<string, ReferenceNode>();
   readonly sessions = new Map<SessionId, Set<string>>();

@@ -4,7 +4,7 @@ import { type Change, parentOf } from '../reference/reference-tree.ts';
 export interface Effect {
   readonly zxid: Zxid;
   readonly type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';
-  /** The only client that may get the event, or null for all. */
+  /** The only client that the znode's ACL allows to get the watch event; null if all may. */
   readonly ownedBy: number | null;
 }
 
@@ -13,7 +13,7 @@ export interface Told {
   readonly zxid: Zxid;
   readonly type: EventType;
   readonly path: string;
-  /** See Effect. */
+  /** The only client that the znode's ACL allows to get the watch event; null if all may. */
   readonly ownedBy: number | null;
 }
 
@@ -34,7 +34,7 @@ export class Effects {
       push(this.data, path, { zxid, type, ownedBy });
       this.all.push({ zxid, type: EVENTS[type], path, ownedBy });
       if (type === 'dataChanged') continue;
-      // Parents are readable by every client.
+      // Any client may get the parent's event, because the workload's parent nodes are readable by all.
       const parent = parentOf(path) || '/';
       push(this.children, parent, { zxid, type: 'childrenChanged', ownedBy: null });
       this.all.push({ zxid, type: EventType.nodeChildrenChanged, path: parent, ownedBy: null });

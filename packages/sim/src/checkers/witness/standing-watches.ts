@@ -5,7 +5,7 @@ import type { Effects, Told } from './effects.ts';
 interface Standing {
   readonly path: string;
   readonly isRecursive: boolean;
-  /** Zxid at which it was set or restored on the current connection; null between connections. */
+  /** Zxid at which the watch was set or restored on the current connection; null while disconnected. */
   since: Zxid | null;
 }
 

@@ -36,7 +36,7 @@ export function checkSyncedReads(operations: readonly Operation[], judge: Judge)
   }
 }
 
-/** Most requests between a sync and a read that are still combined. */
+/** A read is combined with a sync only if it follows within this many requests. */
 const NEAR = 8;
 
 /** Combines each read with the sync before it, as one operation that starts when the sync was requested. */

@@ -8,17 +8,17 @@ import { StandingWatches } from './standing-watches.ts';
 interface Armed {
   readonly kind: 'data' | 'children';
   readonly path: string;
-  /** True if it was set while the znode did not exist. */
+  /** True if the watch was set while the znode did not exist. */
   readonly isExists: boolean;
-  /** Effects up to this zxid do not count. */
+  /** The watch reports only changes after this zxid. */
   since: Zxid;
-  /** The first effect that it must report. */
+  /** The first change that the watch must report; null if there is none. */
   due: Effect | null;
-  /** True if it was set or restored on the current connection. */
+  /** True if the watch was set or restored on the current connection. */
   isCurrent: boolean;
   /**
-   * True if it may have fired for a change that the client cannot see, so that the client does not know
-   * whether it still exists.
+   * True if the watch may have fired for a change that the client cannot see, so that the client does not know whether
+   * it is still set.
    */
   isVague: boolean;
 }

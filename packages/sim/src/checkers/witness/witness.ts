@@ -28,7 +28,7 @@ export interface Sighting {
 
 export interface Testimony {
   readonly operations: readonly Operation[];
-  /** The surviving log, by zxid. */
+  /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly Sighting[];
   readonly judge: Judge;
@@ -87,7 +87,7 @@ class Witness {
     return this.effects;
   }
 
-  /** Checks all observations of the state before the next transaction. */
+  /** Compares the unchecked reads and members' tree hashes up to `zxid` with the reference tree. */
   private checkStateUpTo(zxid: number): void {
     for (let each = this.reads[this.nextRead]; each !== undefined; each = this.reads[this.nextRead]) {
       if (zxidOf(each) > zxid) break;
@@ -150,7 +150,7 @@ class Witness {
     this.write(operation, operation.call, { header, body, digest: null });
   }
 
-  /** True for a request to change the members, which comes from a session without other requests. */
+  /** True for a transaction of the simulated administrator: a reconfig or error in a session that no client used. */
   private isOfOperator(session: SessionId, type: number): boolean {
     const mayBe = type === OpCode.reconfig || type === OpCode.error;
     return mayBe && !this.testimony.operations.some((each) => each.session === session);
@@ -178,8 +178,8 @@ class Witness {
   }
 
   /**
-   * Checks a delete by the sweep. It may only remove an empty node that is a TTL node or a container that had
-   * children.
+   * Checks a delete by the server's periodic cleanup. It may only remove a childless node that is a TTL node or a
+   * container that once had children.
    */
   private sweep(path: string, zxid: Zxid): void {
     const node = this.tree.find(path);
