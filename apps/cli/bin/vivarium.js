@@ -1,7 +1,6 @@
 #!/usr/bin/env node
-// libuv reads the size of its thread pool once, before the first file is opened asynchronously, and Node loads
-// modules of the other kind that way: so this one file is CommonJS and sets it first. Four threads for each
-// member that may run in this process, and eight for everything else.
+// libuv reads its thread pool size once, at the first asynchronous file operation, and loading an ES module is one. So
+// this file is CommonJS and sets the size first: four threads per embedded member, and eight for everything else.
 const MEMBERS_MAX = 5;
 process.env.UV_THREADPOOL_SIZE ??= String(4 * MEMBERS_MAX + 8);
 
@@ -12,13 +11,13 @@ const root = join(__dirname, '..', '..', '..');
 const main = join(__dirname, '..', 'dist', 'main.js');
 const packed = join(__dirname, '..', 'dist', 'packed', 'main.js');
 
-/** When a file was written, ms; 0 for one that is not there. */
+/** Returns a file's mtime in ms; 0 if the file does not exist. */
 const writtenMs = (file) => (existsSync(file) ? statSync(file).mtimeMs : 0);
 
-/** The same program in few files, which starts sooner, unless something was compiled after it was packed. */
+/** Returns the entry point: the bundle, which starts faster, unless it is missing or older than the last build. */
 function newest() {
   const packedMs = writtenMs(packed);
-  // An installed package has nothing else.
+  // An installed package contains only the bundle.
   if (writtenMs(main) === 0) return packed;
   const isStale = (folder) =>
     readdirSync(join(root, folder)).some(

@@ -14,13 +14,14 @@ export function keptByNpm(
   const kept = names.flatMap((name) => {
     const value = env[`npm_config_${name.replaceAll('-', '_')}`];
     if (value === undefined) return [];
-    // npm reads `--no-demo` as a negative "demo", and an option before a separate value as a flag.
+    // npm sets the variable to "" for `--no-demo`, and to "true" for `--port 8080`, which it parses as a flag.
     if (value === '') return [`--no-${name}`];
     return [value === 'true' ? `--${name}` : `--${name}=${value}`];
   });
   if (kept.length === 0) return null;
   const command = script === 'start' ? 'npm start' : `npm run ${script}`;
-  // A value after a space arrives as an argument; with several options nobody knows to which it belongs.
+  // npm passes the 8080 of `--port 8080` on in `args`. With several options it is unknown which value belongs to which
+  // option, so suggest a placeholder.
   const meant = args.length > 0 && kept.length > 1 ? ['[options]'] : [...kept, ...args];
   return (
     `npm kept ${kept.join(' ')} for itself. Write "--" before the options of Vivarium: ` +

@@ -1,4 +1,4 @@
-/** Printed by `vivarium up --help`. It is apart from `up.ts`, which loads the web server. */
+/** Printed by `vivarium up --help`. Kept out of `up.ts`, so that printing it does not load the web server. */
 export const UP_HELP = `Usage: vivarium up [options]
 
 Starts an ensemble and its page on this machine, until Ctrl C. With --connect, only the page of running servers.

@@ -8,7 +8,7 @@ import { UsageError } from './usage-error.ts';
 
 const PORT_MAX = 65_535;
 const MEMBERS_MAX = 9;
-/** Longest duration of a clean stop, ms. */
+/** Timeout for a graceful shutdown, ms. */
 const STOP_MS = 10_000;
 
 /** Runs `vivarium up`: an ensemble in this process and its dashboard, until SIGTERM or SIGINT. */
@@ -20,16 +20,16 @@ export async function upCommand(args: readonly string[]): Promise<number> {
     process.once('SIGTERM', resolve);
     process.once('SIGINT', resolve);
   });
-  // With `vivarium up | head -2` the reader leaves early. The ensemble must keep running.
+  // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   const dashboard = await startDashboard({ ...options, print });
   if (parsed(args).open === true)
-    // The printed address works once, so the browser gets its own.
+    // The printed URL is single-use, so create another one for the browser.
     openPage(dashboard.newUrl(), (program) =>
       print(`--open: ${program} opened no browser; use the address above`),
     );
   await told;
-  // End the process even if something still keeps it alive: directories are recovered as after a crash.
+  // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
   let code = 1;
   setTimeout(() => process.exit(code), STOP_MS).unref();
   await dashboard.close();
@@ -37,7 +37,7 @@ export async function upCommand(args: readonly string[]): Promise<number> {
   return code;
 }
 
-/** Prints a line, with a bold address at a terminal. */
+/** Prints a line. At a terminal, a URL in the line is shown in bold. */
 function print(line: string): void {
   const isPlain = !process.stdout.isTTY || process.env.NO_COLOR !== undefined;
   process.stdout.write(`${isPlain ? line : line.replace(/http:\S+$/, '\u001b[1m$&\u001b[22m')}\n`);
@@ -130,8 +130,8 @@ function checkConnect(
 }
 
 /**
- * Returns the size of the ensemble. If only one number is given, the other gets its usual value: a single member has no
- * observers.
+ * Returns the ensemble size from `--members` and `--observers`. If only one is given, the other defaults to 3 members
+ * or 1 observer (no observer for a single member).
  */
 function sizeOf(members: string | undefined, observers: string | undefined): Pick<DashboardOptions, 'size'> {
   if (members === undefined && observers === undefined) return {};

@@ -109,7 +109,7 @@ it.each([
   expect(() => parseUpArguments(['--set', pair])).toThrow(message);
 });
 
-/** Matches the whole output of a start. If the members start slowly, the address of the page comes before it too. */
+/** Matches the startup output. If the members start slowly, an extra line with the dashboard's URL precedes it. */
 const STARTED = /^ZooKeeper clients connect to 127\.0\.0\.1:\d+.*\n(?:A demo .*\n)?Vivarium is at .*\n/m;
 
 it('vivarium up prints the address of the page last, and exits cleanly on a signal', async () => {
@@ -193,7 +193,7 @@ it('vivarium up continues when nobody reads its output', async () => {
   }
   child.stdout.destroy();
   const url = new URL(/http:\S+/.exec(text)?.[0] ?? '');
-  // Opening a used address makes the process print a new one.
+  // Opening an already used sign-in URL makes the process print a new one.
   expect((await fetch(url)).status).toBe(200);
   for (let turn = 0; turn < 3; turn += 1) expect((await fetch(url)).status).toBe(401);
   expect((await fetch(`${url.origin}/healthz`)).status).toBe(200);

@@ -10,8 +10,8 @@ declare module 'fastify' {
 }
 
 /**
- * Answers requests whose route takes longer than its `handlerTimeout`, or than `otherwiseMs` without one. Fastify's own
- * timer ends when the body of a request has arrived, so it never ends a POST (fastify/fastify#6725).
+ * Sends a timeout error if a route takes longer than its `handlerTimeout` (default: `otherwiseMs`). Fastify's own timer
+ * stops once the request body has arrived, so it never times out a POST (fastify/fastify#6725).
  */
 export function limitAnswers(app: FastifyInstance, otherwiseMs: number): void {
   const timers = new WeakMap<FastifyRequest, NodeJS.Timeout>();

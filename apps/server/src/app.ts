@@ -56,7 +56,7 @@ export const home =
     if (deps.login !== null) await app.register(signInRoutes(deps, deps.login));
   };
 
-/** Errors and checks of all requests. */
+/** Installs the error handlers, access checks and cache headers that apply to all requests. */
 function prepare(app: FastifyInstance, deps: ServerDeps, ensemble: string | null = null): void {
   app.setErrorHandler((error: FastifyError, request, reply) => {
     const known = ofFastify(error) ?? asFaultError(error);
@@ -75,7 +75,7 @@ function prepare(app: FastifyInstance, deps: ServerDeps, ensemble: string | null
   });
 }
 
-/** Status of requests that were refused because of who sent them, or how. */
+/** HTTP statuses of requests refused by authentication, access or rate checks. These are logged for operators. */
 const REFUSALS: readonly number[] = [401, 403, 421, 429];
 
 function tellRefusal(
@@ -84,7 +84,7 @@ function tellRefusal(
   { status, fault: { code } }: FaultError,
 ): void {
   const { method, ip, principal } = request;
-  // A query may hold tokens and paths of znodes.
+  // Do not log the query string, which may contain tokens and znode paths.
   const path = request.url.split('?', 1)[0] ?? '';
   deps.tell('refused', { code, status, method, path, who: principal.person?.id ?? principal.who, ip });
 }

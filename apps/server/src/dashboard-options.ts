@@ -41,20 +41,20 @@ export interface DashboardOptions {
   /** Audit logs of running servers (`audit.enable=true`), which name the addresses of their clients. */
   readonly zookeeperAudit?: readonly string[];
   /**
-   * HTTP port at which running servers are asked for what they refuse over the client port; only the hosts of `connect`
-   * are asked. 0 switches this off. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.
+   * HTTP port to query when an external server refuses a four-letter command; only the hosts in `connect` are queried.
+   * 0 disables this fallback. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.
    */
   readonly adminPort?: number;
   /** Demo that runs on embedded members; `true` is the small one. Default: off. */
   readonly demo?: boolean | DemoSize;
   /**
-   * Name under which the state of the ensemble from `connect` is stored. If missing, the ensemble is
-   * recognized.
+   * Name under which the state of the `connect` ensemble is stored. If missing, the stored state is found by the
+   * ensemble's hosts and tree.
    */
   readonly name?: string;
   /**
-   * Safe mode that the page may tighten but not loosen. If missing, the page chooses; until then the mode is
-   * open for embedded members and review for others.
+   * Minimum safe mode (write protection): users may choose a stricter one only. If missing, they may choose any, and
+   * the default is `open` for embedded members and `review` for external ones.
    */
   readonly safeMode?: SafeMode;
   /** Writes at and below these paths must be confirmed, in addition to `/zookeeper`. */

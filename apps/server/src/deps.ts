@@ -33,20 +33,20 @@ import type { ZnodeReader } from './znodes/znode-reader.ts';
 import type { ZnodeWriter } from './znodes/znode-writer.ts';
 
 /**
- * Opens a state for an ensemble that replaced the known one. Returns a function that starts serving its page
- * instead of this one; call it after the request has been answered.
+ * Creates separate stored state for a different ensemble that now answers at the known addresses. Returns a function
+ * that switches the dashboard to that state; call it after the request has been answered.
  */
 export type Separate = (tree: TreeSight) => Promise<() => void>;
 
 /** Dependencies of the routes of the server itself. */
 export interface ServerDeps extends Omit<Shared, 'may'> {
-  /** Decides about the ensemble of the request; about the server itself if the request names none. */
+  /** Checks a right on the request's ensemble, or on the server itself if the request names none. */
   readonly may: MayHere;
 }
 
 /** Dependencies of the routes that concern no single ensemble. */
 export interface HomeDeps extends ServerDeps {
-  /** In the order of their start. */
+  /** Returns the served ensembles, in the order in which they were started. */
   readonly ensembles: () => readonly { readonly name: string; readonly deps: Deps }[];
   /** The ensembles that were added on the page; null if all come from a configuration file. */
   readonly added: () => AddedEnsembles | null;
@@ -54,9 +54,9 @@ export interface HomeDeps extends ServerDeps {
 
 /** Everything that the routes of an ensemble need. Tests pass their own. */
 export interface Deps extends ServerDeps {
-  /** Name in addresses and folders. It never changes. */
+  /** Name of the ensemble in URLs and folder names. It never changes. */
   readonly name: string;
-  /** Its part in the list of all ensembles. */
+  /** Provides this ensemble's entry in the list of all ensembles. */
   readonly summary: EnsembleSummary;
   readonly hub: Hub;
   /** Counts the requests to this ensemble. */
@@ -70,11 +70,11 @@ export interface Deps extends ServerDeps {
   readonly writer: ZnodeWriter;
   /** Routes must send every write to the ensemble through this. */
   readonly writes: GuardedWrites;
-  /** Demands of the configuration file as it is now. */
+  /** Returns the current restrictions from the configuration file. */
   readonly rules: () => EnsembleRules;
   readonly undo: UndoStore;
   readonly jobs: JobDesk;
-  /** Second persons for writes to whole subtrees. */
+  /** Approval by a second person for writes to whole subtrees. */
   readonly approvals: Approvals;
   readonly uploads: Uploads;
   readonly sessions: SessionBook;
@@ -94,7 +94,7 @@ export interface Deps extends ServerDeps {
   readonly clients: EnsembleClients;
   /** The name of the connection in audit records. */
   readonly connection: string;
-  /** Null if no other ensemble can replace the known one. */
+  /** Handles a different ensemble appearing at this one's addresses; null if that cannot happen. */
   readonly separate: Separate | null;
   /** Returns the disk space that the data folder occupies. */
   readonly storage: () => Promise<StorageView>;

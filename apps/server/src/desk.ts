@@ -23,7 +23,7 @@ import { missingFrom } from './state/elsewhere.ts';
 import type { EnsembleState } from './state/ensemble-state.ts';
 import { ZnodeWriter } from './znodes/znode-writer.ts';
 
-/** Jobs that show or copy values. */
+/** Kinds of jobs that show or copy znode data. */
 const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
 
 export interface DeskOptions {
@@ -35,8 +35,8 @@ export interface DeskOptions {
   readonly describe?: (name: string) => string;
   readonly watched: WatchedEnsemble;
   /**
-   * Safe mode that the page may tighten but not loosen. If missing, the page chooses; until then the mode is
-   * open for the embedded ensemble and review for others.
+   * Minimum safe mode (write protection): users may choose a stricter one only. If missing, they may choose any, and
+   * the default is `open` for the embedded ensemble and `review` for external ones.
    */
   readonly safeMode?: Mode;
   /** Paths that are always protected, in addition to `/zookeeper`. */
@@ -158,19 +158,19 @@ export async function openDesk(options: DeskOptions): Promise<Desk> {
   };
 }
 
-/** Records that a job will show or copy masked values, whose author may see them. */
+/** Writes an audit record if a job will show or copy masked values and its author may reveal them. */
 async function recordReading(options: DeskOptions, { spec }: Job): Promise<void> {
   const { kind, path, author } = spec;
   const isLook = READING_KINDS.includes(kind) && options.rules().hidesBelow(path);
   if (isLook && options.may(author, 'reveal')) await recordLook(options, path, author);
 }
 
-/** Returns the digest logins of the connection as ACLs name them. The servers would not tell their hashes. */
+/** Returns the ACL ids of the connection's digest logins, computed locally because servers do not report hashes. */
 function digestsOf({ clients }: EnsembleWatch): { scheme: string; id: string }[] {
   try {
     return clients.digestIds.map((id) => ({ scheme: 'digest', id }));
   } catch {
-    // Without its secret the connection reports the reason itself.
+    // Ignore an unreadable secret here, because the connection reports that error itself.
     return [];
   }
 }

@@ -13,7 +13,7 @@ export class FaultError extends Error {
   }
 }
 
-/** Details of a fault: the current node, or a name. */
+/** Optional details of an error response: the znode's current state, or the name of what the error is about. */
 export interface FaultFacts {
   readonly current?: NodeView;
   readonly about?: string;
@@ -111,12 +111,12 @@ const PASSING = [
   'NOTREADONLY',
 ];
 
-/** Whether an error may pass by itself: no connection, no quorum. */
+/** Whether an error is temporary, such as a lost connection or quorum. */
 export function isPassing(error: unknown): boolean {
   return error instanceof ZooKeeperError && PASSING.includes(error.codeName);
 }
 
-/** Converts any error to a fault. Unknown errors are faults of this program, and their text is not shown. */
+/** Converts any error to a `FaultError`. Unknown errors count as internal bugs, and their message is not shown. */
 export function asFaultError(error: unknown): FaultError {
   if (error instanceof FaultError) return error;
   if (error instanceof ZooKeeperError) return ofZooKeeper(error);

@@ -4,7 +4,7 @@ import type { Static, TSchema } from 'typebox';
 type Check = (value: unknown) => unknown;
 type Compile = (route: { readonly schema: unknown }) => Check;
 
-/** Coercing or removing values would accept what the contract does not allow. */
+/** Ajv options that disable coercion and removal of values, so that input violating the API schema is rejected. */
 export const STRICT = { coerceTypes: false, removeAdditional: false, useDefaults: false } as const;
 
 const checks = new WeakMap<TSchema, Check>();

@@ -62,11 +62,11 @@ export function openApi(routes: readonly DeclaredRoute[]): object {
     components: {
       schemas: { Fault: fault, PageMessage: pageMessage, ServerMessage: serverMessage },
       securitySchemes: {
-        /** Sufficient for programs, whose GET /enter has no Sec-Fetch-Dest header. */
+        /** Session cookie. It alone is enough for programs, recognised by a GET /enter without Sec-Fetch-Dest. */
         session: { type: 'apiKey', in: 'cookie', name: 'vivarium-<port>' },
-        /** Required with the cookie of a browser's session. */
+        /** Header that browsers must send in addition to the session cookie. */
         key: { type: 'apiKey', in: 'header', name: KEY_HEADER },
-        /** Of a program, from `vivarium token add`. */
+        /** Bearer token for programs, created by `vivarium token add`. */
         token: { type: 'http', scheme: 'bearer' },
       },
     },

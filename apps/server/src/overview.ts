@@ -32,7 +32,7 @@ export async function openOverview(ports: OverviewPorts): Promise<Overview> {
     hub,
     members,
     dir: state.dir,
-    // Applications change their own configurations all the time, such as Solr the state of a collection.
+    // Skip configurations inside applications: they change constantly, like a collection's state in Solr.
     recipes: () =>
       recipes
         .latestBelow('/')

@@ -12,7 +12,7 @@ import type { SessionSources } from './sessions/session-sources.ts';
 import type { EnsembleState } from './state/ensemble-state.ts';
 import type { LargestNodesList } from './znodes/largest-nodes.ts';
 
-/** Ports of the records of an ensemble: activity, states of the past, metrics and alerts. */
+/** Dependencies of the services that record an ensemble: activity log, past trees, metrics and alerts. */
 export interface RecordPorts {
   readonly watch: EnsembleWatch;
   /** Elections, lost quorums and members that stop and return. */
@@ -41,7 +41,7 @@ export interface RecordPorts {
   readonly log: (text: string) => void;
 }
 
-/** Ports of the activity, which also lists the problems that alerts report. */
+/** Dependencies of the activity log, which also lists the problems that alerts report. */
 export interface ActivityPorts extends RecordPorts {
   readonly onAlert: Alerts['onAlert'];
 }

@@ -4,7 +4,7 @@ import { openPast, type Past } from './past/open-past.ts';
 import type { ActivityPorts, RecordPorts } from './record-ports.ts';
 import { openSeries, type Series } from './series/open-series.ts';
 
-/** Records of one ensemble. */
+/** The services that record one ensemble over time. */
 export interface Records {
   readonly activity: Activity;
   readonly past: Past;
@@ -28,7 +28,7 @@ export async function openRecords(ports: RecordPorts): Promise<Records> {
     series,
     alerts,
     async close() {
-      // It still reports what the activity records.
+      // Close this before `activity`, which must still record the events that closing flushes.
       ports.members.close();
       await past.close();
       await activity.close();

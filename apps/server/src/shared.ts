@@ -21,15 +21,15 @@ export interface Shared {
   readonly wallMs: () => number;
   readonly secrets: Secrets;
   readonly may: May;
-  /** Null for a dashboard for one person, whose printed address gives all rights. */
+  /** Team configuration; null for a single-user dashboard, whose printed sign-in URL grants all rights. */
   readonly team: TeamSettings | null;
-  /** The ways to sign in; null like `team`. */
+  /** The sign-in methods; null for a single-user dashboard. */
   readonly login: TeamLogin | null;
-  /** People who have signed in; null like `team`. */
+  /** People who have signed in; null for a single-user dashboard. */
   readonly people: People | null;
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
-  /** Prints a new address for the person who runs the server, after somebody tried a used one. */
+  /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
   /** Routes of the server itself, for the OpenAPI document of each ensemble. Filled at the start. */
   readonly serverRoutes: DeclaredRoute[];
@@ -37,7 +37,7 @@ export interface Shared {
   readonly webRoot: string | null;
   /** Logs errors of this program. */
   readonly log: (text: string) => void;
-  /** Reports what operators follow: signing in, refusals, changes of the configuration. */
+  /** Logs events for operators: sign-ins, refused requests and configuration changes. */
   readonly tell: Tell;
 }
 

@@ -17,7 +17,7 @@ import { refuseNewer } from './state/refuse-newer.ts';
 const DEFAULT_PORT = 8080;
 const DEFAULT_DATA_DIR = '.vivarium';
 const PORTS_TRIED = 100;
-/** If the members need longer to start, the page's address is printed before they have, ms. */
+/** If the members take longer than this to start, the page's URL is printed without waiting for them, ms. */
 const SLOW_START_MS = 3_000;
 
 export interface Dashboard extends Pick<Serving, 'url' | 'port' | 'newUrl' | 'close'> {
@@ -26,9 +26,8 @@ export interface Dashboard extends Pick<Serving, 'url' | 'port' | 'newUrl' | 'cl
 }
 
 /**
- * Starts the members and serves their page until `close`. Prints the address, whose token works once, as the last line.
- * If the members start slowly, it is printed before too, because the page shows how they start.
- *
+ * Starts the members and serves their dashboard until `close`. Prints the single-use sign-in URL as the last line. If
+ * the members start slowly, a URL is printed earlier too, because the page shows their progress.
  * @throws StartError and other errors with a message for the operator; TypeError for an unreadable `connect`
  */
 export async function startDashboard(options: DashboardOptions = {}): Promise<Dashboard> {
@@ -68,7 +67,7 @@ async function startIn(
   options: DashboardOptions & { readonly alerts?: DeclaredAlerts },
 ): Promise<Dashboard> {
   const print = options.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
-  // The log of the members is stored beside their data, because the user does not wait for it.
+  // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log, close: closeLog } = openServerLog(dataDir);
   const server = await DashboardServer.open({ dataDir, log, print });
   let ensemble: EmbeddedEnsemble | null = null;
@@ -110,7 +109,10 @@ async function startIn(
   }
 }
 
-/** Returns functions that release the client ports of the members, which other programs cannot take until then. */
+/**
+ * Registers the members' client ports, so that clients in this process never talk to another program that takes one
+ * over. Returns the functions that unregister them.
+ */
 function claimsOf(ensemble: EmbeddedEnsemble): (() => void)[] {
   return ensemble.members.map(({ clientPort }) => claimPort(clientPort, () => ensemble.holds(clientPort)));
 }
@@ -119,7 +121,7 @@ function connectStringOf(ensemble: EmbeddedEnsemble | null): string {
   return (ensemble?.members ?? []).map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
 }
 
-/** Returns what a user should know after the start. */
+/** Returns the notes to print after startup: ignored settings, or which demo is running. */
 function remarks(elsewhere: ConnectedEnsemble | null, { demo = false }: DashboardOptions): string[] {
   if (elsewhere !== null) {
     const { unused } = elsewhere;
@@ -178,7 +180,7 @@ async function openEmbedded(
   });
 }
 
-/** If the port is taken, it fails for a port given by the user; otherwise adds it to `taken` and tries the next one. */
+/** Listens on the requested port. If none was requested, tries ports from the default up; busy ones go in `taken`. */
 async function listen(
   server: DashboardServer,
   { port: asked, isPublishedOnLoopback = false }: DashboardOptions,

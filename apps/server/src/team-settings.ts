@@ -2,9 +2,9 @@ import type { DeclaredTeam } from '@vivarium/host';
 
 /** The configuration of a team. It is read again while the server runs. */
 export interface TeamSettings {
-  /** The last one without mistakes. */
+  /** Returns the last valid configuration. */
   readonly current: () => DeclaredTeam;
-  /** The mistake for which the present content is not used; null or missing without one. */
+  /** The error that keeps the file's current content from being applied; null or missing if it is valid. */
   readonly fault?: string | null;
   /** Calls the listener after each change. */
   readonly onChange: (listener: (team: DeclaredTeam) => void) => void;

@@ -1,10 +1,10 @@
 /** Longest time for answering a request, ms. */
 export const HANDLER_TIMEOUT_MS = 10_000;
-/** Uploads and downloads take as long as the other side needs. */
+/** Timeout for uploads and downloads, ms. It is long because their speed depends on the client. */
 export const TRANSFER_TIMEOUT_MS = 3_600_000;
 /**
- * Limits of connections, long enough for the slowest route. If a request to another route takes too long to arrive,
- * that route's own limit answers it.
+ * Timeouts of HTTP connections, long enough for the slowest route. On other routes, the route's own timeout ends a
+ * request that arrives too slowly.
  */
 export const CONNECTION_LIMITS = {
   connectionTimeout: TRANSFER_TIMEOUT_MS,

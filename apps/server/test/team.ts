@@ -17,7 +17,7 @@ export interface TeamServerOptions {
   readonly signIn?: Partial<DeclaredSignIn>;
   readonly access?: DeclaredTeam['access'];
   readonly trustedProxies?: readonly string[];
-  /** Path below the host. */
+  /** Base path of the server's public URL. */
   readonly path?: string;
 }
 

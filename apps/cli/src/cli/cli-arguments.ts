@@ -1,11 +1,11 @@
 import { UsageError } from '../usage-error.ts';
 
 export interface CliArguments {
-  /** Null if `connectConfig` names the servers. */
+  /** Connect string from `-server`; null if `connectConfig` names the servers. */
   readonly server: string | null;
   /** YAML file that declares an ensemble, with its login and TLS settings. */
   readonly connectConfig: string | null;
-  /** Name of the ensemble in that file; null if it has only one. */
+  /** Name of the ensemble in the `connectConfig` file; null if the file declares only one. */
   readonly ensemble: string | null;
   /** Session timeout. `vivarium cli` also waits this long for its session. */
   readonly timeoutMs: number;
@@ -68,7 +68,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '--connect-config') connectConfig = value(word);
     else if (word === '--ensemble') ensemble = value(word);
     else if (word === '--json') isJson = true;
-    // Accepted without effect: it always waits for the connection.
+    // `-waitforconnection` is accepted and ignored, because this shell always waits for the connection.
     else if (word !== '-waitforconnection') throw new UsageError(`there is no option ${word}\n${CLI_USAGE}`);
   }
   if (connectConfig !== null && server !== null)

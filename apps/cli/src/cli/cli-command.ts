@@ -28,7 +28,7 @@ export async function cliCommand(args: readonly string[]): Promise<number> {
   }
 }
 
-/** How often to check for a reason to print while waiting for a session. */
+/** Interval at which to check for connection errors to print while waiting for a session. */
 const CAUSE_EVERY_MS = 2_000;
 
 class CliSession {
@@ -103,7 +103,7 @@ class CliSession {
     process.stderr.write(`The chroot ${chroot} does not exist there. "create /" makes it.\n`);
   }
 
-  /** A node that may not be read exists: "addauth" may give access to it. */
+  /** Whether a znode exists. NOAUTH counts as existing, because a later `addauth` may grant access. */
   async #exists(path: string): Promise<boolean> {
     try {
       return (await this.#shell.zk.exists(path)) !== null;

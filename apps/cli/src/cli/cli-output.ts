@@ -9,7 +9,7 @@ export interface CliOutput {
   say(text: string): void;
 }
 
-/** Uses both streams like zkCli.sh. At a terminal it also explains refusals and suggests what to try. */
+/** Writes to stdout and stderr like zkCli.sh. At a terminal it also explains errors and suggests what to try. */
 export const textOutput: CliOutput = {
   print: (line) => void process[line.stream === 'out' ? 'stdout' : 'stderr'].write(`${lineText(line)}\n`),
   event: () => undefined,
@@ -20,7 +20,7 @@ export const textOutput: CliOutput = {
   say: (text) => void process.stdout.write(`${text}\n`),
 };
 
-/** Returns `NONODE: There is no such node. …`; null if the server refused nothing. */
+/** Formats a command's error code with its explanation, as in `NONODE: There is no such node. …`; null if none. */
 export function adviceLine({ code, meaning }: Pick<Outcome, 'code' | 'meaning'>): string | null {
   return code === null || meaning === null ? null : `${code}: ${meaning}`;
 }

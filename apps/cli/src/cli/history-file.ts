@@ -24,7 +24,7 @@ export class HistoryFile {
     return new HistoryFile(path, lines);
   }
 
-  /** In the order that readline expects. */
+  /** The history lines, newest first, as readline expects them. */
   get newestFirst(): string[] {
     return this.#lines.slice(-LINES_KEPT).reverse();
   }

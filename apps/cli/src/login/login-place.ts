@@ -10,11 +10,11 @@ export const PLACE_OPTIONS = { config: { type: 'string' }, data: { type: 'string
 
 export interface LoginPlace {
   readonly dataDir: string;
-  /** Address of the page; null if only the folder is known. */
+  /** Public URL of the dashboard; null if only the data folder is known. */
   readonly publicUrl: URL | null;
 }
 
-/** Returns the folder of the server whose accounts are meant. @throws UsageError, ConfigError */
+/** Returns the server's data folder, from `--data` or the configuration file. @throws UsageError, ConfigError */
 export async function loginPlace({
   config,
   data,
@@ -31,7 +31,7 @@ export async function loginPlace({
   return { dataDir: server.dataDir, publicUrl: server.publicUrl };
 }
 
-/** Parses arguments. @throws UsageError instead of the errors of `parse` */
+/** Runs an argument parser. @throws UsageError with the message of any error that `parse` throws */
 export function parsed<T>(parse: () => T): T {
   try {
     return parse();

@@ -32,7 +32,7 @@ export async function startInBackground(place: ServerPlace): Promise<number> {
   const output = openSync(place.outputFile, 'w');
   const child = spawn(process.execPath, [launcher, 'server', 'start-foreground', place.config], {
     detached: true,
-    // The server reports over this channel that it serves. It is closed before this process ends.
+    // The child reports over the IPC channel that it is serving. The channel is closed before this process exits.
     stdio: ['ignore', output, output, 'ipc'],
     env: place.env as NodeJS.ProcessEnv,
   });

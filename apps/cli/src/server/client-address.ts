@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Address that `status` asks. */
+/** Client address of the server that `vivarium server status` queries. */
 export interface ClientAddress {
   readonly host: string;
   readonly port: number;
   readonly secure: boolean;
 }
 
-/** The address found, and the lines that Apache's script prints while it searches. */
+/** Result of `findClientAddress`: the address, and the lines that zkServer.sh prints during the same search. */
 export interface Search {
   readonly lines: readonly string[];
   readonly found: ClientAddress | null;

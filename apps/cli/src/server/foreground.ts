@@ -15,7 +15,7 @@ export async function runInForeground({ config, env }: ServerPlace): Promise<num
     process.once('SIGINT', () => resolve(null));
   });
   const server = await startServer(zooConfig, { logger });
-  // Connected only if `start` waits for this message. It may have stopped waiting, which is no error here.
+  // The IPC channel exists only if `start` spawned this process. Ignore send errors: `start` may have exited.
   if (process.connected) process.send?.('serving', undefined, undefined, () => {});
   const fault = await Promise.race([told, server.failed]);
   if (fault === null) {

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Returns the process in a pid file if it runs and is a server of ours. The number may have been reused. */
+/** Returns the pid in a pid file; null unless it belongs to a running Vivarium server, because pids are reused. */
 export function runningProcess(pidFile: string): number | null {
   if (!existsSync(pidFile) || !statSync(pidFile).isFile()) return null;
   const pid = Number(readFileSync(pidFile, 'utf8').trim());

@@ -9,7 +9,7 @@ import { configPath, type Environment } from './config-path.ts';
 import { runInForeground } from './foreground.ts';
 import { parseServerArguments } from './server-arguments.ts';
 
-/** Files and environment that a verb works with. */
+/** Files and environment that the subcommands of `vivarium server` use. */
 export interface ServerPlace {
   /** Path of zoo.cfg. */
   readonly config: string;
@@ -91,7 +91,7 @@ async function status({ config, env }: ServerPlace): Promise<number> {
   return mode === undefined ? 1 : 0;
 }
 
-/** Prints problems of the configuration: as the server reports them, or why it cannot run with this file. */
+/** Prints the `Fault:` lines of the server's answer. Without an answer, prints any error in its zoo.cfg instead. */
 function tellFaults(answer: string | null, config: string, env: Environment): void {
   const lines = answer === null ? faultsOf(config, env) : answer.split('\n');
   for (const line of lines) if (line.startsWith('Fault: ')) process.stderr.write(`${line}\n`);

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { serveTeam } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 
-/** Longest duration of a clean stop, ms. */
+/** Timeout for a graceful shutdown, ms. */
 const STOP_MS = 10_000;
 
 /** Runs `vivarium serve`: the pages of all ensembles of a file, until SIGTERM or SIGINT. */
@@ -12,9 +12,9 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
     process.once('SIGTERM', resolve);
     process.once('SIGINT', resolve);
   });
-  // With `vivarium serve | head -2` the reader leaves early. The server must keep running.
+  // Ignore write errors, so that the server survives a closed pipe, as in `vivarium serve | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
-  // A signal that comes during the start must not end the process.
+  // Install the SIGHUP handler before awaiting startup; otherwise an early SIGHUP would end the process.
   const starting = serveTeam({
     file,
     write: (line) => void process.stdout.write(line),
@@ -23,7 +23,7 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
   process.on('SIGHUP', () => void starting.then((server) => server.reload()).catch(() => undefined));
   const server = await starting;
   await told;
-  // End the process even if something still keeps it alive: folders are recovered as after a crash.
+  // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
   let code = 1;
   setTimeout(() => process.exit(code), STOP_MS).unref();
   await server.close();

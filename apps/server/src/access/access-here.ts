@@ -10,7 +10,7 @@ export const RIGHTS: readonly Right[] = right.anyOf.map((each) => each.const);
 
 type Ports = Pick<Deps, 'may' | 'team' | 'name' | 'writes'>;
 
-/** Returns the state of the guard as one person's page shows it. */
+/** Returns the safe-mode state for one user's page, including their access rights if they signed in. */
 export function guardFor(deps: Ports, principal: Principal): GuardView {
   const view = deps.writes.safeMode.viewFor(principal);
   return principal.person === undefined

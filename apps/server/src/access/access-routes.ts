@@ -30,7 +30,7 @@ export const accessPageRoutes =
             : (people.all.find(({ id }) => id === query.who) ?? unknown(query.who));
         const others = isAdmin ? people.all.map(({ id, name }) => ({ id, name })) : [];
         if (asked === undefined) return { ...NO_LINES, people: others };
-        // Nobody is asked to wait for actions of long ago.
+        // Search only the newest part of the audit log, so that the request stays fast.
         const { records } = await searchAudit(audit.path, { who: asked.id, partial: 'true' }, () => false);
         const { right, on, at } = query;
         const ensemble = on ?? now.ensembles[0]?.name;

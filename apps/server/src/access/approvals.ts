@@ -7,7 +7,7 @@ import type { Author } from '../guard/author.ts';
 import type { Job } from '../jobs/job.ts';
 import type { EnsembleRules } from './rules.ts';
 
-/** Jobs that write to whole subtrees. Undoing one restores what was there, so it needs no second person. */
+/** Job kinds that write to whole subtrees. Undo needs no approval, because it restores the previous state. */
 const SUBTREE_KINDS: readonly JobKind[] = ['delete', 'copy', 'move', 'acl', 'import', 'restore'];
 
 export interface ApprovalsOptions {
@@ -17,7 +17,7 @@ export interface ApprovalsOptions {
   readonly connection: string;
   /** Returns a digest of the znodes that the job is about. */
   readonly digestOf: (job: Job, path: string) => Promise<string>;
-  /** Sends an alert, because an admin writes without a second person. */
+  /** Sends an alert when an admin skips the approval by a second person. */
   readonly onAlone: (job: Job, author: Author, reason: string) => void;
 }
 
@@ -26,7 +26,7 @@ interface Waiting {
   readonly decide: () => void;
 }
 
-/** Lets jobs that write to whole subtrees wait until a second person approves them. */
+/** Holds back jobs that write to whole subtrees until a second person approves them. */
 export class Approvals {
   readonly #options: ApprovalsOptions;
   readonly #waiting = new Map<string, Waiting>();
@@ -58,9 +58,9 @@ export class Approvals {
   }
 
   /**
-   * Approves a job of somebody else, or with a reason lets an admin go alone.
+   * Approves another person's job. An admin can skip the second person by giving a reason in `alone`.
    *
-   * @throws NOT_FOUND if it does not wait; OWN_PLAN, NO_RIGHT
+   * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, NO_RIGHT
    */
   async approve(id: string, author: Author, alone: string | null): Promise<void> {
     const { may, onAlone } = this.#options;

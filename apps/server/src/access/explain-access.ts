@@ -19,8 +19,8 @@ export interface AccessQuestion {
 }
 
 /**
- * Returns in English why somebody may do something, from the file and from what the server knows about their groups.
- * Without a right it lists what they may do.
+ * Explains in English whether a user has a right, based on the configuration file and the user's known groups. If the
+ * question names no right, lists everything that the user may do.
  *
  * @throws ConfigError for a mistake in the file
  */

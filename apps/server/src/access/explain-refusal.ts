@@ -5,7 +5,7 @@ import { fits } from '../fits.ts';
 import { helpersFor, pathOf } from './explain.ts';
 import { roleFor } from './roles.ts';
 
-/** Adds to a refusal which role the action needs, and who has it. */
+/** Adds the required role, and the people who have that role, to a NO_RIGHT error. */
 export function explainRefusal(
   { team, people }: ServerDeps,
   ensemble: string | null,

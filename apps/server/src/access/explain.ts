@@ -51,11 +51,11 @@ export function pathOf({ right, path }: Question): string | undefined {
 export interface Known {
   readonly people: readonly KnownPerson[];
   readonly isHere: (person: KnownPerson) => boolean;
-  /** Whether the reader may see when others were here. */
+  /** Whether the caller may see when other people were last online. */
   readonly showsSeen: boolean;
 }
 
-/** Returns the answer to a question, with those who can help if it is no. */
+/** Returns whether and why an action is allowed. If it is not, also lists people who have the right. */
 export function answer(team: DeclaredTeam, person: Person, question: Question, known: Known): AccessAnswer {
   const asked = { ...question, path: pathOf(question) };
   const isYes = isAllowed(team, person, asked.right, asked.ensemble, asked.path);
@@ -66,7 +66,7 @@ export function answer(team: DeclaredTeam, person: Person, question: Question, k
   };
 }
 
-/** Returns people who may do something, those who are here first. */
+/** Returns the people who have a right, those who are online first. */
 export function helpersFor(
   team: DeclaredTeam,
   { right, ensemble, path }: Question,
@@ -115,7 +115,7 @@ export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
   return [...rows.values()].sort((a, b) => b.rights.length - a.rights.length);
 }
 
-/** Returns who somebody is for the configuration file. */
+/** Returns a person's id, name and groups. Groups that no access rule names are listed separately. */
 export function whoIs({ access }: DeclaredTeam, { id, name, groups }: Person): AccessPage['who'] {
   const used = new Set(access.flatMap(({ to }) => to));
   const isUsed = (group: string): boolean => used.has(`group:${group}`);

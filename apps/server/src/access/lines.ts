@@ -8,18 +8,18 @@ import type { People } from './people.ts';
 import { grants } from './roles.ts';
 import { wholePath } from './rules.ts';
 
-/** Returns the names in `to:` that mean this person. */
+/** Returns every name by which an access rule's `to:` list can match this person: the id and the groups. */
 export function namesOf({ id, groups }: Person): string[] {
   return [id, ...groups.map((group) => `group:${group}`)];
 }
 
-/** Returns the lines of the file that name a person or one of their groups. */
+/** Returns the access rules that name a person or one of their groups. */
 export function linesOf({ access }: DeclaredTeam, person: Person): DeclaredAccess[] {
   const names = namesOf(person);
   return access.filter(({ to }) => to.some((name) => names.includes(name)));
 }
 
-/** Whether a line is about an ensemble. Only `*` includes the server itself, which is null. */
+/** Whether an access rule applies to an ensemble. Null means the server itself, which only `*` matches. */
 export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemble: string | null): boolean {
   if (on.includes('*')) return true;
   const declared = ensembles.find(({ name }) => name === ensemble);
@@ -27,14 +27,14 @@ export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemb
   return on.includes(declared.name) || (declared.tag !== null && on.includes(`tag:${declared.tag}`));
 }
 
-/** Returns the paths to which lines limit writes; empty if one of them allows writes everywhere. */
+/** Returns the paths to which these rules limit writes; empty if one rule allows writes everywhere. */
 export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
   const writing = lines.filter(({ role }) => grants(role, 'edit'));
   if (writing.some(({ below }) => below.length === 0)) return [];
   return [...new Set(writing.flatMap(({ below }) => below))];
 }
 
-/** Whether a line allows writes at and below a path of an ensemble. Only writes have a path. */
+/** Whether an access rule covers writes at and below `path`, which is undefined for anything but a write. */
 export function reaches(
   { below }: DeclaredAccess,
   { ensembles }: DeclaredTeam,
@@ -47,8 +47,8 @@ export function reaches(
 }
 
 /**
- * Grants what the lines of the configuration file allow to a person, as the file is now. Everybody who signed in may
- * view the server itself. Somebody who opened a printed address has the rights of that address.
+ * Returns a permission check that uses the current access rules of the configuration file. Everybody who signed in may
+ * view the server itself, and a session opened by a printed URL has the rights of that URL.
  */
 export function mayByLines(team: TeamSettings, people?: People): May {
   return (principal, right, ensemble, path) => {

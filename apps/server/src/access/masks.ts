@@ -9,8 +9,8 @@ import type { EnsembleRules } from './rules.ts';
 type Ports = Pick<Deps, 'rules' | 'may' | 'audit' | 'connection'>;
 
 /**
- * Returns whether to leave out the value at a path. Somebody who asks to see it needs the right `reveal`, and is
- * recorded.
+ * Returns whether to mask the value at a path. Revealing it (`wantsToSee`) needs the right `reveal` and is recorded in
+ * the audit log.
  *
  * @throws NO_RIGHT, AUDIT_FAILED
  */
@@ -53,7 +53,7 @@ export function maskedRecipe(recipe: RecipeView): RecipeView {
   return JSON.parse(JSON.stringify(recipe, (field, value) => (field === 'text' ? null : value)));
 }
 
-/** Returns an answer without the masked node that a version conflict contains. */
+/** Masks the znode that a version-conflict response carries in `current`, if the rules hide its value. */
 export function withoutMaskedNode(rules: EnsembleRules, payload: unknown): unknown {
   const { current } = payload as { readonly current?: NodeView };
   if (current === undefined || !rules.hides(current.path)) return payload;

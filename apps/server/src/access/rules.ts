@@ -6,12 +6,12 @@ import type { TeamSettings } from '../team-settings.ts';
 /** Tag of an ensemble whose writes are locked until somebody unlocks them. */
 export const GUARDED_TAG = 'PROD';
 
-/** Demands of a configuration file on writes to an ensemble, and on reading its values. */
+/** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
 export interface EnsembleRules {
   readonly tag: string | null;
   /** The least strict mode that the page may select; null if it may select any. */
   readonly least: SafeMode | null;
-  /** Whether unlocking counts for one person, and needs a reason. */
+  /** Whether each person must unlock writes separately and state a reason. */
   readonly isPersonal: boolean;
   /** Whether each write needs a reason and a ticket. */
   readonly isReasonRequired: boolean;
@@ -53,13 +53,13 @@ export function rulesOf(declared: DeclaredEnsemble): EnsembleRules {
   };
 }
 
-/** Returns the rules of an ensemble as the file is now. */
+/** Returns an ensemble's rules from the current configuration file; single-user rules if it is not declared there. */
 export function rulesNow(team: TeamSettings | null, name: string, tag: string | null): EnsembleRules {
   const declared = team?.current().ensembles.find((each) => each.name === name);
   return declared === undefined ? rulesOfOne(tag) : rulesOf(declared);
 }
 
-/** Returns a path of the page with the chroot of the ensemble, as paths in the file have it. */
+/** Prepends the ensemble's chroot to a path, because paths in the configuration file include it. */
 export function wholePath({ connect }: DeclaredEnsemble, path: string): string {
   const slash = connect.indexOf('/');
   const chroot = slash === -1 ? '' : connect.slice(slash).replace(/\/+$/, '');

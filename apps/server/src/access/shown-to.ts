@@ -4,7 +4,7 @@ import type { Deps } from '../deps.ts';
 import { guardFor } from './access-here.ts';
 import { isMaskedRecipe, maskedRecipe } from './masks.ts';
 
-/** Returns a function that turns a change into what one person's page may see of it. */
+/** Returns a function that adapts a streamed change to one user: removes masked values and adds the user's rights. */
 export function shownTo(deps: Deps, principal: Principal): (change: Change) => Change {
   return (change) => {
     if (change.kind === 'guard') return { kind: 'guard', guard: guardFor(deps, principal) };

@@ -37,11 +37,11 @@ export interface ActivityReaderPorts {
   readonly nameOf: (member: number) => string;
   /** The newest transaction, and when it was seen; null if it is unknown. */
   readonly newest: () => ZxidMark | null;
-  /** Null without the observer tap. */
+  /** Returns a reader for the local replica of the tree; null if the observer tap is off. */
   readonly replica: () => ReplicaReader | null;
 }
 
-/** Answers what happened, from the index of transactions, the events and the audit log. */
+/** Answers activity queries from the transaction index, the event log and the audit log. */
 export class ActivityReader {
   readonly #ports: ActivityReaderPorts;
   readonly #filterPorts: FilterPorts;
@@ -65,7 +65,7 @@ export class ActivityReader {
     const asked = { ...this.#ports, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
     const events = toldEvents(asked);
     const isListed = (about: ActivityKind): boolean => kind === undefined || kind === about;
-    // Sessions that ended as usual are listed only if they are asked for.
+    // Hide sessions that closed without expiring (their reason is 'filter'), unless the query has a filter or a kind.
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
     const isQuiet = ({ told }: Dated): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
@@ -112,7 +112,7 @@ export class ActivityReader {
     };
   }
 
-  /** Returns the parts of a fold. */
+  /** Returns the writes of a `Fold`, grouped by path and operation. */
   async groups({ from, to, ...query }: FoldQuery): Promise<FoldGroupsView> {
     const groups = new FoldGroups(this.#filtersOf(query), this.#filterPorts);
     await this.#scan(from, to, (rows, base) => groups.take(rows, base, Number(from), Number(to)));

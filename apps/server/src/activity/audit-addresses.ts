@@ -1,7 +1,7 @@
 import { FollowedFile } from '../files/followed-file.ts';
 import type { ClientBook } from './client-book.ts';
 
-/** Part of each file that is read at the start: about 200,000 lines. */
+/** Bytes read from the end of each audit log at startup: about 200,000 lines. */
 const TAIL_BYTES = 33_554_432;
 
 /**
@@ -20,9 +20,10 @@ export function addressesIn(lines: string): ReadonlyMap<bigint, string> {
 }
 
 /**
- * Notes the addresses of clients from the audit logs of ZooKeeper's servers, each of which lists its own clients.
+ * Tails the audit logs of the ZooKeeper servers and records each session's client address. A server logs only its own
+ * clients.
  *
- * @returns a function that stops it
+ * @returns a function that stops tailing
  */
 export function followAuditLogs(
   paths: readonly string[],

@@ -11,13 +11,13 @@ export interface ClientBookPorts {
   readonly log: EventLog;
   readonly aliases: SessionAliases;
   readonly applications: Pick<ApplicationBook, 'clientOf' | 'continueWith'>;
-  /** Whether this dashboard opened a session since it started. */
+  /** Whether the given session was opened by this dashboard process. */
   readonly isOwn: (session: bigint) => boolean;
 }
 
 /**
- * Knows the clients behind sessions, also of those that have ended. Transactions name only the session; its address comes
- * from the members.
+ * Maps session ids to client details, even after a session has ended. Transactions carry only the session id, so the
+ * client address comes from the members.
  */
 export class ClientBook {
   readonly #ports: ClientBookPorts;
@@ -41,7 +41,7 @@ export class ClientBook {
     });
   }
 
-  /** Notes the address at which a member saw a session. One without a port does not replace the same with it. */
+  /** Records a session's client address. A bare host does not replace a known `host:port` with the same host. */
   note(session: bigint, address: string): void {
     const id = BigInt.asUintN(64, session);
     if (id === 0n || address === '' || [this.addressOf(id), this.hostOf(id)].includes(address)) return;
@@ -87,7 +87,7 @@ export class ClientBook {
   }
 }
 
-/** Whether an address is the wanted one, which may lack the port. `10.0.2.` wants all hosts of that network. */
+/** Whether an address matches `wanted`: `host:port`, a host, or a network prefix such as `10.0.2.`. */
 export function isAt(address: string | null, wanted: string): boolean {
   return address === wanted || address?.startsWith(wanted.endsWith('.') ? wanted : `${wanted}:`) === true;
 }

@@ -1,15 +1,15 @@
 import { txnsBetween } from '../ensemble/txns-between.ts';
 import type { Dated, Fold, Told } from './story-parts.ts';
 
-/** The newest transaction at a time. */
+/** A sample of the newest zxid, with the time at which it was seen. */
 export interface ZxidMark {
   readonly atMs: number;
   readonly zxid: number;
 }
 
 /**
- * Puts folds between events if no transactions are observed. Their number follows from the transaction ids that were
- * written down from time to time, so it is an estimate.
+ * Inserts a `Fold` between events when the tap is off. Its number of writes is estimated from periodically recorded
+ * zxids.
  */
 export function countFolds(
   marks: readonly ZxidMark[],

@@ -12,9 +12,9 @@ const BYTES_MAX = 8 * 1024 * 1024;
 const WRITE_MS = 500;
 
 export type LoggedFacts =
-  /** An event of the members. `failover` is the number of a recorded election. */
+  /** An event about an ensemble member. `failover` is the id of the related election record. */
   | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
-  /** The first leader that was seen in an epoch, also if its election was not. */
+  /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   | { readonly kind: 'alert'; readonly alert: AlertView }
   /** The address of a session, its role in an application, or that this dashboard opened it. */
@@ -27,7 +27,7 @@ export type LoggedFacts =
     }
   /** A session ended; only recorded if no transactions are observed. */
   | { readonly kind: 'sessionEnded'; readonly session: string; readonly how: 'expired' | 'closed' }
-  /** The newest transaction at a time; only recorded if no transactions are observed. */
+  /** A periodic sample of the newest zxid; only recorded while the observer tap is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 
 export type LoggedEvent = LoggedFacts & { readonly v: number; readonly atMs: number };
@@ -104,8 +104,8 @@ export class EventLog {
   }
 
   /**
-   * Keeps the newer part. Addresses of clients have a share of their own, because there can be very many, and so have the
-   * roles of clients, which must outlast them.
+   * Drops the oldest lines of the file. Client addresses, client roles and other events have separate size limits,
+   * because addresses can be very numerous and roles must outlast them.
    */
   async #shorten(): Promise<void> {
     const lines = (await readFile(this.#file, 'utf8')).split('\n');

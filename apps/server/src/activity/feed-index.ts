@@ -1,13 +1,13 @@
 import { IndexFeed, type TxnIndex } from '@vivarium/observe';
 import type { Inside } from '../ensemble/inside.ts';
 
-/** Interval of asking whether the tap has opened its history, ms. */
+/** Poll interval while waiting for the observer tap to open its transaction history, ms. */
 const WAIT_MS = 250;
 
 /**
- * Adds every transaction that the tap sees to the index, and first those since the last run.
+ * Indexes the transactions since the last run, and then every transaction that the tap sees.
  *
- * @returns a function that resolves once nothing is added any more
+ * @returns a function that stops indexing and resolves when it has stopped
  */
 export function feedIndex(
   inside: Pick<Inside, 'listen' | 'reader' | 'tree' | 'history'>,

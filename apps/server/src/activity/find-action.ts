@@ -1,13 +1,16 @@
 import { EARLY_MS, LATE_MS, type PersonAction } from './person-actions.ts';
 
 export const QUOTAS = '/zookeeper/quota';
-/** A shell of the page has a session of its own, so its writes are recognised by a shorter time, ms. */
+/**
+ * Time window for matching a shell's write to its audit record, ms. It is shorter than `LATE_MS`, because a shell has
+ * its own session, which is not recognised as the dashboard's.
+ */
 const SHELL_MS = 1_000;
 
 /** Finds the person behind a transaction, by path, operation and time of the records in the audit log. */
 export class ActionFinder {
   readonly #byPath = new Map<string, PersonAction[]>();
-  /** Seconds in which a transaction can belong to an action. */
+  /** Timestamps, in whole seconds, close enough to an audited write that a transaction could match it. */
   readonly #seconds = new Set<number>();
   #second = Number.NaN;
   #isNear = false;
@@ -24,7 +27,7 @@ export class ActionFinder {
     }
   }
 
-  /** Whether a transaction of this time can belong to an action. Call it before the path is looked up. */
+  /** Whether any audited write is close to this time. Use it as a cheap check before looking up the path. */
   isNear(timeMs: number): boolean {
     const second = Math.floor(timeMs / 1_000);
     if (second !== this.#second) {
@@ -34,7 +37,7 @@ export class ActionFinder {
     return this.#isNear;
   }
 
-  /** Returns the action, and does not return it again for another transaction. */
+  /** Returns the audited action that caused a transaction, and removes it so that it cannot match twice. */
   take(path: string, op: string, timeMs: number, isOwn: boolean): PersonAction | null {
     const isQuota = path.startsWith(`${QUOTAS}/`);
     const actions = this.#byPath.get(isQuota ? QUOTAS : path) ?? [];
@@ -45,7 +48,7 @@ export class ActionFinder {
       return isQuota || action.op === op || action.op === 'multi';
     });
     const action = actions[at] ?? null;
-    // A quota consists of several znodes.
+    // Keep a quota action for further matches, because setting a quota writes several znodes.
     if (action !== null && !isQuota) actions.splice(at, 1);
     return action;
   }

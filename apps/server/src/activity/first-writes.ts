@@ -4,8 +4,8 @@ import type { ClientBook } from './client-book.ts';
 const DAY_MS = 86_400_000;
 
 /**
- * Returns the positions of the first write of a client to a subtree in 24 hours. Clients are told apart by their host,
- * because each connection is a new session. Those without a known address count as one.
+ * Returns the index positions of writes that are a client's first to a subtree in 24 hours. Clients are identified by
+ * host, because each connection is a new session. All clients without a known address count as one.
  */
 export function firstWrites(
   index: Pick<TxnIndex, 'fromMs' | 'writers'>,
@@ -14,7 +14,7 @@ export function firstWrites(
   toMs: number,
 ): ReadonlySet<number> {
   const found = new Set<number>();
-  // Without a record of the day before, nobody knows.
+  // Detecting a first write needs at least 24 hours of indexed history.
   if (index.fromMs === null || index.fromMs > toMs - DAY_MS) return found;
   const last = new Map<string, number>();
   for (const { session, top, firstMs, lastMs, position } of index.writers(fromMs - DAY_MS, toMs)) {

@@ -2,11 +2,11 @@ import { CANARY_PATH, INDEXED_OPS, NO_PATH, RowFlag, type TxnSegment } from '@vi
 import type { FilterPorts, Filters } from './row-filter.ts';
 import { RowFilter } from './row-filter.ts';
 
-/** Number of groups, so that an open fold fits on a screen. */
+/** Maximum number of groups, so that an expanded `Fold` (a collapsed run of writes) fits on a screen. */
 const GROUPS_MAX = 12;
-/** Share of the writes that the groups may leave out. */
+/** Largest fraction of writes that may fall outside the listed groups before paths are grouped more coarsely. */
 const OTHERS_MAX = 0.1;
-/** Paths are grouped by this number of names at most. */
+/** Paths are grouped by at most this many leading components. */
 const DEPTH_MAX = 4;
 const SOME_CLIENTS = 1_000;
 
@@ -28,7 +28,7 @@ interface Tally {
   readonly clients: Set<bigint>;
 }
 
-/** Adds up the ordinary writes of a fold by path and operation. */
+/** Counts the writes of a `Fold` (a collapsed run of ordinary writes) by path and operation. */
 export class FoldGroups {
   readonly #filters: Filters;
   readonly #ports: FilterPorts;
@@ -43,7 +43,7 @@ export class FoldGroups {
     const filter = new RowFilter(rows, this.#filters, this.#ports);
     if (filter.isEmpty) return;
     const canary = rows.table.below(CANARY_PATH);
-    /** The tally of each parent and operation, and the path that it began with. */
+    /** For each parent and operation: its tally, and the first path that was counted. */
     const known = new Map<number, readonly [Tally, number]>();
     const end = Math.min(rows.rows - 1, to - base);
     for (let row = Math.max(0, from - base); row <= end; row++) {
@@ -68,13 +68,13 @@ export class FoldGroups {
     }
   }
 
-  /** Returns the groups with most writes first, and the number of writes in smaller ones. */
+  /** Returns the largest groups, most writes first, and in `others` the number of writes in all remaining groups. */
   end(): { readonly groups: FoldedGroup[]; readonly others: number } {
     const exact = [...this.#tallies.values()].map((each) => ({ ...each, path: each.only ?? each.path }));
     const all = exact.reduce((sum, { writes }) => sum + writes, 0);
     let tallies: Tally[] = [];
     let others = 0;
-    // Name the paths as exactly as a few groups can cover most writes.
+    // Use the longest path prefixes for which `GROUPS_MAX` groups still cover most writes.
     for (let depth = DEPTH_MAX; depth > 0; depth -= 1) {
       tallies = merged(exact, depth).sort((a, b) => b.writes - a.writes);
       others = tallies.slice(GROUPS_MAX).reduce((sum, { writes }) => sum + writes, 0);
@@ -100,7 +100,7 @@ export class FoldGroups {
   }
 }
 
-/** Merges groups whose paths begin with the same names. */
+/** Merges tallies that have the same operation and the same first `depth` path components. */
 function merged(tallies: readonly Tally[], depth: number): Tally[] {
   const groups = new Map<string, Tally>();
   for (const { path, op, writes, clients } of tallies) {

@@ -1,15 +1,15 @@
 import type { Fold } from './story-parts.ts';
 
-/** Number of intervals into which the whole time is divided for the bars. */
+/** Number of buckets into which the queried time range is divided for the bar charts of writes. */
 const INTERVALS = 160;
 const INTERVAL_MIN_MS = 250;
 
-/** Adds up ordinary writes until something else happens. */
+/** Collects consecutive ordinary writes into a `Fold`, one collapsed entry of the activity list. */
 export class FoldMaker {
   readonly #fromMs: number;
   readonly #intervalMs: number;
   readonly #numbers = new Map<bigint, number>();
-  /** Number of the last fold with this client, by the client's number. */
+  /** For each client index, the last fold that listed the client, so that no fold lists it twice. */
   readonly #seenIn: number[] = [];
   #count = 0;
   #fold: Fold | null = null;
@@ -22,7 +22,7 @@ export class FoldMaker {
     this.#intervalMs = Math.max(INTERVAL_MIN_MS, (toMs - fromMs) / INTERVALS);
   }
 
-  /** Returns the number of a client for `add`. */
+  /** Returns the small integer that stands for a session in calls to `add`, assigning one on first use. */
   clientOf(session: bigint): number {
     const known = this.#numbers.get(session) ?? this.#numbers.size;
     this.#numbers.set(session, known);
@@ -70,7 +70,7 @@ export class FoldMaker {
   }
 }
 
-/** Returns the writes of each interval from the first to the last, in at most `most` bars. */
+/** Downsamples write counts per interval to at most `most` bars, by summing adjacent intervals. */
 export function barsOf(bars: ReadonlyMap<number, number>, most: number): number[] {
   const first = Math.min(...bars.keys());
   const count = Math.max(...bars.keys()) - first + 1;

@@ -4,23 +4,23 @@ import type { Fold, Told, ToldWrite } from './story-parts.ts';
 const TOGETHER_MS = 5_000;
 /** Similar entries that follow each other within this time are one entry, ms. */
 const REPEAT_MS = 600_000;
-/** A shorter fold between two events has no line of its own, ms. */
+/** A fold between two events is merged into the next fold if it is shorter than this, ms. */
 const MOMENT_MS = 2_000;
-/** From this number on. */
+/** Minimum number of similar entries that are merged into one. */
 const REPEATS_MIN = 4;
 
 /** Returns the role of a client in its application, such as "broker"; null if it is unknown. */
 export type RoleOf = (session: bigint) => string | null;
 
 /**
- * Shortens a story without losing what matters: writes of a session join its most serious one, frequent similar ones are
- * counted, and folds that have become neighbours are one fold.
+ * Shortens the activity list: merges a session's writes into its most serious one, repeated similar writes into one
+ * entry with a count, and adjacent folds into one.
  */
 export function joinEntries(entries: readonly Told[], roleOf: RoleOf): Told[] {
   return joinFolds(moveShortFolds(joinRepeats(joinSessions(entries), roleOf)));
 }
 
-/** The lower, the more serious. */
+/** Returns the importance of a write, for choosing which entry to keep; 0 is the most important. */
 function rankOf({ op, note, reason }: ToldWrite): number {
   if (reason === 'person') return 0;
   if (op === 'delete' && note > 0) return 1;
@@ -35,7 +35,7 @@ function joinSessions(entries: readonly Told[]): Told[] {
     if (entry.kind !== 'write') continue;
     const before = last.get(entry.session);
     last.set(entry.session, entry);
-    // Each thing that a person did is listed.
+    // Never merge away a write that a user made in Vivarium.
     if (before === undefined || entry.atMs - before.atMs > TOGETHER_MS || entry.reason === 'person') continue;
     const difference = rankOf(entry) - rankOf(before);
     if (difference > 0) {
@@ -71,8 +71,8 @@ function joinRepeats(entries: readonly Told[], roleOf: RoleOf): Told[] {
 }
 
 /**
- * Returns a text that is the same for similar entries: the same thing done below the same path, or the ends of sessions of
- * the same role. A lost broker must not hide among other clients.
+ * Returns the key by which similar entries are merged: operation and parent path, or for session ends the client's
+ * role. The role keeps a lost broker from being hidden among other clients.
  */
 function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, roleOf: RoleOf): string {
   if (job !== null) return `job ${job}`;
@@ -82,8 +82,8 @@ function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, 
 }
 
 /**
- * Moves short folds behind the entries that interrupt them, where they join the next fold. A fold counts the writes among
- * its rows, and neither events nor sessions are writes.
+ * Moves each short fold past the entries that follow it, so that it can merge with the next fold. It only passes events
+ * and sessions, which are not writes and so do not change its count.
  */
 function moveShortFolds(entries: readonly Told[]): Told[] {
   const moved = [...entries];

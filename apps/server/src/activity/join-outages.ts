@@ -3,7 +3,7 @@ import type { Dated } from './story-parts.ts';
 
 /** A member that returns within this time has one entry for its outage, ms. */
 const ONE_ENTRY_MS = 60_000;
-/** An outage that begins this soon after somebody stopped the member has that entry only, ms. */
+/** An outage that begins this soon after a user stopped the member is not listed separately, ms. */
 const CAUSED_MS = 5_000;
 /** Members that stop or return within this time have one entry, ms. */
 const TOGETHER_MS = 5_000;
@@ -12,8 +12,8 @@ const STOPPING = ['kill', 'restart', 'pause'];
 type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
 
 /**
- * Joins the entries of one outage: what somebody did in Vivarium, the members that stop, their return, and the messages
- * about it.
+ * Merges the activity entries of one outage: the user's action in Vivarium, members going down and coming back, and the
+ * alerts about it.
  */
 export function joinOutages(events: readonly Dated[]): Dated[] {
   const joined: Dated[] = [];
@@ -45,7 +45,7 @@ export function joinOutages(events: readonly Dated[]): Dated[] {
   return joinMembers(joinAlerts(joined));
 }
 
-/** Shows a problem that is over once, at the time of its first message. */
+/** Merges the start and the end of an alert into one entry, at the time of the start. */
 function joinAlerts(events: readonly Dated[]): Dated[] {
   const joined: Dated[] = [];
   const begun = new Map<string, number>();
@@ -79,7 +79,7 @@ function joinMembers(events: readonly Dated[]): Dated[] {
   return joined;
 }
 
-/** Returns the facts of both events together; null if they are not alike. */
+/** Merges two `memberDown` or two `memberBack` events into one; null if they cannot be merged. */
 function sumOf({ told: a }: Dated, { told: b }: Dated): NoticeFacts | null {
   if (a.kind !== 'event' || b.kind !== 'event') return null;
   const [one, other] = [a.facts, b.facts];

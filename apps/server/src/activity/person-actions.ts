@@ -5,7 +5,7 @@ import { readBack } from '../files/whole-lines.ts';
 /** Number of actions in memory. */
 const KEPT_MAX = 20_000;
 const AGE_MAX_MS = 30 * 86_400_000;
-/** Largest time from the audit record of a write to its transaction. They have two clocks, so it can be negative, ms. */
+/** Maximum time by which a transaction may follow its audit record, or precede it because of clock skew, ms. */
 export const LATE_MS = 10_000;
 export const EARLY_MS = 2_000;
 
@@ -23,7 +23,7 @@ export interface PersonAction {
   readonly job: string | null;
 }
 
-/** Reads what people did in Vivarium from the end of the audit log, and only what is new since the last time. */
+/** Reads users' actions from the end of the audit log. Each read fetches only the records added since the last. */
 export class PersonActions {
   readonly #path: string;
   readonly #connection: string;

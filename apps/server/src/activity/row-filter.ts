@@ -7,7 +7,10 @@ export interface Filters {
   readonly session?: string | undefined;
   readonly client?: string | undefined;
   readonly who?: string | undefined;
-  /** Whether znodes that were deleted with one above them are wanted. Default: only if that one is not. */
+  /**
+   * Whether to include znodes that were deleted together with an ancestor. Default: only if that ancestor is outside
+   * the wanted path.
+   */
   readonly hasJoined?: boolean;
 }
 
@@ -18,18 +21,18 @@ export interface FilterPorts {
   readonly maySee: (path: string) => boolean;
 }
 
-/** Decides which rows of one segment fit a filter, and which may be shown. */
+/** Decides which rows of a transaction index segment match a filter, and whose paths may be shown. */
 export class RowFilter {
   readonly rows: TxnSegment;
   readonly #ports: FilterPorts;
-  /** 1 for paths at and below the wanted one; null if all are wanted. */
+  /** Lookup table by path id: 1 if the path is at or below the filter's path. Null if all paths match. */
   readonly #paths: Uint8Array | null;
-  /** The wanted path itself. */
+  /** Id of the filter's path in the segment's path table. */
   readonly #top: number;
   readonly #hasJoined: boolean;
-  /** 1 for wanted sessions; null if all are wanted. */
+  /** Lookup table over the segment's sessions: 1 if the session matches the filter. Null if all match. */
   readonly #sessions: Uint8Array | null;
-  /** By parent, because only the znodes above a path decide: 0 for unknown, 1 for visible, 2 for hidden. */
+  /** Visibility cache, indexed by parent because only ancestors decide it: 0 unknown, 1 visible, 2 hidden. */
   readonly #sight: Uint8Array;
 
   constructor(rows: TxnSegment, filters: Filters, ports: FilterPorts) {
@@ -58,7 +61,7 @@ export class RowFilter {
     if (this.#paths === null) return true;
     const path = paths[row] as number;
     if (path === NO_PATH || this.#paths[path] === 0) return false;
-    // The deletion of a znode above it is listed instead, unless that one is outside the wanted path.
+    // Skip a znode deleted together with an ancestor, unless that ancestor is outside the filter's path.
     return this.#hasJoined || path === this.#top || ((flags[row] as number) & RowFlag.joined) === 0;
   }
 

@@ -2,7 +2,7 @@ import type { ActivityKind, ActivityReason, AlertView, NoticeFacts } from '@viva
 import { INDEXED_OPS, type IndexedOpName, RowFlag, type TxnSegment } from '@vivarium/observe';
 import type { PersonAction } from './person-actions.ts';
 
-/** A row that is listed by itself. */
+/** A transaction that has its own entry in the activity list. */
 export interface ToldWrite {
   readonly kind: 'write';
   readonly position: number;
@@ -20,7 +20,7 @@ export interface ToldWrite {
   readonly lastAtMs: number;
 }
 
-/** Ordinary writes between two other entries. */
+/** A run of ordinary writes, collapsed into one entry of the activity list. */
 export interface Fold {
   readonly kind: 'fold';
   fromMs: number;
@@ -28,9 +28,9 @@ export interface Fold {
   from: number;
   to: number;
   writes: number;
-  /** Numbers of its clients. */
+  /** Indexes of the clients that wrote; see `FoldMaker.clientOf`. */
   clients: number[];
-  /** Writes by number of the interval. */
+  /** Number of writes per time interval, keyed by interval index, for the bar chart. */
   bars: Map<number, number>;
 }
 
@@ -67,7 +67,7 @@ export interface Unseen {
 
 export type Told = ToldWrite | Fold | ToldEvent | ToldAlert | Unseen;
 
-/** Describes one row. */
+/** Converts a row of the transaction index to an activity entry. */
 export function toldWrite(
   rows: TxnSegment,
   row: number,

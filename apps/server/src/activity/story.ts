@@ -12,7 +12,7 @@ const RECONFIG = INDEXED_OPS.indexOf('reconfig');
 const CREATE_SESSION = INDEXED_OPS.indexOf('createSession');
 const CLOSE_SESSION = INDEXED_OPS.indexOf('closeSession');
 const UNSEEN = INDEXED_OPS.indexOf('unseen');
-/** Of the ephemeral znodes that are deleted with their session. */
+/** Flags of a row that deletes an ephemeral znode because its session ended. */
 const WITH_SESSION = RowFlag.unasked | RowFlag.continues;
 
 export interface StoryQuery extends Filters {
@@ -21,7 +21,7 @@ export interface StoryQuery extends Filters {
   readonly kind?: ActivityKind | undefined;
   /** Keep the newest entries instead of the first ones. */
   readonly isNewest: boolean;
-  /** Number of entries to keep at least. */
+  /** Minimum number of entries to keep when the list is truncated. */
   readonly most: number;
 }
 
@@ -29,11 +29,11 @@ export interface StoryPorts extends FilterPorts {
   /** Events in the order of their times. */
   readonly events: readonly Dated[];
   readonly actions: readonly PersonAction[];
-  /** Positions of the first write of a client to a subtree in 24 hours. */
+  /** Index positions of writes that are a client's first to a subtree in 24 hours. */
   readonly firsts: ReadonlySet<number>;
 }
 
-/** A row that is listed by itself. Its path is looked up only if it is among the kept ones. */
+/** An index row chosen to get its own entry. Its path is looked up later, only if the entry survives truncation. */
 interface Chosen {
   readonly kind: 'row';
   readonly filter: RowFilter;
@@ -43,7 +43,7 @@ interface Chosen {
   readonly action: PersonAction | null;
 }
 
-/** Tells a time as a list of entries, from rows in their order: some stand alone, the others fold. */
+/** Builds the activity list of a time range: notable rows get their own entry, the rest collapse into folds. */
 export class Story {
   readonly #query: StoryQuery;
   readonly #ports: StoryPorts;
@@ -51,7 +51,7 @@ export class Story {
   readonly #folds: FoldMaker;
   /** Whether single writes are wanted instead of folds. */
   readonly #isUnfolded: boolean;
-  /** Writes of each job, which has an entry of its own. */
+  /** Number of writes per job id. A job is listed as one entry instead of write by write. */
   readonly #jobs = new Map<string, number>();
   #event = 0;
   #lastMs: number;
@@ -92,12 +92,12 @@ export class Story {
       const session = rows.sessions[row] as number;
       const isOwn = own[session] === 1;
       const isSession = path === NO_PATH;
-      // Leave out how the dashboard itself connects and measures.
+      // Skip the dashboard's own session events and its canary writes, which only measure latency.
       if (isSession ? isOwn : canary[path] === 1) continue;
       if (isSession) this.sessions += 1;
       else if ((flags & WITH_SESSION) !== WITH_SESSION) this.writes += 1;
       if (kind !== undefined && kind !== (isSession ? 'sessions' : 'writes')) continue;
-      // The deletion of the znode above it is listed.
+      // Skip znodes that were deleted with an ancestor, whose deletion is listed instead.
       if (this.#isUnfolded && this.#query.path === undefined && (flags & RowFlag.joined) !== 0) continue;
       const action = isSession ? null : this.#actionOf(filter, row, op, timeMs, isOwn);
       if (who !== undefined && action?.who !== who) continue;
@@ -130,13 +130,13 @@ export class Story {
       if (entry.kind !== 'row') return [entry];
       const { filter, row, base, reason, action } = entry;
       const path = filter.pathOf(row);
-      // Nothing below a wanted path is listed without its path.
+      // When filtering by path, omit rows whose path may not be shown.
       if (path === null && this.#query.path !== undefined) return [];
       return [toldWrite(filter.rows, row, base, path, reason, action)];
     });
   }
 
-  /** Returns why a row is listed by itself; null if it is an ordinary write. */
+  /** Returns why a transaction gets its own entry in the activity list; null for an ordinary write. */
   #reasonOf(
     op: number,
     flags: number,
@@ -147,7 +147,7 @@ export class Story {
   ): ActivityReason | null {
     const otherwise = this.#isUnfolded ? 'filter' : null;
     const isUnasked = (flags & RowFlag.unasked) !== 0;
-    // A session without ephemeral znodes takes nothing with it, such as an attempt to connect that was given up.
+    // An expiry is serious only if it deleted ephemeral znodes. An abandoned connection attempt has none.
     if (op === CLOSE_SESSION) return isUnasked && note > 0 ? 'serious' : otherwise;
     if (op === CREATE_SESSION || isUnasked || (flags & RowFlag.joined) !== 0) return otherwise;
     if (action !== null) return 'person';
@@ -168,7 +168,7 @@ export class Story {
     this.#tell({ kind: 'unseen', fromMs: this.#lastMs, toMs: timeMs, writes });
   }
 
-  /** Adds the events up to a time. */
+  /** Appends all pending events up to `timeMs` to the activity list. */
   #tellUntil(timeMs: number): void {
     const { events } = this.#ports;
     for (

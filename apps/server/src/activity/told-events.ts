@@ -16,7 +16,7 @@ export interface EventsAsked {
   readonly nameOf: (member: number) => string;
   readonly aliasOf: (session: bigint) => string;
   readonly addressOf: (session: bigint) => string | null;
-  /** Whether writes from Vivarium and the ends of sessions are found among the transactions. */
+  /** Whether the observer tap is on, so that the transaction index already has Vivarium's writes and session ends. */
   readonly isTapped: boolean;
   readonly fromMs: number;
   readonly toMs: number;
@@ -47,7 +47,7 @@ function loggedOf(event: LoggedEvent, { filters, isTapped, aliasOf, addressOf }:
       ? []
       : [{ atMs, about: 'sessions', told: endOf(id, atMs, event.how === 'expired') }];
   }
-  // The others are about no client.
+  // The remaining events have no client, so a session or client filter excludes them.
   if (session !== undefined || client !== undefined) return [];
   if (event.kind === 'alert')
     return [{ atMs, about: 'alerts', told: { kind: 'alert', atMs, alert: event.alert } }];
@@ -63,7 +63,7 @@ function loggedOf(event: LoggedEvent, { filters, isTapped, aliasOf, addressOf }:
   ];
 }
 
-/** Describes the end of a session of which no transaction is known. */
+/** Builds the activity entry for a session end whose `closeSession` transaction was not observed. */
 function endOf(session: bigint, atMs: number, isUnasked: boolean): ToldWrite {
   const unknown = { zxid: 0, path: null, note: 0, who: null, job: null, more: 0 };
   const position = Math.round(atMs);
@@ -102,7 +102,7 @@ function kindOf({ what }: NoticeFacts): ActivityKind {
   return what === 'elected' || what === 'quorumLost' ? 'elections' : 'members';
 }
 
-/** Returns null for what is listed otherwise: single writes that the tap saw, and those of jobs. */
+/** Returns null for writes that are listed elsewhere: single writes that the tap saw, and those of jobs. */
 function factsOf(
   { kind, op, path, about, members, job }: PersonAction,
   nameOf: (member: number) => string,

@@ -3,9 +3,9 @@ import type { ActivityPorts } from '../record-ports.ts';
 import type { ClientBook } from './client-book.ts';
 import type { EventLog } from './event-log.ts';
 
-/** Interval of writing down the newest transaction if they are not observed one by one, ms. */
+/** Interval of recording the newest zxid while the tap is off, ms. */
 const MARK_MS = 30_000;
-/** Interval of checking whether there is something to write down, ms. */
+/** How often to check whether the newest zxid must be recorded, ms. */
 const LOOK_MS = 1_000;
 
 export interface EventPorts extends Pick<ActivityPorts, 'watch' | 'members' | 'sources' | 'onAlert'> {
@@ -14,8 +14,8 @@ export interface EventPorts extends Pick<ActivityPorts, 'watch' | 'members' | 's
 }
 
 /**
- * Writes down what happens to the members, the addresses of clients, and what remains of writes and sessions if no
- * transactions are observed.
+ * Records member events and client addresses in the event log. Without the tap it also records session ends and,
+ * periodically, the newest zxid.
  *
  * @returns a function that stops it
  */
@@ -73,9 +73,9 @@ export function watchEvents({ watch, members, sources, onAlert, log, clients }: 
   };
 }
 
-/** Finds sessions that members no longer list. One read is not enough, because clients move between members. */
+/** Detects ended sessions. A session must be missing from two polls in a row, because clients move between members. */
 class GoneSessions {
-  /** Known sessions, and whether the last read lacked them. */
+  /** Maps each known session id to whether it was missing from the last poll. */
   #known = new Map<bigint, boolean>();
 
   look(connections: readonly { readonly session: bigint }[]): bigint[] {

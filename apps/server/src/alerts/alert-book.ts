@@ -4,7 +4,7 @@ import { type Finding, RULES } from './rules.ts';
 
 /** A lasting problem is reported again after this time. */
 export const REPEAT_MS = 4 * 3_600_000;
-/** A problem that was not seen for this long begins anew. */
+/** The timer of a pending problem restarts if the problem was not observed for this long. */
 const GAP_MS = 60_000;
 
 /** A rule with its limits. */
@@ -34,17 +34,17 @@ export interface Firing extends AlertView {
 /** A problem to report. */
 export interface AlertNews {
   readonly alert: AlertView;
-  /** Whether its begin was reported before, and it still lasts. */
+  /** Whether this is a reminder of a problem that was already reported. */
   readonly isRepeat: boolean;
 }
 
-/** A problem that is not reported yet, or a reported one that seems to be over. */
+/** A pending state change: an alert that is about to fire, or a firing alert that is about to resolve. */
 interface Turn {
   readonly sinceMs: number;
   seenMs: number;
 }
 
-/** Decides when problems begin and end. Has no clock: time comes with the facts. */
+/** Decides when alerts fire and resolve. It reads no clock and takes the time from `Facts.nowMs`. */
 export class AlertBook {
   readonly #rules: readonly ActiveRule[];
   readonly #firing = new Map<string, Firing>();
@@ -61,7 +61,7 @@ export class AlertBook {
     return [...this.#firing.values()];
   }
 
-  /** Returns what to report now: problems that have begun, that have ended, or that last for long. */
+  /** Evaluates the rules and returns the alerts to send: newly firing, resolved, or due for a reminder. */
   step(facts: Facts): AlertNews[] {
     const known = this.#rules.flatMap((active) => {
       const { rule, limit } = active;

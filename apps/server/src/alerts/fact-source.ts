@@ -12,7 +12,7 @@ const CERTIFICATE_LOOK_MS = 6 * 3_600_000;
 /** After a start, members may need this long for their first election. */
 const START_MS = 60_000;
 
-/** Collects what the rules compare. */
+/** Collects the measurements (`Facts`) on which alert rules are evaluated. */
 export class FactSource {
   readonly #ports: RecordPorts;
   readonly #samples = new Map<number, readonly MemberSample[]>();
@@ -25,7 +25,7 @@ export class FactSource {
   #certificates: readonly CertificateFacts[] = [];
   #znodes: readonly CountAt[];
 
-  /** `znodes` are the counts from before a restart. */
+  /** `znodes` are the hourly znode counts that were stored before a restart. */
   constructor(ports: RecordPorts, series: Series, znodes: readonly CountAt[]) {
     this.#ports = ports;
     this.#znodes = znodes;
@@ -34,7 +34,7 @@ export class FactSource {
       const [last] = this.#samples.get(sample.member) ?? [];
       this.#samples.set(sample.member, last === undefined ? [sample] : [sample, last]);
     });
-    // The ensemble may be led for a moment between two looks only.
+    // Check on every event, because polling could miss a leader that exists only briefly.
     this.#endEvents = ports.watch.subscribe(() => {
       this.#wasLed ||= isLedBy(ports.watch.picture.current.verdict.kind) === true;
     });
@@ -89,7 +89,7 @@ export class FactSource {
     const { audit, dataDir } = this.#ports;
     try {
       await audit.check();
-      // An empty write succeeds on a full disk.
+      // Also check free space, because the empty write of `check` succeeds on a full disk.
       this.#canAudit = (await statfs(dataDir)).bavail > 0;
     } catch {
       this.#canAudit = false;

@@ -1,6 +1,6 @@
 import type { MemberSample } from '../series/member-sample.ts';
 
-/** State of an ensemble at one moment, which the rules compare. */
+/** Snapshot of an ensemble's state, on which alert rules are evaluated. */
 export interface Facts {
   readonly nowMs: number;
   readonly members: readonly MemberFacts[];
@@ -18,9 +18,9 @@ export interface Facts {
 
 export interface MemberFacts {
   readonly name: string;
-  /** Null if it has neither answered nor failed yet. */
+  /** Whether the member is not responding; null until a poll has succeeded or failed. */
   readonly isSilent: boolean | null;
-  /** Whether it answers that it leads. */
+  /** Whether the member reports that it is the leader. */
   readonly leads: boolean;
   /** The latest two samples, newest first. */
   readonly samples: readonly MemberSample[];

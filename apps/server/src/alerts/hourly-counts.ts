@@ -1,13 +1,13 @@
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** A number at one moment. */
+/** A sample of a count, with its timestamp. */
 export interface CountAt {
   readonly atMs: number;
   readonly count: number;
 }
 
-/** Adds a number once an hour, and drops those that are older than needed for the one a day ago. */
+/** Appends a sample at most once an hour, and drops samples that are too old for `dayAgo` to need. */
 export function withCount(counts: readonly CountAt[], atMs: number, count: number): readonly CountAt[] {
   const last = counts.at(-1);
   if (last !== undefined && atMs - last.atMs < HOUR_MS) return counts;

@@ -2,7 +2,7 @@ import type { AlertRule } from '@vivarium/contract';
 import type { MemberSample } from '../series/member-sample.ts';
 import type { Facts, MemberFacts } from './facts.ts';
 
-/** Whether a problem exists now. What is unknown has no finding, and then nothing begins or ends. */
+/** Result of evaluating a rule. Missing data produce no finding, so the alert keeps its state. */
 export interface Finding {
   /** Name of the member or server; null for the whole ensemble. */
   readonly about: string | null;
@@ -13,9 +13,9 @@ export interface Finding {
 export interface Rule {
   /** Time for which the problem must last before it is reported. */
   readonly forMs: number;
-  /** Time for which it must be gone before its end is reported, so that a figure near its limit causes few messages. */
+  /** Time for which the problem must be gone before its end is reported, to prevent flapping. */
   readonly calmMs: number;
-  /** Limit of its figure; null if it has none. */
+  /** Threshold for the value that the rule measures; null if the rule has none. */
   readonly limit: number | null;
   check(facts: Facts, limit: number): readonly Finding[];
 }
@@ -27,11 +27,11 @@ const DAY = 24 * HOUR;
 
 /** Time in which leader changes are counted. */
 const CHANGES_MS = 10 * MIN;
-/** A member that lacks fewer transactions is not behind, but between two polls. */
+/** A lag of fewer transactions is ignored, because members are polled at different moments. */
 const LAG_MIN = 500;
 /** Growth of smaller trees is not reported: their first data would always be a growth of many percent. */
 const ZNODES_MIN = 50_000;
-/** Older samples say nothing about now. */
+/** Samples older than this are ignored as stale. */
 const SAMPLE_AGE_MS = 30 * S;
 
 /** All rules with their default limits. */
@@ -107,7 +107,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
     forMs: 0,
     calmMs: 0,
     limit: 14,
-    // The limit is a number of days, and the problem begins below it.
+    // This limit is a minimum: the alert fires when a certificate has fewer days left.
     check: ({ certificates, nowMs }, days) =>
       certificates.map(({ name, endsMs }) => {
         const left = (endsMs - nowMs) / DAY;
@@ -124,7 +124,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
   'no-approval': { forMs: 0, calmMs: 0, limit: null, check: () => [] },
 };
 
-/** Returns the check of a figure that each member reports. */
+/** Creates a check that fires for each member whose latest metric, selected by `read`, exceeds the limit. */
 function exceeds(read: (values: MemberSample['values']) => number | undefined): Rule['check'] {
   const findingOf = ({ name, samples }: MemberFacts, nowMs: number, limit: number): Finding[] => {
     const newest = samples[0];

@@ -12,7 +12,7 @@ import type { Recogniser } from './recogniser.ts';
 import { serviceDiscovery } from './service-discovery.ts';
 import { solr } from './solr.ts';
 
-/** These decide by the names of the root's children. Several of them can share a root. */
+/** Recognisers that detect an application by the names of a znode's children. Several can match the same znode. */
 export const RECOGNISERS: readonly Recogniser[] = [
   kafka,
   clickhouse,
@@ -25,5 +25,5 @@ export const RECOGNISERS: readonly Recogniser[] = [
   bookkeeper,
 ];
 
-/** These read a few nodes below the root. Each is asked only if no one before it has recognised the root. */
+/** Fallback recognisers, which read a few nodes below the candidate root. Each runs only if no earlier one matched. */
 export const GENERAL_RECOGNISERS: readonly Recogniser[] = [dubbo, serviceDiscovery, group];

@@ -10,16 +10,16 @@ import { below, nameOf, parentOf } from '../znodes/znode-path.ts';
 import { GENERAL_RECOGNISERS, RECOGNISERS } from './all-recognisers.ts';
 import type { Recogniser } from './recogniser.ts';
 
-/** Time for which an answer is reused, ms. */
+/** Cache lifetime of the application list, ms. */
 const FRESH_MS = 5_000;
 /**
  * Time until the tree is searched again for new applications, ms. In between, only the known ones are read, unless a node was
  * created where a new application would begin.
  */
 const SEARCH_MS = 30_000;
-/** Number of reads per answer. A read costs the ensemble at most two requests. */
+/** Read budget for building the application list once. A read costs the ensemble at most two requests. */
 const READS_MAX = 600;
-/** Roots are at most this many levels below `/`. */
+/** Maximum depth below `/` at which an application's root znode is searched for. */
 const DEPTH_MAX = 3;
 /** Number of children per znode that are searched. */
 const WIDTH_MAX = 100;
@@ -33,7 +33,7 @@ const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH
 
 export interface Found {
   readonly applications: readonly ApplicationView[];
-  /** Highest znodes that belong to one application. */
+  /** Root paths of the subtrees that belong to a recognised application. */
   readonly owned: readonly string[];
   readonly isPartial: boolean;
 }
@@ -66,7 +66,7 @@ export class ApplicationBook {
     readonly isPartial: boolean;
   } | null = null;
 
-  /** Clients by the alias of their session, those that were listed last at the end. They stay after the client has gone. */
+  /** Clients by session alias, least recently listed first. Entries remain after their session ends. */
   readonly #clients = new Map<string, KnownClient>();
   #store: StoreClient | null = null;
 
@@ -87,25 +87,25 @@ export class ApplicationBook {
     this.#unfollow();
   }
 
-  /** @throws what a read throws */
+  /** Returns the recognised applications, cached for `FRESH_MS`. @throws errors of the ZooKeeper reads */
   list(): Promise<ApplicationList> {
     return this.#list.get();
   }
 
-  /** Returns the highest znodes that belong to recognised applications. @throws what a read throws */
+  /** Returns the roots of the subtrees that belong to recognised applications. @throws errors of the reads */
   async owned(): Promise<readonly string[]> {
     await this.list();
     return this.#searched?.owned ?? [];
   }
 
-  /** The same as of the last search, without reading anything. */
+  /** Like `owned`, but returns the result of the last search without reading anything. */
   get lastOwned(): readonly string[] {
     return this.#searched?.owned ?? [];
   }
 
   /**
-   * Continues with the clients of earlier runs, by the alias of their session, and calls `store` for each one that is new or
-   * has another role.
+   * Restores the clients of earlier runs, keyed by session alias. From then on calls `store` for each client that is
+   * new or changes its role.
    */
   continueWith(earlier: ReadonlyMap<string, KnownClient>, store: StoreClient): void {
     const listed = new Map(this.#clients);
@@ -116,7 +116,7 @@ export class ApplicationBook {
     this.#keep(listed);
   }
 
-  /** Returns what a session is or was in its application; null if it was never listed. */
+  /** Returns a session's role and name in its application, even after it ended; null if it was never listed. */
   clientOf(session: string): EndedSession['client'] {
     return this.#clients.get(session) ?? null;
   }
@@ -148,7 +148,7 @@ export class ApplicationBook {
     if (change.kind === 'reread') return true;
     if (change.kind !== 'znode' || change.change !== 'created') return false;
     const { path } = change;
-    // Numbered nodes belong to locks, elections and queues, which are created all the time.
+    // Ignore sequential nodes: locks, elections and queues create them all the time.
     if (path.split('/').length - 1 > DEPTH_MAX || lineName(nameOf(path)) !== null) return false;
     const roots = this.#searched?.roots ?? [];
     return !roots.some((root) => root !== '/' && isWithin(root, path));

@@ -9,7 +9,7 @@ const INTERFACES_MAX = 50;
 const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
 
-/** Children of the root that are no interfaces. */
+/** Children of Dubbo's root znode that are not service interfaces. */
 const OTHERS = new Set(['config', 'mapping', 'metadata']);
 
 /**
@@ -48,11 +48,14 @@ export const dubbo: Recogniser = {
   },
 };
 
-/** Returns all names if one of the first is an interface, without applications of Dubbo 3. */
+/**
+ * Returns `names` without those found not to be interfaces, such as Dubbo 3 applications. Empty if none of the first
+ * few is an interface.
+ */
 async function interfacesIn(tree: TreeSample, root: string, names: readonly string[]): Promise<string[]> {
   const isInterface = async (name: string): Promise<boolean> => {
     const parts = await tree.names(below(root, name));
-    // Kafka has a node `consumers`, too.
+    // A child named `consumers` is not enough to identify Dubbo, because Kafka has one too.
     return typeof parts !== 'string' && parts.includes('configurators') && parts.includes('providers');
   };
   const tried = await Promise.all(names.slice(0, TRIED_MAX).map(isInterface));

@@ -2,12 +2,12 @@ import { lineName } from '../recipes/line-name.ts';
 import { below } from '../znodes/znode-path.ts';
 import { clientsBelow, type Recogniser } from './recogniser.ts';
 
-/** Fewest members. Two ephemeral nodes can be anything. */
+/** Minimum size of a group. Two ephemeral siblings are too weak a sign of group membership. */
 const MEMBERS_MIN = 3;
 
 /**
- * A group: a node whose children are ephemeral nodes of different sessions. Numbered children are a lock, an election or
- * a queue, which have their own pages. It is asked last, about nodes that belong to no other application.
+ * Recognises a group: a node whose children are ephemeral nodes of different sessions. Sequential children mean a lock,
+ * election or queue, which have their own pages. Runs last, on nodes that belong to no other application.
  */
 export const group: Recogniser = {
   parts: [],

@@ -21,7 +21,7 @@ export const hadoop: Recogniser = {
     const lockPath = below(root, LOCK);
     const [lock, breadcrumb] = await Promise.all([tree.node(lockPath), tree.node(below(root, BREADCRUMB))]);
     const known = infoIn(lock) ?? infoIn(breadcrumb);
-    // Without readable data, the usual path shows which of the two it is.
+    // If the data are unreadable, tell YARN from HDFS by the path.
     const kind = known?.kind ?? (root.includes('yarn') ? 'yarn' : 'hdfs');
     const by = infoIn(lock)?.name;
     const active: RoleHolder =
@@ -40,7 +40,7 @@ interface ActiveInfo {
   readonly name: string;
 }
 
-/** Reads the id of the active node, and for HDFS its host: only there is a field 3. */
+/** Reads the id of the active node and, for HDFS, its host. Only the HDFS message has a field 3. */
 function infoIn(node: SampledNode | Unread): ActiveInfo | null {
   if (typeof node === 'string' || node.data === null) return null;
   const fields = protobufFields(node.data);

@@ -41,8 +41,8 @@ function hostOf(server: string): string {
 }
 
 /**
- * Returns the host of the message: field 1 is the ServerName, whose field 1 is the host. RecoverableZooKeeper.java puts a
- * header of its own before the magic bytes PBUF.
+ * Returns the host from HBase's protobuf message Master: field 1 is the ServerName, whose field 1 is the host.
+ * RecoverableZooKeeper.java puts a header of its own before the magic bytes PBUF.
  */
 function hostInMaster(data: Uint8Array): string | null {
   const magic = Buffer.from(data).indexOf('PBUF');

@@ -28,7 +28,7 @@ export const pulsar: Recogniser = {
       countBelow(tree, brokersPath),
       holderAt(tree, below(root, 'loadbalance/leader'), leaderIn),
       clientsBelow(tree, brokersPath, 'broker'),
-      // BookKeeper can have another ensemble or another root.
+      // `ledgers` may be missing, because BookKeeper can use another ensemble or root path.
       names.has('ledgers') ? bookiesAt(tree, below(root, 'ledgers')) : null,
     ]);
     return {

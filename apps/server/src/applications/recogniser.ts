@@ -4,7 +4,7 @@ import { inParallel } from '../znodes/in-parallel.ts';
 import type { TreeSample } from '../znodes/tree-sample.ts';
 import { below } from '../znodes/znode-path.ts';
 
-/** Number of clients that are named per role. */
+/** Maximum number of clients listed by name for each role. */
 const NAMED_MAX = 50;
 const READS_IN_FLIGHT = 8;
 
@@ -22,9 +22,9 @@ export interface Recognised {
   readonly clients: readonly NamedClient[];
 }
 
-/** Knows the znodes of one application. */
+/** Detects one kind of application, such as Kafka, from the layout of its znodes. */
 export interface Recogniser {
-  /** Children of the root that belong to the application. They are not searched for others. */
+  /** Children of the root that belong to this application. The search for other applications skips them. */
   readonly parts: readonly string[];
   /**
    * Returns the application whose root is `root`, or null. `names` are the children of the root: decide by them
@@ -40,7 +40,10 @@ export async function countBelow(tree: TreeSample, path: string): Promise<number
   return node === 'unknown' ? null : node.childCount;
 }
 
-/** Returns the holder that `nameIn` reads from the data of a node that exists only while the role is held. */
+/**
+ * Returns who holds a role such as Kafka's controller. The znode at `path` exists only while the role is held, and
+ * `nameIn` parses the holder's name from its data.
+ */
 export async function holderAt(
   tree: TreeSample,
   path: string,

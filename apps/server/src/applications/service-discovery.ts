@@ -3,9 +3,9 @@ import type { TreeSample } from '../znodes/tree-sample.ts';
 import { below } from '../znodes/znode-path.ts';
 import { jsonField, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 
-/** Services whose instances are counted. */
+/** Maximum number of services whose instances are counted. */
 const SERVICES_MAX = 50;
-/** Services of which one instance is read to find out whether it is a service. */
+/** Number of children sampled, one instance each, to decide whether a znode is a service registry. */
 const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
 
@@ -27,7 +27,7 @@ export interface Services {
   readonly services: number;
   readonly instances: number;
   readonly isPartial: boolean;
-  /** Whether Dubbo registered them. */
+  /** Whether the services were registered by Dubbo. */
   readonly isDubbo: boolean;
   readonly clients: readonly NamedClient[];
 }

@@ -40,7 +40,7 @@ export const solr: Recogniser = {
   },
 };
 
-/** Returns only the node, because the election id begins with the session id, which is a credential. */
+/** Extracts the Solr node's address from the election id. Drops the session id in it, which is a credential. */
 function overseerIn(data: Uint8Array): string | null {
   const node = /^[^-]+-(.+)-n_\d+$/.exec(jsonField(data, 'id') ?? '')?.[1];
   return node === undefined ? null : addressOf(node);

@@ -2,7 +2,7 @@ import type { AttentionCode, AttentionItem } from '@vivarium/contract';
 import type { Hub } from '../stream/hub.ts';
 import type { Check } from './check.ts';
 
-/** Time between two looks at which checks are due, ms. */
+/** Interval of the timer that starts due checks, ms. */
 const TICK_MS = 1_000;
 /** A result that cannot be renewed is dropped after this many intervals of its check. */
 const STALE_AFTER = 3;
@@ -55,7 +55,7 @@ export class Attention {
       .sort((a, b) => URGENCY.indexOf(a.code) - URGENCY.indexOf(b.code));
   }
 
-  /** Called when a page starts to show the result. */
+  /** Publishes the current findings and starts due checks. Called when a page starts to show them. */
   look(): void {
     this.#hub.publish({ kind: 'attention', items: this.items });
     this.#tick();
@@ -85,7 +85,7 @@ export class Attention {
       each.foundAtMs = this.#hub.nowMs;
       this.#publish();
     } catch {
-      // Without a connection the last result stays until it is too old.
+      // If the check fails, for example without a connection, keep its previous result until that expires.
     } finally {
       each.isRunning = false;
     }

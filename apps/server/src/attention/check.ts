@@ -5,10 +5,10 @@ export interface Check {
   /** Time between two runs, ms. */
   readonly everyMs: number;
   /**
-   * Returns whether it runs only while a page shows the result, because it costs the ensemble requests. Others watch all
-   * the time, so that they can tell for how long something has lasted.
+   * Whether the check runs only while a page shows its result, because it sends requests to the ensemble. Other checks
+   * run all the time, so that they can measure how long a problem has lasted.
    */
   needsPage(): boolean;
-  /** @throws what a read throws; the last result then stays for a while */
+  /** Returns the problems found. @throws read errors; the caller then keeps the previous result for a while */
   run(nowMs: number): Promise<readonly AttentionItem[]>;
 }

@@ -42,7 +42,7 @@ export function clickhouseQueueCheck({ applications, sample, isFree }: Applicati
   };
 }
 
-/** Returns the part of the path that names the table: not the number of its shard. */
+/** Returns the table name from a table's znode path: the last component that is not a shard number. */
 function tableName(table: string, root: string): string {
   const parts = table.slice(below(root, 'tables').length + 1).split('/');
   return parts.findLast((part) => !/^\d+$/.test(part)) ?? nameOf(table);

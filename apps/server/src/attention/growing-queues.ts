@@ -2,9 +2,9 @@ import type { AttentionItem, RecipeView } from '@vivarium/contract';
 import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
 
-/** Smaller queues are emptied within moments. */
+/** Queues with fewer items are ignored, because they drain quickly. */
 const DEPTH_MIN = 50;
-/** Slower growth is left alone, items per second. */
+/** Minimum growth that is reported, items per second. */
 const PER_SECOND_MIN = 0.05;
 
 /** Finds queues that have grown for several minutes. */

@@ -1,8 +1,8 @@
-/** A number must have grown or stayed for this long, ms. */
+/** Time for which a count must not decrease before its growth is reported, ms. */
 const GROWS_FOR_MS = 300_000;
 /** Time between two samples, ms. */
 const SAMPLE_MS = 20_000;
-/** Number of things whose samples are kept. */
+/** Maximum number of keys whose samples are kept. */
 const WATCHED_MAX = 1_000;
 
 export interface Growth {
@@ -10,11 +10,11 @@ export interface Growth {
   readonly sinceMs: number;
 }
 
-/** Finds numbers that have not fallen for several minutes. */
+/** Detects counts, such as queue lengths, that have not decreased for several minutes. */
 export class GrowthWatch {
   readonly #samples = new Map<string, { readonly atMs: number; readonly count: number }[]>();
 
-  /** Returns how fast a number has grown; null if it fell within the last minutes, or is not known for long enough. */
+  /** Records a sample and returns the growth rate; null until the count has gone `GROWS_FOR_MS` without falling. */
   note(key: string, count: number, nowMs: number): Growth | null {
     let samples = this.#samples.get(key);
     if (samples === undefined) {
@@ -23,13 +23,13 @@ export class GrowthWatch {
       this.#samples.set(key, samples);
     }
     const last = samples.at(-1);
-    // Start again when it falls: whoever works on it keeps up.
+    // Discard the samples when the count falls, because that means the consumers keep up.
     if (last !== undefined && count < last.count) samples.length = 0;
     if (last === undefined || count < last.count || nowMs - last.atMs >= SAMPLE_MS)
       samples.push({ atMs: nowMs, count });
     const first = samples[0];
     if (first === undefined || nowMs - first.atMs < GROWS_FOR_MS) return null;
-    // Keep the start of the growth and the latest minutes, from which the rate follows.
+    // Keep the first sample, which marks the start of the growth, and the recent ones for computing the rate.
     const recent = samples.findIndex(({ atMs }) => nowMs - atMs <= GROWS_FOR_MS);
     if (recent > 1) samples.splice(1, recent - 1);
     const from = samples[1] ?? first;

@@ -1,4 +1,4 @@
-/** Remembers since when something has been the case without interruption. */
+/** Tracks since when each key has been reported without interruption. */
 export class Lasting {
   readonly #sinceMs = new Map<string, number>();
 

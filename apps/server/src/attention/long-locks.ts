@@ -3,12 +3,12 @@ import type { Check } from './check.ts';
 
 /** A lock that is held for longer needs attention if others wait for it, ms. */
 const HELD_MS = 300_000;
-/** It must also be this many times longer than the last waits in the same line took. */
+/** The lock must also have been held this many times longer than its previous holder held it. */
 const UNUSUAL = 10;
 
 /** Finds locks that are held unusually long while others wait. */
 export function longLockCheck(recipes: () => readonly RecipeView[]): Check {
-  /** For each lock the time when its holder changed last, and for how long the one before held it. */
+  /** Per lock path: the current holder, when it acquired the lock, and how long the previous holder held it. */
   const before = new Map<string, { holder: string; sinceMs: number; usualMs: number }>();
   return {
     everyMs: 10_000,

@@ -3,11 +3,11 @@ import type { EnsemblePicture } from '../ensemble/picture.ts';
 import type { Check } from './check.ts';
 import { Lasting } from './lasting.ts';
 
-/** A member that restarts or joins answers again within this time, ms. */
+/** Grace period before a member is reported as down, ms: enough for it to restart or join. */
 const DOWN_MS = 5_000;
-/** A busy machine, or one that has just woken up, may not answer in time either, ms. */
+/** Longer grace period for a member that times out, ms: the machine may be busy or just back from sleep. */
 const SLOW_MS = 15_000;
-/** Polls reach the members at different moments, so each seems to lack the writes of this time, ms. */
+/** Tolerated lag, ms. Members are polled at different moments, so each seems to lack the latest writes. */
 const POLL_SKEW_MS = 10_000;
 const BEHIND_TXNS = 500;
 const BEHIND_MS = 30_000;

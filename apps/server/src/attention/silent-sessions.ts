@@ -1,15 +1,15 @@
 import type { ApplicationClient, AttentionItem, SessionList, SessionView } from '@vivarium/contract';
 import type { Check } from './check.ts';
 
-/** Part of its timeout after which a session that was not heard needs attention. Clients ping after a third. */
+/** A session is reported after being silent for this fraction of its timeout. Clients ping after a third. */
 const SILENT_SHARE = 2 / 3;
-/** Sessions with shorter timeouts expire before anybody could react, ms. */
+/** Sessions with a shorter timeout are ignored, because they expire before anybody could react, ms. */
 const TIMEOUT_MIN_MS = 15_000;
 
 export interface SilentSessionPorts {
   readonly sessions: () => Promise<SessionList>;
   readonly clients: () => Promise<readonly ApplicationClient[]>;
-  /** Whether the members run here, so that questions cost nobody a line in a log. */
+  /** Whether the members are embedded. Others are polled less often, because they log each command. */
   readonly areOurs: boolean;
 }
 

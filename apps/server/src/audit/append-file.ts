@@ -12,7 +12,7 @@ export class AppendFile {
   readonly path: string;
   #handle: FileHandle | null = null;
   #hasFailed = false;
-  /** The file that the two fields below are about; null before the first write. */
+  /** Inode of the file that `#synced` and `#unsynced` refer to; null before the first write. */
   #inode: string | null = null;
   /** Number of bytes that are known to be on disk. */
   #synced = 0;
@@ -24,7 +24,7 @@ export class AppendFile {
   }
 
   /**
-   * Opens the file if necessary. Returns false if the path has another file than the one written before.
+   * Opens the file if necessary. Returns false if the file at the path is not the one that was last written to.
    *
    * @throws DATA_FOLDER_MISSING, DATA_FOLDER_READ_ONLY, DISK_FULL, AUDIT_FAILED
    */
@@ -64,7 +64,7 @@ export class AppendFile {
     try {
       await handle.appendFile(text);
       await handle.datasync();
-      // Writing to a deleted file succeeds, so compare with what is at the path.
+      // Writing to a deleted file succeeds, so check that the path still points to our inode.
       if (inodeIn(await stat(this.path, { bigint: true })) !== this.#inode) throw missing();
     } catch (error) {
       throw this.#failed(error);
@@ -73,7 +73,7 @@ export class AppendFile {
     this.#unsynced = '';
   }
 
-  /** Adds text that the next `append` or `close` syncs to disk. After a failure it is written again then. */
+  /** Appends text without syncing. The next `append` or `close` syncs it, or rewrites it if this write failed. */
   async note(text: string): Promise<void> {
     this.#unsynced += text;
     if (this.#handle === null || this.#hasFailed) return;

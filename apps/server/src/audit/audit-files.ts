@@ -18,7 +18,7 @@ export function monthFile(base: string, month: string): string {
   return join(dir, `${name}-${month}${ext}`);
 }
 
-/** Returns the month of a file; null for the first one. */
+/** Returns the month in an audit file's name, such as `2026-12`; null for the base file `audit.jsonl`. */
 export function monthOf(base: string, file: string): string | null {
   const { name, ext } = parse(base);
   return monthIn(parse(file).base, name, ext);

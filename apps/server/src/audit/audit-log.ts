@@ -75,16 +75,16 @@ export function sha256(bytes: Uint8Array | string): string {
  * of them. A record is on disk before its write is sent.
  */
 export class AuditLog {
-  /** The first file of the log; those of the months are beside it. */
+  /** Path of the base file, `audit.jsonl`. The monthly files are in the same folder. */
   readonly path: string;
   readonly #wallMs: () => number;
   #month: string | null;
   #file: AppendFile | null = null;
   #last: string;
   #seq: number;
-  /** Whether the next record is the first one of this process. Earlier records get no outcome any more. */
+  /** Whether the next record is this process's first. It is flagged, as no outcome of an older record can follow. */
   #isFirst = true;
-  /** Actions whose outcome is not known yet, for the listeners. */
+  /** Running actions by sequence number, kept so that listeners can be notified when they succeed. */
   readonly #begun = new Map<number, AuditedAction>();
   readonly #listeners = new Set<(action: AuditedAction) => void>();
   /** Lines are written one at a time, because each contains the hash of the one before. */
@@ -106,7 +106,7 @@ export class AuditLog {
     return new AuditLog(path, month, await chainEnd(files), wallMs);
   }
 
-  /** Calls the listener after each action that succeeded. Returns a function that ends this. */
+  /** Calls the listener after each action that succeeded. Returns a function that unsubscribes. */
   listen(listener: (action: AuditedAction) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
@@ -195,7 +195,7 @@ export class AuditLog {
       this.#month = month;
     }
     if (!(await this.#file.ready())) {
-      // The folder may have been replaced: continue with the numbers of the log that is there now.
+      // The folder may have been replaced, so continue the sequence numbers of the log that is now on disk.
       const end = await chainEnd(await auditFiles(this.path));
       if (end.seq > this.#seq) this.#move(end);
     }
@@ -229,7 +229,7 @@ export class AuditLog {
   }
 }
 
-/** Returns the newest record of a log; one with the number 0 if there is none. */
+/** Returns the newest record of an audit log; a placeholder with sequence number 0 if the log is empty. */
 export async function newestRecord(path: string): Promise<Chained> {
   return chainEnd(await auditFiles(path));
 }

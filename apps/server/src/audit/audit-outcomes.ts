@@ -10,7 +10,8 @@ export interface Place {
 }
 
 /**
- * The first record of a process, or an outcome. User text cannot match this, because its quotes are escaped.
+ * Matches the first record that a process wrote, or an outcome record. User text cannot match, because its quotes are
+ * escaped.
  */
 const MARKS =
   /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")/g;
@@ -36,8 +37,8 @@ export async function findOutcomes(
 }
 
 /**
- * Reads on until the outcome of `place` is found. Returns the number below which no record gets an outcome
- * any more.
+ * Reads forward until the outcome of `place` is found. Returns a record number below which searching for further
+ * outcomes is pointless.
  */
 async function follow(
   files: readonly string[],

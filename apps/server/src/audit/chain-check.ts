@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 
-/** Hash before the first record. */
+/** Value of `prev` in the first record of the hash chain. */
 export const FIRST_HASH = '0'.repeat(64);
 
 /** Every record ends with `,"prev":"…","hash":"…"}`. */
 const END_BYTES = 149;
-/** `,"hash":"…"}`; the hash itself covers only its last character `}`. */
+/** Length of the suffix `,"hash":"…"}`. The hash is computed with this suffix replaced by `}`. */
 const HASH_BYTES = 75;
 const BRACE = 0x7d;
 const NEWLINE = 0x0a;
@@ -15,7 +15,7 @@ export interface Chained {
   readonly hash: string;
 }
 
-/** Returns a record's place in the chain; null for a line that is no record. */
+/** Parses a line for its sequence number and hash; null if the line is not an audit record. */
 export function chained(line: string): Chained | null {
   try {
     const record = JSON.parse(line) as Partial<Chained> | null;
@@ -63,7 +63,7 @@ export class ChainCheck {
     this.lastHash = own;
   }
 
-  /** Checks a record by its bytes without parsing it. If it returns false, `add` has to decide. */
+  /** Fast path: verifies a record's hashes without parsing its JSON. On false, fall back to `add`. */
   #follows(line: Buffer): boolean {
     const end = line.toString('latin1', line.length - END_BYTES);
     if (!end.startsWith(`,"prev":"${this.lastHash}","hash":"`)) return false;

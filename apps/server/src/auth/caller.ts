@@ -14,7 +14,7 @@ export interface Caller {
   readonly secret: string;
 }
 
-/** Returns the API token of a program; null for pages. */
+/** Returns the API token in the Authorization header; null if there is none, as in requests from browsers. */
 export function apiTokenOf({ headers }: FastifyRequest): string | null {
   const [, token = ''] = /^Bearer +(\S+)$/i.exec(headers.authorization ?? '') ?? [];
   return isApiToken(token) ? token : null;
@@ -34,7 +34,7 @@ export function callerOf(deps: ServerDeps, request: FastifyRequest): Caller {
   if (session === null || !isProven(secrets, request, secret)) throw refuse(noSession(deps));
   const { principal, how } = session;
   if (how === 'proxy' && !isSamePerson(principal.person, proxyPerson(deps, request))) {
-    // The proxy names nobody or somebody else by now, or other groups. Its next visit opens a new session.
+    // End the session if the proxy's user or groups are missing or changed. The next visit opens a new one.
     secrets.end(secret);
     throw refuse(noSession(deps));
   }

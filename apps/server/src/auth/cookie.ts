@@ -1,8 +1,8 @@
 import type { Shared } from '../shared.ts';
 
-/** Address at which browsers reach the server, as far as cookies depend on it. */
+/** The cookie settings that depend on the server's public URL. */
 export interface Place {
-  /** Path of the first page, with a slash at both ends. */
+  /** Base path of the dashboard's URL, with a slash at both ends. */
   readonly path: string;
   /** Whether browsers use https. */
   readonly isSecure: boolean;
@@ -19,8 +19,8 @@ export function cookieName(port: number): string {
 }
 
 /**
- * Returns where browsers reach the server. With TLS and a host of its own, the session cookie gets the prefix `__Host-`:
- * browsers then accept it from this host alone, over https.
+ * Derives the cookie settings from the public URL. With https and the base path `/`, the session cookie gets the prefix
+ * `__Host-`: browsers then accept it from this host alone, over https.
  */
 export function placeOf({ team, port }: Pick<Shared, 'team' | 'port'>): Place {
   const url = team?.current().server.publicUrl;

@@ -10,10 +10,10 @@ interface Words {
   readonly next: string;
 }
 
-/** After this time a browser loads the address again if the server was too busy, s. */
+/** Delay before the error page reloads itself when the server was too busy, s. */
 const AGAIN_S = 5;
 
-/** Texts for visitors without a session, before a page is loaded that could show both languages. */
+/** Chinese texts of the error pages, for visitors who have no session and so cannot load the translated web app. */
 const CHINESE = new Map<string, Words>([
   [
     'NO_SESSION',
@@ -113,7 +113,7 @@ a:focus-visible{outline:2px solid;outline-offset:2px}`;
 const LOGO =
   '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M3.5 2.5h13v11l-3 4h-10z"/><path d="M3.5 12.5h13"/></svg>';
 
-/** Whether a browser requests a page, and not a script. */
+/** Whether the request is a browser navigation rather than a call from a script. */
 export function isVisit({ method, url, headers }: FastifyRequest): boolean {
   return method === 'GET' && !url.startsWith('/api/') && headers.accept?.includes('text/html') === true;
 }

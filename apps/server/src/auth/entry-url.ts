@@ -1,17 +1,17 @@
 import type { Right } from '@vivarium/contract';
 import type { Secrets } from './secrets.ts';
 
-/** Shortest time between two printed addresses, ms. */
+/** Minimum time between two sign-in URLs printed to the terminal, ms. */
 const PRINT_MS = 10_000;
 
-/** Returns an address that opens the page once. `address` is that of the server. Default: all rights. */
+/** Returns a one-time sign-in URL. `address` is the server's base URL; `rights` defaults to all rights. */
 export function entryUrl(secrets: Secrets, address: string, rights?: Iterable<Right>): string {
   return `${address}/enter?token=${secrets.newToken(rights)}`;
 }
 
 /**
- * Prints a new address after somebody opened a used or expired one. As with the first one, only people who
- * read the output of the server can use it.
+ * Returns a callback that prints a new sign-in URL, for when somebody opens a used or expired one. As with the first
+ * URL, only people who can read the server's output can use it.
  */
 export function newUrlPrinter(
   secrets: Secrets,

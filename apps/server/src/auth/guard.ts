@@ -17,7 +17,7 @@ declare module 'fastify' {
      * is for resources that a browser loads by itself and that contain no data of the ensemble, `ticket` for links.
      */
     proof?: 'cookie' | 'ticket';
-    /** Answers whatever Host the request names. */
+    /** Marks a health-probe route, which accepts any Host header. */
     isForProbes?: boolean;
   }
   interface FastifyRequest {
@@ -54,10 +54,10 @@ export function installGuard(app: FastifyInstance, deps: ServerDeps): void {
   app.addHook('onRequest', async (request, reply) => {
     request.principal = NOBODY;
     reply.headers(HEADERS).header('content-security-policy', contentPolicy(null));
-    // Probes name the address of a container or a pod.
+    // Skip the checks for health probes, whose Host header is the address of a container or pod.
     if (request.routeOptions.config.isForProbes === true) return;
     const host = checkedHost(deps, request.headers);
-    // Browsers never add a token by themselves, so no other page can use it.
+    // API tokens need no Origin check: browsers never send them automatically, so CSRF is impossible.
     if (apiTokenOf(request) === null && !isOwnOrigin(request, ownOrigin(deps, host)))
       throw originRefusal(deps, host, request.headers);
     const { right } = request.routeOptions.config;

@@ -2,23 +2,23 @@ import type { Right } from '@vivarium/contract';
 
 /** Author of a request. */
 export interface Principal {
-  /** Name in records: the alias of the session. */
+  /** Name in audit records: the person's id, or a session alias such as `page-1` if nobody signed in. */
   readonly who: string;
   readonly rights: readonly Right[];
-  /** Missing if a printed address opened the session. */
+  /** The signed-in person; missing if the session was opened with the one-time URL printed in the terminal. */
   readonly person?: Person;
 }
 
 /** Somebody who signed in, or a program with an API token. */
 export interface Person {
-  /** As the lines of a configuration file name it: `user:ada@example.com`, `local:ada` or `token:ci`. */
+  /** Id as written in access rules: `user:ada@example.com`, `local:ada` or `token:ci`. */
   readonly id: string;
   /** Name to show. */
   readonly name: string;
   readonly groups: readonly string[];
 }
 
-/** Returns what identifies somebody over several sessions, or the session if nobody signed in. */
+/** Returns the person's id, which is stable across sessions, or the session alias if nobody signed in. */
 export function idOf({ person, who }: Pick<Principal, 'person' | 'who'>): string {
   return person?.id ?? who;
 }
@@ -29,10 +29,10 @@ export function idOf({ person, who }: Pick<Principal, 'person' | 'who'>): string
  */
 export type May = (principal: Principal, right: Right, ensemble: string | null, path?: string) => boolean;
 
-/** The same for one ensemble, or for the server itself. */
+/** A `May` permission check that is bound to one ensemble, or to the server itself. */
 export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
 
-/** Rights that once included others: an address that was created with the first also grants the second. */
+/** Maps a right to the broader right that once included it. A URL created with the broader right grants both. */
 const INCLUDED_IN: Partial<Record<Right, Right>> = {
   export: 'view',
   reveal: 'view',

@@ -1,7 +1,7 @@
 import type { FaultCode } from '@vivarium/contract';
 import type { Shared } from '../shared.ts';
 
-/** Whether people can sign in here, or only open a printed address. */
+/** Whether a sign-in method is configured. If not, only the URL printed in the terminal opens a session. */
 export function hasSignIn({ team }: Pick<Shared, 'team'>): boolean {
   const { oidc = null, proxy = null, local = false } = team?.current().signIn ?? {};
   return oidc !== null || proxy !== null || local;

@@ -3,11 +3,11 @@ import type { SignInWay } from '@vivarium/contract';
 import { digest, draw } from './draw.ts';
 import type { Principal } from './may.ts';
 
-/** Lifetimes of sessions. An open page uses its session. */
+/** Timeouts of sign-in sessions. An open page keeps its session from becoming idle. */
 export interface SessionTimes {
-  /** Of an unused session, ms. */
+  /** Idle timeout: a session ends after this long without use, ms. */
   readonly idleMs: number;
-  /** Of every session, ms. */
+  /** Maximum lifetime of a session, even if it is in use, ms. */
   readonly longestMs: number;
 }
 
@@ -21,12 +21,12 @@ export interface NewSession {
   readonly visitor: Visitor;
   /** Whether the account still exists. If not, the session ends. Default: always. */
   readonly isWelcome?: () => boolean;
-  /** The token of an OpenID provider, with which the provider ends its own session. */
+  /** OpenID ID token, sent back at sign-out so that the provider ends its own session too. */
   readonly idToken?: string;
 }
 
 export interface OpenSession extends NewSession {
-  /** Digest of the second secret; null for programs, which have none. */
+  /** Digest of the secret that browsers send in `KEY_HEADER` besides the cookie; null for programs. */
   readonly key: string | null;
   readonly sinceMs: number;
   usedAtMs: number;
@@ -40,7 +40,7 @@ export interface Entry {
   readonly key: string | null;
 }
 
-/** Sessions of one person, and sessions that printed addresses opened. */
+/** Maximum number of sessions per person, and of sessions opened by printed URLs. */
 const PERSON_MAX = 5;
 const NAMELESS_MAX = 20;
 

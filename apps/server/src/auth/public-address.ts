@@ -4,30 +4,30 @@ import type { Shared } from '../shared.ts';
 
 type Served = Pick<Shared, 'team' | 'port'>;
 
-/** Nobody else can give these names to a page, so any port is accepted: an SSH tunnel may begin at another one. */
+/** Loopback hosts, which no other site can use. Any port is accepted, because an SSH tunnel may change it. */
 const LOOPBACK = /^(?:127\.0\.0\.1|localhost|\[::1\]):\d{1,5}$/i;
 const LOOPBACK_NAMES = ['127.0.0.1', 'localhost', '[::1]'];
 
-/** Returns where browsers reach a server for a team; null with `vivarium up`, which has only the loopback address. */
+/** Returns the configured public URL of a team server; null with `vivarium up`, which listens only on loopback. */
 function publicUrlOf({ team }: Pick<Shared, 'team'>): URL | null {
   return team?.current().server.publicUrl ?? null;
 }
 
-/** Returns the address of the server in browsers, without a slash at the end. */
+/** Returns the server's base URL as browsers see it, without a trailing slash. */
 export function addressOf(served: Served): string {
   const url = new URL(publicUrlOf(served) ?? 'http://127.0.0.1:0/');
-  // The system chose the port.
+  // Port 0 lets the operating system choose, so substitute the actual port.
   if (url.port === '0') url.port = String(served.port());
   return url.href.replace(/\/$/, '');
 }
 
-/** Returns the path of the first page, with a slash at both ends. */
+/** Returns the base path of the dashboard's URL, with a slash at both ends. */
 export function basePathOf(served: Pick<Shared, 'team'>): string {
   return publicUrlOf(served)?.pathname ?? '/';
 }
 
 /**
- * Checks that a request names the server's own host, because any other name can lead to its address too.
+ * Checks that the Host header names this server, to prevent DNS rebinding.
  *
  * @returns the host
  * @throws BAD_HOST, or OTHER_HOST with the address of a server for a team
@@ -46,7 +46,7 @@ export function ownOrigin(served: Served, host: string): string {
   return url === null || isLocal(url) ? `${url?.protocol ?? 'http:'}//${host}` : url.origin;
 }
 
-/** Returns the refusal of a request from another page. `host` is checked. */
+/** Returns the error for a cross-origin request. `host` must have passed `checkedHost`. */
 export function originRefusal(
   served: Served,
   host: string,

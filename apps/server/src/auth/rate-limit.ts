@@ -10,7 +10,7 @@ export interface Rate {
   readonly perSecond: number;
 }
 
-/** Number of remembered callers. The one that was idle longest is forgotten, which fills its bucket. */
+/** Maximum number of tracked callers. The longest idle one is evicted, which resets its limit. */
 const CALLERS_MAX = 1_000;
 
 /** Limits each caller with a token bucket. */

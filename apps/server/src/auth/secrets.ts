@@ -11,16 +11,16 @@ import {
   type Visitor,
 } from './page-sessions.ts';
 
-/** Lifetime of a printed address, ms. */
+/** Lifetime of the token in a one-time sign-in URL, ms. */
 export const TOKEN_MS = 12 * 3_600_000;
-/** Lifetime of an unused session, ms. An open page uses its session. */
+/** Idle timeout of a session, ms. An open page keeps its session from becoming idle. */
 export const IDLE_MS = 24 * 3_600_000;
-/** Lifetime of every session, ms. */
+/** Maximum lifetime of a session, even if it is in use, ms. */
 export const SESSION_MS = 30 * 24 * 3_600_000;
 const TICKET_MS = 30_000;
 const TICKETS_MAX = 100;
 const SPENT_MAX = 1_000;
-/** Begin of every API token, by which people and scanners recognise one. */
+/** Prefix of every API token, by which people and secret scanners recognise one. */
 export const API_TOKEN_BEGIN = 'vivarium_';
 
 interface Token {
@@ -29,9 +29,9 @@ interface Token {
 }
 
 export interface SecretsOptions {
-  /** Lifetimes of sessions. Default: a day without use, and 30 days. */
+  /** Session timeouts. Default: one day idle, 30 days in total. */
   readonly times?: () => SessionTimes;
-  /** Returns the program that has an API token. Default: there are none. */
+  /** Resolves an API token to its principal; null if it is invalid. Default: no token is valid. */
   readonly program?: (token: string) => Principal | null;
 }
 
@@ -42,7 +42,7 @@ export interface SecretsOptions {
  */
 export class Secrets {
   readonly #tokens = new Map<string, Token>();
-  /** Used and expired tokens. Their holder may get another one. */
+  /** Used and expired sign-in tokens. Presenting one makes the server print a new sign-in URL. */
   readonly #spent = new Set<string>();
   readonly #sessions: PageSessions;
   readonly #program: (token: string) => Principal | null;
@@ -56,7 +56,7 @@ export class Secrets {
     this.#program = program ?? (() => null);
   }
 
-  /** `rights` are those of the new session. Default: all. */
+  /** Creates a one-time sign-in token for a session with the given rights. Default: all rights. */
   newToken(rights: Iterable<Right> = ['view', 'edit', 'operate', 'connections']): string {
     const nowMs = this.#nowMs();
     for (const [old, { untilMs }] of this.#tokens) if (untilMs <= nowMs) this.#spend(old);
@@ -99,7 +99,7 @@ export class Secrets {
     return found === null ? null : { ...found, untilMs: this.#sessions.untilMs(found) };
   }
 
-  /** Whether the second secret of a session is right. Programs have none. */
+  /** Checks the secret that a browser sends in a header besides its cookie. Sessions of programs need none. */
   hasKey(secret: string, key: string | undefined): boolean {
     const wanted = this.#sessions.find(digest(secret))?.key;
     if (wanted === undefined) return false;

@@ -13,15 +13,15 @@ export interface CertificateEnd {
 }
 
 /**
- * Returns when the certificates of the ensemble's servers and our own one end. Servers that do not answer over TLS are
- * missing. Nothing is sent to them after the handshake.
+ * Returns the expiry times of the ZooKeeper servers' certificates and of our client certificate. Servers that do not
+ * answer over TLS are omitted. Nothing is sent after the handshake.
  */
 export async function certificateEnds({ login, servers }: EnsembleClients): Promise<CertificateEnd[]> {
   let options: ConnectionOptions | undefined;
   try {
     options = typeof login.tls === 'function' ? login.tls() : login.tls;
   } catch {
-    // The files cannot be read; the page says so.
+    // Ignore unreadable TLS files here, because the page already reports them.
   }
   if (options === undefined) return [];
   const found = await Promise.all(servers.map((server) => endOfServer(server, options)));
@@ -30,7 +30,7 @@ export async function certificateEnds({ login, servers }: EnsembleClients): Prom
 
 function endOfServer(server: Endpoint, options: ConnectionOptions): Promise<CertificateEnd | null> {
   return new Promise((resolve) => {
-    // An expired certificate is read too.
+    // Skip verification, so that an expired certificate can be read too.
     const socket = connect({
       ...server,
       ...(isIP(server.host) === 0 ? { servername: server.host } : {}),

@@ -27,25 +27,25 @@ export interface ConnectedEnsemble {
   readonly clients: EnsembleClients;
   /** Name on the page and in the audit log. */
   readonly label: string;
-  /** The same without the tag. Default: the label. */
+  /** Display name: the label without its tag, such as PROD. Default: the label. */
   readonly title?: string;
-  /** Names of its servers to show, in the order of the clients' addresses. Default: the addresses. */
+  /** Display names of the servers, in the order of the connect string. Default: their addresses. */
   readonly memberNames?: readonly string[];
   /** Tag in its configuration file, such as PROD; null without one. */
   readonly tag: string | null;
   /** Name under which its state is kept. If missing, the ensemble is recognized by its hosts and its tree. */
   readonly name?: string;
-  /** Null for the default. */
+  /** Interval of polling the members, ms; null for the default. */
   readonly pollMs: number | null;
   readonly probe: boolean;
   readonly tap: boolean;
-  /** Whether to contact only the addresses of the clients, and no others that the ensemble names. Default: no. */
+  /** Whether to contact only servers in the connect string, not addresses that the ensemble reports. Default: no. */
   readonly isPinned?: boolean;
   /** Audit logs of the servers, which name the addresses of their clients. */
   readonly auditLogs: readonly string[];
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
-  /** Keys of the file that a dashboard for one person ignores. */
+  /** Keys in the configuration file that are ignored in single-user mode. */
   readonly unused: readonly string[];
 }
 
@@ -115,8 +115,8 @@ export async function declaredEnsemble(
 }
 
 /**
- * Removes the chroot from paths, because the page's paths start there. A path that begins with the chroot is
- * protected in both readings.
+ * Adds the chroot-relative form of each path below the chroot, because the page's paths are relative to it. Such a path
+ * is ambiguous, so both forms are protected.
  */
 function below(chroot: string, paths: readonly string[]): string[] {
   const own = paths.filter((path) => chroot !== '' && isWithin(chroot, path) && path !== chroot);

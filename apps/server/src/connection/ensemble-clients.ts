@@ -9,7 +9,7 @@ import {
 import type { Where } from '@vivarium/observe';
 import { digestIdsIn, ShellClient } from '../shell/shell-client.ts';
 
-/** Number of sessions that are remembered. More than a dashboard opens while an old one expires. */
+/** Number of session ids to remember: more than a dashboard opens within one session timeout. */
 const OPENED_MAX = 1_000;
 
 /** Connection settings of an ensemble. For a declared one, `connectionOf` of `@vivarium/host` returns them. */
@@ -25,7 +25,7 @@ export class EnsembleClients {
   readonly chroot: string;
   readonly connectString: string;
   readonly login: EnsembleConnection['options'];
-  /** Sessions of these clients, oldest first. Ended ones stay: members list a lost session until it expires. */
+  /** Ids of the sessions opened, oldest first. Ended ones are kept, because members list them until they expire. */
   readonly #opened = new Set<bigint>();
 
   /** @throws TypeError for an invalid connect string */
@@ -66,9 +66,9 @@ export class EnsembleClients {
   }
 
   /**
-   * Whether these clients can connect to a member, because both use TLS or neither does. A port that is known only from
-   * the configuration is one without TLS. Logins are sent only to servers of the connect string: whoever may change the
-   * members must not receive them.
+   * Whether these connection settings may be used for a member: both must use TLS, or neither. A port known only from
+   * the ensemble's configuration counts as plain text. Credentials go only to servers in the connect string, so that
+   * somebody who can add a member cannot capture them.
    */
   reaches({ host, port, tls }: Where): boolean {
     const { auth, sasl } = this.login;

@@ -40,7 +40,7 @@ export async function openConnected(
     separate,
     log,
   });
-  // Jobs, undo and protections are opened with their page, so that another ensemble gets another page.
+  // To treat the servers as another ensemble, rebuild the dashboard: jobs, undo and safe mode are per ensemble.
   const separate: Separate = async (tree) => {
     const next = await openSeparateState(opened, clients.servers.map(formatEndpoint), tree);
     return () =>

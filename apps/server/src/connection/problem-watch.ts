@@ -4,13 +4,13 @@ import type { EnsembleClients } from './ensemble-clients.ts';
 import { CheckSteps, checkServer } from './server-check.ts';
 import { checkSession, readRoot } from './session-check.ts';
 
-/** If a client finds another member within this time, there was no problem. */
+/** Delay before diagnosing a lost connection, so that the client can first fail over to another member. */
 const PATIENCE_MS = 500;
 /** Interval of checks while a problem lasts: each one connects to every server. */
 const AGAIN_MS = 10_000;
 const SERVERS_MAX = 5;
 
-/** The later the step at which a check failed, the more likely is this the intended server. */
+/** Steps of a check in order. The server that got furthest is most likely the intended one, so it is reported. */
 const ORDER: readonly ConnectionStep[] = ['resolve', 'port', 'tls', 'srvr', 'login', 'permissions'];
 
 export interface ProblemWatchOptions {
@@ -36,7 +36,7 @@ export class ProblemWatch {
     this.#plan(PATIENCE_MS);
   }
 
-  /** Receives each state of the dashboard's own client. */
+  /** Handles a state change of the dashboard's own ZooKeeper client by scheduling a connection check. */
   look({ name }: ClientState): void {
     if (this.#isChecking) this.#isOutdated = true;
     else if (name === 'connected' || name === 'read-only' || name === 'auth-failed') this.#plan(0);
@@ -80,7 +80,7 @@ export class ProblemWatch {
     else if (!wasConnected || problem !== null) this.#plan(AGAIN_MS);
   }
 
-  /** Returns undefined if the connection broke. */
+  /** Tries to read the root znode. Returns the problem, null on success, or undefined if the connection broke. */
   async #readRoot(): Promise<ConnectionProblem | null | undefined> {
     const { own, clients } = this.#options;
     const { state } = own();

@@ -13,8 +13,8 @@ const PLAIN_MS = 1_000;
 const MAX_BYTES = 65_536;
 
 /**
- * Whether ZooKeeper answers at an address that was not given at the start, with or without TLS. Closed,
- * filtered and not ZooKeeper look the same, so that it cannot be used as a port scanner.
+ * Tests whether ZooKeeper answers, with or without TLS, at an address that was not configured at startup. A closed
+ * port, a filtered port and another service all give the same result, so this cannot be used as a port scanner.
  */
 export async function reachStranger(
   { host, port }: Endpoint,

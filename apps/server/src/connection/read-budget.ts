@@ -1,17 +1,17 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** Reads may come earlier than the budget allows by this time, so that one click is not slowed down, ms. */
+/** Burst allowance, ms: reads may run this far ahead of the rate limit, so that a single click is not delayed. */
 const AHEAD_MS = 1_000;
 
 /**
- * Returns a function for `ZooKeeperOptions.beforeRead` that delays reads so that no more are sent per second. All
- * clients of an ensemble share it: pages, jobs and shells.
+ * Returns a rate limiter for `ZooKeeperOptions.beforeRead` that delays reads beyond `perSecond`. All clients of an
+ * ensemble share it: pages, jobs and shells.
  */
 export function readBudget(
   perSecond: number,
   nowMs = () => performance.now(),
 ): () => Promise<void> | undefined {
-  /** Time at which the budget of all reads so far is used up. */
+  /** Time at which all reads so far would be finished if they ran at exactly `perSecond`. */
   let spentMs = Number.NEGATIVE_INFINITY;
   return () => {
     const now = nowMs();

@@ -14,7 +14,7 @@ import type { EnsembleClients } from './ensemble-clients.ts';
 import { checkSession } from './session-check.ts';
 import { speaksTls } from './speaks-tls.ts';
 
-/** Limits for resolving the name and for the answer of the server. */
+/** Timeouts for the DNS lookup and for the server's response, ms. */
 const NAME_MS = 1_000;
 const ANSWER_MS = 3_000;
 /** First byte of a TLS alert, with which some servers answer plain text. */

@@ -19,7 +19,7 @@ import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const TELL_MS = 500;
-/** Writes reserved for servers, which delete the nodes of expired sessions. */
+/** Writes per second kept free in the demo's rate limit, for servers deleting the nodes of expired sessions. */
 const WRITES_SPARED = 1;
 const NO_DEMO: DemoView = {
   isAvailable: false,
@@ -42,7 +42,7 @@ export interface DemoDeskOptions {
   readonly wallMs: () => number;
 }
 
-/** Switches the demo actors and plays the scenarios. Each order is recorded before it is carried out. */
+/** Starts and stops demo clients and runs scenarios. Each command is written to the audit log before it runs. */
 export class DemoDesk {
   readonly #options: DemoDeskOptions;
   readonly #demo: Demo | null;
@@ -116,7 +116,7 @@ export class DemoDesk {
     return this.view();
   }
 
-  /** Resolves when the order is recorded. The stream reports when the data have been deleted. */
+  /** Starts deleting demo data and resolves without waiting for it. The event stream reports completion. */
   async remove({ actor }: DemoRemoveBody, author: Author): Promise<DemoView> {
     let removing: Promise<void> = Promise.resolve();
     await this.#recorded('demo remove', actor ?? 'all', author, async (demo) => {

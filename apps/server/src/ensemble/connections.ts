@@ -68,7 +68,7 @@ function causedBy(reason: Reason | null): { cause: string | null; reason: Reason
   return reason === null ? { cause: null, reason } : because(reason);
 }
 
-/** Returns the state of the status poll for a member. The answer that it does not serve clients is an answer too. */
+/** Returns the state of the status poll for a member. A "not serving requests" reply counts as a working poll. */
 function pollOf({ failure, asOfMs }: MemberView): MeansState | undefined {
   if (failure === null) return asOfMs === null ? undefined : { name: 'on' };
   return failure.kind === 'not-serving' ? { name: 'on' } : { name: 'failed', ...because(failure.reason) };

@@ -32,7 +32,7 @@ export class EnsembleControls {
   /** Resolves when the action took effect, with the consequences that were predicted before it. */
   async act(control: ControlBody, author: Author): Promise<ControlResult> {
     const { verdict } = this.#picture.current;
-    // The view may not yet contain an action from a moment ago.
+    // Read each member's thread state directly, because the cached view may lag behind a recent action.
     const members = this.#picture.current.members.map((member) => ({
       ...member,
       thread: this.#threadOf(member.id),

@@ -3,8 +3,8 @@ import { hex64 } from '@vivarium/jute';
 import { electionMsOf, type FailoverMark, type FailoverRecord, type VoteFacts } from '@vivarium/timeline';
 
 /**
- * Precision of each source: the canary's interval during an election, the delay of a reported commit, the
- * poll's interval.
+ * Timing precision of each data source, ms: for example the interval of canary writes during an election, the delay
+ * until a commit is reported, or the poll interval.
  */
 const RESOLUTION_MS = { canary: 20, commit: 5, tap: 20, probe: 20, poll: 1_000 } as const;
 
@@ -38,7 +38,7 @@ export function failoverViewOf(record: FailoverRecord): FailoverView {
   };
 }
 
-/** Converts zxids to text. An observer that only asks votes for nobody, so its vote becomes null. */
+/** Converts an election event for the page, with zxids as text. An observer's placeholder vote becomes null. */
 export function markForPage(mark: FailoverMark): MarkForPage {
   switch (mark.kind) {
     case 'voteSent':

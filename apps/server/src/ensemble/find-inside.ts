@@ -33,7 +33,7 @@ export interface Search {
   readonly isTls: boolean;
   /** Versions of the members; null for each that has not reported it yet. */
   readonly versions: () => readonly (string | null)[];
-  /** The data sources that wait for the result. */
+  /** Which data sources to start once the members are found: the election probe and the observer tap. */
   readonly wanted: { readonly probe: boolean; readonly tap: boolean };
 }
 
@@ -110,7 +110,10 @@ export const resolves = (host: string): Promise<boolean> =>
     () => false,
   );
 
-/** Returns the given servers under their server ids, and those whose client port is in their server line. */
+/**
+ * Returns the members to poll, with server ids as their ids: the given ones, plus any other whose `server.N` line has a
+ * client port.
+ */
 export function named(members: readonly PolledMember[], { members: known, sids }: Discovery): PolledMember[] {
   const polled: PolledMember[] = [];
   for (const [sid, { host, role, client }] of known) {

@@ -17,7 +17,7 @@ export interface Followed {
 }
 
 /**
- * Observes members that `reconfig` adds, and no longer those that it removes.
+ * Polls the ensemble's configuration, and updates the observed members when `reconfig` adds or removes some.
  *
  * @returns a function that stops it
  */
@@ -35,11 +35,11 @@ async function follow({ members, relist, client, serverIds }: Followed, signal: 
     if (text !== null && /^version=0$/m.test(text)) return;
     if (text === null || text === seen) continue;
     const found = await serverIds.of(members, text);
-    // After the first time, the members have their server ids.
+    // After the first pass, each member's `id` is already its server id.
     const sids = seen === null ? found.sids : members.map(({ id }) => id);
     const reachable = await reachableMembers({ ...found, sids }, members, resolves);
     const next = named(members, { ...found, members: reachable, sids });
-    // Some client ports may still be unknown.
+    // Retry at the next poll if the client port of any member is still unknown.
     if (signal.aborted || next.length === 0 || next.length < found.members.size) continue;
     seen = text;
     if (listOf(next) !== listOf(members)) relist(next);

@@ -7,7 +7,7 @@ export interface KeeperMember {
   readonly isLeader: boolean;
   /** Whether it is the member that was asked. */
   readonly isSelf: boolean;
-  /** Only the leader knows; null from others. */
+  /** Whether the member is alive. Only the leader knows this; null in reports from other members. */
   readonly isAlive: boolean | null;
   /** Time since its last answer to the leader, ms. */
   readonly silentMs: number | null;

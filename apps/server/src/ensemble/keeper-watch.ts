@@ -5,7 +5,7 @@ import { type KeeperMember, keeperMembers } from './keeper-cluster.ts';
 
 const LOOK_MS = 5_000;
 const CONTENT = '/dashboard/content';
-/** Members that are not in the connect string get ids from here on. */
+/** First id assigned to discovered members that are not in the connect string. */
 const FIRST_ID = 1_000;
 
 export interface KeeperWatchOptions {
@@ -61,7 +61,7 @@ class KeeperWatch {
     const views = answers.flatMap((answer) => (answer === null ? [] : (keeperMembers(answer.json) ?? [])));
     if (views.length === 0) return;
     await Promise.all(keepers.map((member) => this.#identify(member)));
-    // A member whose server id is unknown may be any of the others. Wait, so that it is not shown twice.
+    // Wait until all members of the connect string have a known server id; otherwise one could be listed twice.
     if (this.isOver || members.some(({ id }) => !this.#serverIds.has(id))) return;
     const named = new Set(this.#serverIds.values());
     const others = new Set(views.map(({ id }) => id).filter((id) => !named.has(id)));

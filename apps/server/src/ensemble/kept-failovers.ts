@@ -6,24 +6,24 @@ import { makeFolder } from '../state/make-folder.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const VERSION = 1;
-/** Marks can still arrive this long after an election has ended, ms. */
+/** Time to wait for late events of an election after it has ended, ms. */
 const SETTLE_MS = 2_000;
 
-/** Keeps the records of elections over restarts, one JSON line each, as many as a view has. */
+/** Persists election records across restarts, one JSON line each, up to the number that a view holds. */
 export class KeptFailovers {
-  /** Records of earlier runs, oldest first, with times by the monotonic clock of this one. */
+  /** Election records of earlier runs, oldest first, with times converted to this process's monotonic clock. */
   readonly earlier: readonly FailoverRecord[];
   readonly #file: string | null;
   readonly #wallMs: () => number;
   #lines: string[];
-  /** Lines in the file, which may also have older ones. */
+  /** Number of lines in the file, including old ones that were dropped from `#lines`. */
   #written: number;
   #last: number;
   #records: readonly FailoverRecord[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #writing: Promise<void> = Promise.resolve();
 
-  /** @param directory null if nothing is kept */
+  /** @param directory folder for the election records; null to keep them in memory only */
   constructor(directory: string | null, wallMs: () => number) {
     this.#file = directory === null ? null : join(directory, 'elections.jsonl');
     this.#wallMs = wallMs;
@@ -44,7 +44,7 @@ export class KeptFailovers {
     this.#last = this.earlier.at(-1)?.id ?? 0;
   }
 
-  /** Receives the view after each event. */
+  /** Call after each event with the current view, so that finished elections get stored. */
   look({ failovers }: EnsembleView): void {
     if (this.#file === null || failovers === this.#records) return;
     this.#records = failovers;
@@ -52,7 +52,7 @@ export class KeptFailovers {
       this.#timer ??= setTimeout(() => this.#write(), SETTLE_MS);
   }
 
-  /** Also keeps an election that is not over, if it already has a leader. */
+  /** Writes the pending records, including that of a running election if it already has a leader. */
   async close(): Promise<void> {
     const endedMs = this.#wallMs();
     this.#records = this.#records.map((record) =>
@@ -89,7 +89,7 @@ export class KeptFailovers {
   }
 }
 
-/** Reads at once, because the first view already contains the records. */
+/** Reads synchronously, because the first view must already contain the records. */
 function linesOf(file: string): string[] {
   try {
     return readFileSync(file, 'utf8').split('\n');

@@ -2,7 +2,7 @@ import type { Hub } from '../stream/hub.ts';
 import type { Inside } from './inside.ts';
 import type { EnsemblePicture } from './picture.ts';
 
-/** Length of a bar while every transaction is observed. */
+/** Time span of one bar of the transaction timeline while the observer tap is streaming, ms. */
 const TAPPED_MS = 250;
 
 /**

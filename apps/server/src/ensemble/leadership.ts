@@ -7,7 +7,7 @@ import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { CONFIG_PATH } from './change-members.ts';
 import type { EnsemblePicture } from './picture.ts';
 
-/** Answers of leaders that do not know this request, and of standalone servers. */
+/** Error codes from servers that do not support a leader handover, including standalone servers. */
 const NOT_ASKABLE = ['BADARGUMENTS', 'RECONFIGDISABLED', 'UNIMPLEMENTED'];
 
 interface Options {
@@ -19,8 +19,8 @@ interface Options {
 }
 
 /**
- * Asks the leader of a connected ensemble to hand over. The request goes through the client port, and needs the
- * permission of a change of the members.
+ * Asks the leader of an external ensemble to hand over leadership. The request goes through the client port and needs
+ * the same permission as `reconfig`.
  */
 export class Leadership {
   readonly #options: Options;
@@ -55,7 +55,7 @@ export class Leadership {
       oldSha256: null,
       newSha256: null,
     } as const;
-    // The page asks before this one action, which changes no member, so nothing else is left to review.
+    // Mark the write as reviewed and confirmed: the page has already asked, and the membership does not change.
     const confirm = writes.safeMode.protecting(CONFIG_PATH);
     const guard = { ...author.guard, reviewed: true, ...(confirm === null ? {} : { confirm }) };
     try {

@@ -18,8 +18,8 @@ interface Parts {
 }
 
 /**
- * Starts probe and tap, and follows changes of the members. The ports of embedded members are known, those of others
- * must be found first.
+ * Starts the election probe and the observer tap, and follows membership changes. The internal ports of embedded
+ * members are known; those of external members must be discovered first.
  */
 export function lookInside(
   watched: WatchedEnsemble,

@@ -13,7 +13,7 @@ import type { EnsembleWatch } from './watch-ensemble.ts';
 export interface MemberActions {
   /** Returns all details of an election; null if it is not kept. */
   failover(id: number): FailoverView | null;
-  /** @throws NOT_EMBEDDED for what needs the member's process, if it runs elsewhere */
+  /** Runs an action on members. @throws NOT_EMBEDDED if it needs control of an external member's process */
   control(body: ControlBody, author: Author): Promise<ControlResult>;
   members(): Promise<MembersView>;
   changeMembers(body: MembersBody, author: Author): Promise<MembersView>;

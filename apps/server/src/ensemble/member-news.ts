@@ -15,7 +15,7 @@ export class MemberNews {
     this.#hub = hub;
   }
 
-  /** Receives the view after an event. */
+  /** Reports the event's member if it went up or down or changed its mode. `view` is the state after the event. */
   look(event: TimelineEvent, view: EnsembleView): void {
     const member = view.members.find(({ id }) => id === event.member);
     if (member === undefined || (member.mode === null && member.failure === null)) return;

@@ -68,8 +68,8 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
 }
 
 /**
- * Converts the state of the whole ensemble for the page; `derived` are configuration problems found by
- * comparison.
+ * Converts the state of the whole ensemble for the page. `derived` are the problems found by comparing the members'
+ * configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
   const { verdict, canary, gap } = view;

@@ -4,7 +4,7 @@ import type { FailoverRecord } from '@vivarium/timeline';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
-/** Longer than an election, so that the session is resumed instead of replaced. */
+/** Timeout of the session held at each member. It is longer than an election, so that the session survives one. */
 const LINK_SESSION_MS = 30_000;
 
 /** Creates the observer of an ensemble. With `busyPollMs` it also holds a session at each member. */

@@ -2,8 +2,8 @@ import type { ReasonView } from '@vivarium/contract';
 import { type EnsembleView, faultKey } from '@vivarium/timeline';
 
 /**
- * Returns the configuration problems, each one once with all members that see it. Reports of members take
- * precedence over conclusions from their configurations.
+ * Returns the configuration problems, deduplicated, each with the members that report it. A member's own report takes
+ * precedence over the same problem in `derived`, which is inferred from the configurations.
  */
 export function reasonsOf({ members }: EnsembleView, derived: readonly ReasonView[]): ReasonView[] {
   const reasons = new Map<string, ReasonView>();

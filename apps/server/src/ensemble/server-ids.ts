@@ -9,7 +9,7 @@ import {
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { addressOf } from './observe-members.ts';
 
-/** Interval of questions while an id is unknown, ms. Apache's members log a line for each. */
+/** Retry interval for asking members whose server id is unknown, ms. Apache ZooKeeper logs a line per request. */
 const ASK_AGAIN_MS = 30_000;
 const CONNECT_MS = 3_000;
 const unasked: Ask = async () => ({ outcome: 'text', text: '' });

@@ -7,7 +7,7 @@ import { configOf } from './config-of.ts';
  * Interval of checks, ms. Configurations change rarely, and each request adds a line to the log of an Apache member.
  */
 const LOOK_MS = 60_000;
-/** Interval until a member has answered. Servers of 3.4 that refuse `conf` never will. */
+/** Retry interval until a member answers, ms. Attempts are limited: a 3.4 server that refuses `conf` never answers. */
 const FIRST_LOOK_MS = 2_000;
 const FIRST_LOOKS = 5;
 

@@ -8,12 +8,12 @@ import { inParallel } from '../znodes/in-parallel.ts';
 
 const STATS_IN_FLIGHT = 16;
 /**
- * Interval of reading stats, ms, and their number per round. A node that changes all the time is updated
- * often, but not for each change.
+ * Interval between rounds of refreshing znode stats, ms, and the maximum number of stats per round. This coalesces
+ * updates of a znode that changes all the time.
  */
 const ROUND_MS = 100;
 const ROUND_MAX = 64;
-/** If more stats than these are outdated, pages list the nodes again instead, at a limited rate. */
+/** With more outdated stats than this, tell pages to reload their nodes instead, at most once per `REREAD_MS`. */
 const DIRTY_MAX = 2_000;
 const REREAD_MS = 2_000;
 
@@ -37,7 +37,7 @@ export class TreeFeed {
   #isReading = false;
   #rereadAtMs = 0;
 
-  /** @param sources asked in this order; the last one always has an answer */
+  /** @param sources where to read changed znodes, tried in order; the last one must always answer */
   constructor(hub: Hub, sources: readonly ChangedNodes[]) {
     this.#hub = hub;
     this.#sources = sources;

@@ -4,8 +4,8 @@ import { factsOf, type ReplicaReader, type TxnFacts, type TxnListener } from '@v
 import type { Hub } from '../stream/hub.ts';
 
 /**
- * Interval of sending transactions, ms, and their number per message. Nobody reads more, so further ones are
- * only counted.
+ * Interval of sending transactions to pages, ms, and the maximum number per message. Any further transactions are only
+ * counted, because nobody could read them that fast.
  */
 const TELL_MS = 50;
 const TOLD_AT_ONCE = 20;
@@ -50,7 +50,7 @@ export class TxnFeed implements TxnListener {
   #kept: TxnView[] = [];
   #fresh: TxnView[] = [];
   #left = 0;
-  /** Paths that could be shown before the current transaction, which may delete the ACLs that decide this. */
+  /** Paths that were visible before the current transaction, which may delete the ACLs that decide visibility. */
   #before: ReadonlySet<string> = new Set();
 
   constructor(hub: Hub, views: TxnViews, reader: () => ReplicaReader | null) {

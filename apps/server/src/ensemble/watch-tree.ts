@@ -12,7 +12,7 @@ import type { EnsemblePicture } from './picture.ts';
 import { TreeFeed } from './tree-feed.ts';
 
 const SESSION_TIMEOUT_MS = 15_000;
-/** Shorter than the page's own timeout, so that the page receives ZooKeeper's reason. */
+/** Deadline of a ZooKeeper request, ms. Shorter than the page's timeout, so that the page gets the actual error. */
 const REQUEST_DEADLINE_MS = 8_000;
 
 export interface WatchedTree {

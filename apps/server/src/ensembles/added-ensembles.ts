@@ -12,7 +12,7 @@ import { type Pinned, pinnedClients } from './pinned-clients.ts';
 import { connectStringIn } from './servers-in-text.ts';
 
 const HOSTS_MAX = 16;
-/** Time until an ensemble whose names have no address is tried again, ms. */
+/** Retry delay for an ensemble whose host names do not resolve to a usable address, ms. */
 const RETRY_MS = 30_000;
 
 /** An ensemble that was added on the page, as it is stored. Secrets never leave the server. */
@@ -58,7 +58,7 @@ export class AddedEnsembles {
     return this.#file.entries().some((each) => each.name === name);
   }
 
-  /** Tests each server step by step. Adds the ensemble if one of them passes all steps; otherwise its name is null. */
+  /** Tests each server and adds the ensemble if at least one passes. Otherwise the result's `name` is null. */
   async add(body: AddEnsembleBody): Promise<AddEnsembleResult> {
     const wanted = this.#read(body);
     const pinned = await pinnedClients(wanted, [this.#options.server.port]);
@@ -69,7 +69,7 @@ export class AddedEnsembles {
     return { name: wanted.name, hosts };
   }
 
-  /** Ends the pages of an ensemble and forgets how to reach it. Its records stay in the data folder. */
+  /** Closes an ensemble's dashboard and deletes its connection settings. Its records stay in the data folder. */
   async remove(name: string): Promise<void> {
     if (!this.has(name)) throw refuse('NOT_FOUND');
     await this.#file.change((entries) => entries.filter((each) => each.name !== name));
@@ -87,12 +87,12 @@ export class AddedEnsembles {
         return { name: this.#freeName(shown), title: shown, tag, connect, login, tls };
       }
     } catch {
-      // The error below has a text for the page.
+      // Fall through to BAD_REQUEST, which has a message for the page.
     }
     throw refuse('BAD_REQUEST');
   }
 
-  /** Returns a name for addresses and folders that looks like the title. */
+  /** Returns an unused slug of the title, for use in URLs and folder names. */
   #freeName(title: string): string {
     const plain = title
       .toLowerCase()
@@ -136,7 +136,7 @@ export class AddedEnsembles {
       name,
       memberNames: servers.flatMap((each) => (each.server === null ? [] : [each.name])),
       pollMs: null,
-      // All three would contact addresses that the ensemble names, which nobody has checked.
+      // Do not probe, tap or follow `reconfig`: each would contact unchecked addresses that the ensemble reports.
       probe: false,
       tap: false,
       isPinned: true,

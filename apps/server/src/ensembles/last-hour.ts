@@ -12,7 +12,7 @@ type Minute = { readonly at: number; readonly writes: number };
 export class LastHour {
   readonly #series: Pick<Series, 'read' | 'onSample'>;
   readonly #wallMs: () => number;
-  /** Highest value of any member, by minutes since 1970. */
+  /** Highest write rate that any member reported, keyed by minutes since 1970. */
   readonly #minutes = new Map<number, number>();
   readonly #stop: () => void;
   #earlier: Promise<void> | null = null;
@@ -51,7 +51,7 @@ export class LastHour {
         if (writes !== null) this.#note({ at: Math.floor(page.fromMs / MINUTE_MS) + index, writes });
   }
 
-  /** All members apply the same writes, so the highest value is that of one that missed none. */
+  /** Keeps the highest rate per minute. All members apply the same writes, so a lower rate means missed writes. */
   #note({ at, writes }: Minute): void {
     this.#minutes.set(at, Math.max(writes, this.#minutes.get(at) ?? 0));
   }

@@ -4,7 +4,7 @@ import { type CheckedAddress, checkedAddress } from '../auth/address-policy.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { StoredEnsemble } from './added-ensembles.ts';
 
-/** A server as it was typed, and its address; null if it has none, or one that must not be contacted. */
+/** A server name as the user typed it, and its resolved address; `server` is null if unresolvable or forbidden. */
 export interface PinnedServer {
   readonly name: string;
   readonly server: Endpoint | null;
@@ -17,8 +17,8 @@ export interface Pinned {
 }
 
 /**
- * Creates clients for addresses that somebody typed on the page. Names are resolved and checked once, and the clients get
- * the addresses: otherwise a name could lead elsewhere later.
+ * Creates clients for servers that a user typed on the page. Host names are resolved and checked once, and the clients
+ * get the IP addresses, so that a later DNS change cannot redirect them.
  *
  * @throws TypeError for an invalid connect string
  */

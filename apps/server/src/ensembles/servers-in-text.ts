@@ -1,12 +1,12 @@
 import { formatEndpoint } from '@vivarium/client';
 
-/** A line `server.N=…`; a port after the semicolon may have an address before it. */
+/** Matches the key of a `server.N=…` line in zoo.cfg. The value may end in `;port` or `;address:port` for clients. */
 const SERVER_LINE = /^server\.\d+$/;
 const WILDCARDS = new Set(['', '0.0.0.0', '::', '[::]']);
 
 /**
- * Returns a connect string for text that is one already, or a pasted zoo.cfg. Its servers take the client port from their
- * own line, or else the common one: `secureClientPort` for TLS, `clientPort` without it.
+ * Returns the connect string for user input, which is a connect string or a pasted zoo.cfg. A server's client port
+ * comes from its `server.N` line, or else from `secureClientPort` (TLS) or `clientPort` (plain text).
  *
  * @returns null for a zoo.cfg that names no server or no port, such as that of a standalone server
  */
@@ -24,7 +24,7 @@ export function connectStringIn(text: string, isTls: boolean): string | null {
     const own = /^(?:(.*):)?(\d+)$/.exec(client.trim());
     const [, quorumHost = ''] = /^(\[[^\]]+\]|[^:|]+):/.exec(quorum.trim()) ?? [];
     const host = own?.[1] === undefined || WILDCARDS.has(own[1]) ? quorumHost : own[1];
-    // The port in a server's own line is one without TLS.
+    // The client port in a `server.N` line is plain text, so ignore it for TLS.
     const port = isTls ? common : (own?.[2] ?? common);
     return host === '' || port === null
       ? null

@@ -45,7 +45,7 @@ export class FoldedLines {
     this.#finish(Number.POSITIVE_INFINITY);
   }
 
-  /** Ends the folds that began at this time or earlier. */
+  /** Flushes the groups of repeated lines that began at or before `untilMs`. */
   #finish(untilMs: number): void {
     for (const [key, { sinceMs, last, count }] of this.#folds) {
       if (sinceMs > untilMs) return;

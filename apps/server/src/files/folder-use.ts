@@ -6,7 +6,7 @@ type Part = Exclude<keyof StorageView, 'folder' | 'freeBytes'>;
 
 const BLOCK_BYTES = 512;
 
-/** Parts of a data folder by relative path with `/`; everything else is a record. */
+/** Maps relative paths in the data folder, written with `/`, to storage categories. Other files count as `records`. */
 const PARTS: readonly (readonly [RegExp, Part])[] = [
   [/^member-\d+\//, 'members'],
   [/^(?:ensembles\/[^/]+\/)?history\//, 'history'],

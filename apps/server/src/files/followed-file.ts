@@ -1,25 +1,25 @@
 import { type FileHandle, open, stat } from 'node:fs/promises';
 
 const CHUNK = 262_144;
-/** A longer line without an end is skipped. */
+/** An unterminated line is discarded once it exceeds this size. */
 const LINE_BYTES_MAX = 1_048_576;
 const LOOK_MS = 1_000;
 
 export interface FollowedFileOptions {
   readonly path: string;
-  /** Number of bytes to read of what was written before the start, and after a long pause. */
+  /** Maximum backlog to read, bytes. If more is unread, at startup or after a long pause, older text is skipped. */
   readonly tailBytes: number;
   /** Receives complete lines, in the order of the file. */
   readonly onText: (lines: string) => void;
-  /** Called when the file cannot be read, and null once it can be read again. */
+  /** Called with the error message when the file becomes unreadable, and with null when it is readable again. */
   readonly onFault: (cause: string | null) => void;
-  /** Interval of looking for more, ms. Default: 1 s. */
+  /** Interval of polling the file for new lines, ms. Default: 1 s. */
   readonly lookMs?: number;
 }
 
 /**
- * Reads the end of a text file, and then what is appended. If the file is renamed or emptied, as rotation does, it first
- * reads the old one to its end.
+ * Follows a text file like `tail -F`. If log rotation replaces the file, the old one is first read to its end; if it
+ * truncates the file, reading restarts at the beginning.
  */
 export class FollowedFile {
   readonly #options: FollowedFileOptions;

@@ -31,7 +31,7 @@ export class Certificate {
     return this.#pair;
   }
 
-  /** Lets new connections use renewed files. `report` gets each reason why they cannot be used, once. */
+  /** Polls the files and applies a renewed certificate to new connections. `report` gets each error only once. */
   renewFor(
     server: Pick<Server, 'setSecureContext'>,
     report: (fault: string | null) => void,

@@ -6,7 +6,7 @@ import type { FastifyInstance } from 'fastify';
 import { CONNECTION_LIMITS } from '../timeouts.ts';
 import { Certificate, type CertificateFiles } from './certificate.ts';
 
-/** Begin of the address of an ensemble's API; the rest is that of its routes. */
+/** URL prefix of an ensemble's API. The rest of the URL is the route within that ensemble. */
 const NAMED = /^\/api\/c\/([^/?]+)(?=\/)/;
 /** Routes of the server itself: pages, signing in, and `/api/server`. */
 const OF_SERVER = /^\/(?!api\/|metrics\b)|^\/api\/(server\/|ticket\b|leave\b)/;
@@ -16,26 +16,26 @@ export interface FrontOptions {
   readonly basePath?: string;
   /** Default: plain HTTP. */
   readonly tls?: CertificateFiles | null;
-  /** Called when renewed certificates are used, with null, and with each reason why they are not. */
+  /** Called with null when a renewed certificate is loaded, or with the reason why it cannot be used. */
   readonly onRenewed?: (fault: string | null) => void;
 }
 
 /**
- * Listens, and passes each request to the application that its address names: `/api/c/NAME/…` to an ensemble, pages to
- * the server's own, and `/api/…` without a name to the first ensemble. Each ensemble has an application of its own,
- * because Fastify accepts no routes after its start, and because nothing of one ensemble can then reach another.
+ * HTTP listener that dispatches requests to Fastify apps by URL: `/api/c/NAME/…` to that ensemble's app, pages to the
+ * server's own app, and `/api/…` without a name to the first ensemble. Each ensemble has its own app, because Fastify
+ * accepts no new routes once started, and because this isolates ensembles from each other.
  */
 export class Front {
   readonly #server: Server;
   readonly #home: FastifyInstance;
-  /** By name, in the order of their start; null while an application is being replaced. */
+  /** Fastify app of each ensemble by name, in start order; null while the app is being replaced. */
   readonly #ensembles = new Map<string, FastifyInstance | null>();
 
   readonly #basePath: string;
   readonly #certificate: Certificate | null;
 
   /**
-   * `home` answers what concerns no ensemble.
+   * `home` is the Fastify app for requests that belong to no ensemble.
    *
    * @throws StartError for unusable certificates
    */
@@ -73,7 +73,7 @@ export class Front {
     });
   }
 
-  /** Serves an ensemble. The application must be ready; null closes connections until the next one is. */
+  /** Sets an ensemble's Fastify app, which must be ready. While it is null, requests to the ensemble are dropped. */
   set(name: string, app: FastifyInstance | null): void {
     this.#ensembles.set(name, app);
   }
@@ -98,7 +98,7 @@ export class Front {
     this.#server.close();
   }
 
-  /** Closes all connections. Close the applications first, so that pages are told. */
+  /** Closes all connections. Close the Fastify apps first, so that they can notify open pages. */
   close(): void {
     this.#server.closeAllConnections();
   }
@@ -110,20 +110,20 @@ export class Front {
       return;
     }
     const app = this.#choose(request);
-    // Without an answer, a page tries again.
+    // Drop the connection while the application is being replaced, so that the page retries.
     if (app === null) request.destroy();
     else app.server.emit('request', request, response);
   }
 
-  /** Returns the application for a request, whose address then has the form that its routes expect. */
+  /** Returns the Fastify app for a request, and strips the base path and the ensemble's name from `request.url`. */
   #choose(request: IncomingMessage): FastifyInstance | null {
-    // Some proxies remove the path themselves.
+    // Strip the base path, unless a reverse proxy has already done so.
     if (request.url?.startsWith(this.#basePath)) request.url = request.url.slice(this.#basePath.length - 1);
     const { url = '/' } = request;
     const [first = this.#home] = this.#ensembles.values();
     const [begin, name] = NAMED.exec(url) ?? [];
     if (begin === undefined || name === undefined) return OF_SERVER.test(url) ? this.#home : first;
-    // Addresses of earlier releases call every ensemble `local`.
+    // URLs from earlier releases call every ensemble `local`, so that name falls back to the first ensemble.
     const found = this.#ensembles.has(name) || name !== 'local' ? this.#ensembles.get(name) : first;
     if (found === undefined) return this.#home;
     request.url = `/api${url.slice(begin.length)}`;

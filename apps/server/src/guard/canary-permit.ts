@@ -5,7 +5,7 @@ import type { EnsembleWatch } from '../ensemble/watch-ensemble.ts';
 import type { Author } from './author.ts';
 import type { GuardedWrites } from './guarded-writes.ts';
 
-/** Author of a canary that was started with the server. */
+/** Author recorded for the canary's test writes when it was enabled at startup rather than by a user. */
 const STARTER: Author = { who: 'vivarium', from: '127.0.0.1', rights: ['edit'] };
 const REASON = 'measures how long writes take: one write a second, more often during an election';
 
@@ -54,7 +54,7 @@ export class CanaryPermit {
     }
   }
 
-  /** Ends the record, because no more writes follow. */
+  /** Completes the audit record that covers the canary's writes. Call it when the canary stops writing. */
   async end(): Promise<void> {
     const record = this.#record;
     this.#record = null;

@@ -7,7 +7,7 @@ import type { TreeCheck } from '../state/tree-check.ts';
 import type { Author } from './author.ts';
 import type { SafeMode } from './safe-mode.ts';
 
-/** Description of a write for the guard and the record. */
+/** Description of a write for the permission checks and the audit record. */
 export type WriteIntent = Pick<WriteEntry, 'op' | 'path' | 'expectsVersion' | 'oldSha256' | 'newSha256'>;
 
 /** Right that a write needs: `edit` for znodes, `operate` for the ensemble itself. */
@@ -21,12 +21,12 @@ export interface PlannedWrite<T> {
   readonly intent: WriteIntent;
   /** Default: `edit`. */
   readonly right?: WriteRight;
-  /** Called with the number of the record before the write is sent. Its errors are ignored. */
+  /** Called with the audit record's sequence number before the write is sent. Its errors are ignored. */
   readonly before?: (seq: number) => Promise<void>;
   readonly write: () => Promise<T>;
 }
 
-/** Result of a write, and the number of its record. */
+/** Result of a write, and the sequence number of its audit record. */
 export type Written<T> = { readonly seq: number } & (
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: unknown }
@@ -99,7 +99,7 @@ export class GuardedWrites {
 
 async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck | null): Promise<Written<T>> {
   try {
-    // Another session may have started while the record was written.
+    // Check the tree's identity again: a new session may have started while the audit record was written.
     check?.permit();
     return { ok: true, value: await write(), seq };
   } catch (error) {

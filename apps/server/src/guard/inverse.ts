@@ -5,7 +5,7 @@ import { sha256 } from '../audit/audit-log.ts';
 
 const hex = Type.String();
 
-/** A write that undoes another one. It only works on the state that the other one left. */
+/** A write that undoes an earlier write. It applies only if the znode is still as the earlier write left it. */
 export const inverse = Type.Union([
   Type.Object({
     op: Type.Literal('create'),
@@ -24,8 +24,8 @@ export const inverse = Type.Union([
   }),
   Type.Object({ op: Type.Literal('delete'), path: Type.String(), version: Type.Integer(), czxid: hex }),
   /**
-   * Undoes a create without an answer. The node is the created one if it is newer than the last known
-   * transaction and has the intended data.
+   * Undoes a create whose reply was lost. The node counts as the created one if it is newer than `madeAfter` and has
+   * the intended data.
    */
   Type.Object({
     op: Type.Literal('delete'),
@@ -47,17 +47,17 @@ export const inverse = Type.Union([
     op: Type.Literal('setQuota'),
     path: Type.String(),
     limits: Type.Union([quotaLimits, Type.Null()]),
-    /** The limits that must be set. */
+    /** The limits that the original write set. The undo is refused if they have changed since. */
     left: Type.Union([quotaLimits, Type.Null()]),
   }),
 ]);
 export type Inverse = Static<typeof inverse>;
-/** A create that may have happened. */
+/** The inverse of a create whose reply has not arrived, so that the znode's czxid is unknown. */
 export type UnheardCreate = Extract<Inverse, { czxid: null }>;
 /** Inverses that write one znode. Setting a quota needs several writes. */
 export type NodeInverse = Exclude<Inverse, { op: 'setQuota' }>;
 
-/** Returns what undoes a create, before it is known whether it happened. */
+/** Returns the inverse of a create whose outcome is not known yet: a delete that first identifies the znode. */
 export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: number): UnheardCreate {
   const madeAfter = hex64(lastZxid);
   return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };

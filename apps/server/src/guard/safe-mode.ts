@@ -9,11 +9,11 @@ import { type Asker, Unlocks } from './unlocks.ts';
 export const ALWAYS_PROTECTED = '/zookeeper';
 
 export interface SafeModeOptions {
-  /** File with the choices made for this ensemble. */
+  /** File that stores the mode and the protected paths chosen for this ensemble. */
   readonly file: string;
   /** Label of the connection. Users type it to unlock. */
   readonly connection: string;
-  /** Chroot of the connection; `/` without one. Paths in the file are complete. */
+  /** Chroot of the connection; `/` without one. Paths stored in `file` include the chroot. */
   readonly root: string;
   /** Mode until somebody chooses one, unless `least` is set. */
   readonly otherwise: Mode;
@@ -21,9 +21,9 @@ export interface SafeModeOptions {
   readonly least?: Mode | undefined;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly prefixes: readonly string[];
-  /** Compares the tree with the known one. If missing, it is not compared. */
+  /** Blocks writes if the servers hold a different tree than before. Default: no such check. */
   readonly check?: TreeCheck | null;
-  /** Demands of a team's configuration file as it is now. Missing for one person. */
+  /** Returns the current restrictions from a team's configuration file. Missing in single-user mode. */
   readonly rules?: () => EnsembleRules;
   readonly wallMs: () => number;
   readonly onChange: (view: GuardView) => void;
@@ -80,7 +80,7 @@ export class SafeMode {
     return this.viewFor(undefined);
   }
 
-  /** Returns the state for somebody, whose unlock may count for nobody else. */
+  /** Returns the state as `asker` sees it, because an unlock may apply to one person only. */
   viewFor(asker: Asker): GuardView {
     const doubt = this.check?.doubt ?? null;
     const unlock = this.#unlocks.of(asker);

@@ -1,9 +1,9 @@
 import type { UndoOffer } from '@vivarium/contract';
 import type { Inverse } from './inverse.ts';
 
-/** Storage of a ledger. */
+/** The file in which an `UndoLedger` stores a job's undo steps. */
 export interface LedgerFile {
-  /** Inverses of earlier runs with the same id, as text. */
+  /** Undo steps that earlier runs of this job stored, one JSON object per line. */
   readonly earlier: string;
   append(text: string): Promise<void>;
   /** Replaces everything that is stored. Returns null and stores nothing if it is too large. */
@@ -11,15 +11,15 @@ export interface LedgerFile {
 }
 
 /**
- * Collects the inverses of one job. Each is stored before its write is sent, so that the job can be undone even if the
- * server is killed. Each requires the state after its write, so the inverse of a write that was never sent does
- * nothing. At the end the file contains the inverses of all writes that happened, including those of earlier runs.
+ * Collects a job's inverses: the writes that would undo it. Each is stored before the job's write is sent, so undo
+ * works even if the server is killed. An inverse applies only to the state its write left, so that of an unsent write
+ * does nothing. In the end the file has the inverses of all completed writes, including those of earlier runs.
  */
 export class UndoLedger {
   readonly #file: LedgerFile | null;
   readonly #done: Inverse[] = [];
 
-  /** Null for a job whose inverses are too large to store. */
+  /** `file` is null for a job whose undo steps are too large to store. */
   constructor(file: LedgerFile | null) {
     this.#file = file;
   }

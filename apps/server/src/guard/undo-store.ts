@@ -17,16 +17,16 @@ const STORE_BYTES_MAX = 268_435_456;
  */
 const BYTES_MAX = 2 * UNDO_BYTES_MAX;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
-/** First line of each file. Files of version 1 have the same lines without it. */
+/** Format version, written in each file's header line. Version 1 files differ only in having no header. */
 const VERSION = 2;
 const HEAD = `${JSON.stringify({ format: 'vivarium-undo', version: VERSION })}\n`;
 
-/** Stores inverses on disk, by the id of their job, or of a single write: `w` and the number of its record. */
+/** Stores undo steps on disk, keyed by job id or, for a single write, by `w` plus its audit sequence number. */
 export class UndoStore {
   readonly #dir: string;
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
-  /** Bytes by id, oldest first. */
+  /** File size in bytes for each undo id, oldest first. */
   readonly #kept: Map<string, number>;
   #bytes = 0;
 
@@ -130,8 +130,8 @@ export class UndoStore {
   }
 
   /**
-   * Returns the offer for this id; null if nothing can be read, for example after a crash before the first
-   * line.
+   * Describes the undo that is available for a job or write; null if no undo steps can be read, for example after a
+   * crash before the first one was stored.
    */
   async offerOf(id: string): Promise<UndoOffer | null> {
     if (!this.has(id)) return null;
@@ -145,7 +145,7 @@ export class UndoStore {
   }
 
   /**
-   * Returns the writes that undo it, in the order in which to send them.
+   * Returns the writes that undo a job or a single write, in the order in which to send them.
    * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT
    */
   async read(id: string): Promise<Inverse[]> {

@@ -1,7 +1,7 @@
 import { UNLOCKED_MS } from '@vivarium/contract';
 import { idOf, type Principal } from '../auth/may.ts';
 
-/** Author of a question; missing for this program itself. */
+/** The user behind a request; undefined if Vivarium itself is acting. */
 export type Asker = Pick<Principal, 'who' | 'person'> | undefined;
 
 export interface Unlock {

@@ -17,7 +17,7 @@ import { Job, type JobSpec, RESUMABLE } from './job.ts';
 import { type KeptJob, readItems, readKept, writeKept } from './kept-job.ts';
 
 const RUNNING_MAX = 8;
-/** Number of jobs that wait for somebody's decision. */
+/** Maximum number of jobs waiting for approval. */
 const HELD_MAX = 50;
 /** Interval at which pages receive the progress of a running job, ms. */
 const TELL_MS = 200;
@@ -36,7 +36,7 @@ export interface JobDeskOptions {
   readonly connection: string;
   /** Creates the error for an unknown id. Default: NOT_FOUND. */
   readonly missing?: (id: string) => FaultError;
-  /** Returns the offer to undo a job; null if nothing can be undone. */
+  /** Describes the undo that is available for a job; null if nothing can be undone. */
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
   /** Resolves once a job may start. Default: at once. */
   readonly permit?: (job: Job) => Promise<void>;

@@ -26,7 +26,7 @@ export interface JobSpec {
   readonly author: Author;
 }
 
-/** Kinds that continue where they stopped, or that change nothing and start again. */
+/** Job kinds that can be resumed: they either continue where they stopped, or are read-only and start over. */
 export const RESUMABLE: readonly JobKind[] = [
   'copy',
   'move',
@@ -105,7 +105,7 @@ export class Job {
     return this.#cancel.signal;
   }
 
-  /** Whether it waits for somebody's decision. */
+  /** Whether the job is waiting for approval. */
   get isHeld(): boolean {
     return this.#isHeld;
   }
@@ -120,7 +120,7 @@ export class Job {
     return { ...author, job: this.id, ...(kind === 'undo' && query !== null ? { undoes: query } : {}) };
   }
 
-  /** Sets the names of the counts, in the order in which they are shown. */
+  /** Declares the job's progress counters, in display order. */
   names(...names: readonly string[]): void {
     for (const name of names) this.#counts.set(name, 0);
   }
@@ -194,8 +194,8 @@ export class Job {
   }
 
   /**
-   * Reads despite lost connections and quorums: the job waits, reports that, and asks again until it is
-   * answered or cancelled.
+   * Retries `read` after a lost connection or quorum until it succeeds or the job is cancelled. Meanwhile the job
+   * reports why it waits.
    */
   async patiently<T>(read: () => Promise<T>): Promise<T> {
     for (;;) {
@@ -222,7 +222,7 @@ export class Job {
     await delay(WAIT_MS, undefined, { signal: this.signal });
   }
 
-  /** Waits for somebody's decision. @throws its reason, or that of the signal when the job is cancelled */
+  /** Pauses the job until it is approved. @throws the rejection of `decision`, or the abort reason if cancelled */
   async waitFor(fault: Fault, decision: Promise<void>): Promise<void> {
     this.#state = 'waiting';
     this.#fault = fault;

@@ -8,7 +8,7 @@ import { isNewer } from '../state/refuse-newer.ts';
 import { replaceFile } from '../state/replace-file.ts';
 import type { JobSpec } from './job.ts';
 
-/** Version 1 had the same fields and no version. */
+/** Format version of a stored job. Version 1 differs only in having no version field. */
 const VERSION = 2;
 
 /** A job as it is stored for the next start. */

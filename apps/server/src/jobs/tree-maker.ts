@@ -14,12 +14,12 @@ import type { Tools } from './works/tools.ts';
 
 const IN_FLIGHT = 32;
 
-/** A node whose ACL contains the mark of unfinished nodes. */
+/** A node that still has the temporary ACL entry that lets the job create its children; see `UnfinishedMark`. */
 interface Unfinished {
   readonly path: string;
   /** Its final ACL. */
   readonly acl: readonly AclView[];
-  /** The node's `aversion` while its ACL has the mark. */
+  /** The node's `aversion` while it has the temporary ACL entry. */
   readonly version: number;
   /**
    * Returns the inverse of setting the final ACL, given the `aversion` after that. Null for a created node, whose undo
@@ -40,7 +40,7 @@ export class TreeMaker {
   readonly #tools: Tools;
   readonly #ledger: UndoLedger;
   readonly #unfinished = new Map<string, Unfinished>();
-  /** Session with the identities of the dashboard and of the mark; null until a node needs it. */
+  /** Extra session, authenticated as both the dashboard and `UnfinishedMark`; null until a node needs it. */
   #session: ZooKeeper | null = null;
   #identified: Promise<boolean> | null = null;
 
@@ -79,7 +79,7 @@ export class TreeMaker {
   async make(nodes: readonly NewNode[]): Promise<Made[]> {
     const isMarked = this.#session !== null || (nodes.some(mayForbidChildren) && (await this.identify()));
     const marked = nodes.map(
-      // Servers would replace `auth` by the identity of the mark too, so set such ACLs later.
+      // Defer ACLs with the scheme `auth` too: servers would expand it to include the `UnfinishedMark` identity.
       (node) => isMarked && (mayForbidChildren(node) || node.acl.some(({ scheme }) => scheme === 'auth')),
     );
     const { entry } = this.#tools.unfinished;
@@ -137,8 +137,8 @@ export class TreeMaker {
     try {
       await session.connect();
       await this.#tools.unfinished.identify(session);
-      // Some servers answer the login before they end the session, which this request reveals. It also fetches the
-      // newest transaction.
+      // Some servers acknowledge the login and then close the session; `sync` detects that. It also updates the
+      // session's last seen zxid.
       await session.sync('/');
       return session;
     } catch (error) {
@@ -213,8 +213,8 @@ export class TreeMaker {
   }
 
   /**
-   * Returns the final ACL. If it contains `auth`, read it from the node, where servers have replaced that by
-   * identities.
+   * Returns a node's final ACL. An ACL with the scheme `auth` is read back from the node, because the server has
+   * expanded `auth` to concrete identities.
    */
   async #finalAcl({ path, acl }: Unfinished): Promise<readonly AclView[]> {
     if (!acl.some(({ scheme }) => scheme === 'auth')) return acl;

@@ -17,7 +17,7 @@ import {
 import { newId } from './job-desk.ts';
 
 const UPLOADS_KEPT = 20;
-/** Number of findings returned immediately; the plan lists all. */
+/** Maximum number of problems reported in the upload response; the import plan lists all of them. */
 const FINDINGS_TOLD = 20;
 const ID = /^[a-z0-9-]{1,40}$/;
 

@@ -13,8 +13,8 @@ import type { Tools } from './works/tools.ts';
 const CHUNK = 128;
 const IN_FLIGHT = 32;
 /**
- * Longest time to wait for a replica, ms. After that the connection is used, which is far slower for many
- * znodes.
+ * Longest wait for the local replica to catch up, ms. After that the job reads from the ensemble, which is far slower
+ * for many znodes.
  */
 const CATCH_UP_MS = 10_000;
 /** Largest number of znodes in one job, because each path is kept in memory. */
@@ -26,9 +26,9 @@ export interface Walked {
   readonly made: NodeKind;
   /** Undefined if not requested or not readable. */
   readonly data: Uint8Array | null | undefined;
-  /** The final ACL, without the mark of an unfinished node. */
+  /** The node's ACL, without the temporary entry of `UnfinishedMark`. */
   readonly acl: readonly AclView[] | undefined;
-  /** Error code if a part of it could not be read. */
+  /** Error code if part of the node, such as its data or ACL, could not be read. */
   readonly fault: string | null;
 }
 
@@ -38,8 +38,8 @@ export interface WalkWants {
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
   /**
-   * Nothing is written based on the result, so a replica with everything that this connection has seen is
-   * good enough.
+   * Set if no write depends on the result. The replica then only has to be as recent as this connection's last seen
+   * transaction.
    */
   readonly isOnlyLook?: boolean;
 }
@@ -100,7 +100,7 @@ export function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<
   return job.patiently(() => client().sync('/'));
 }
 
-/** Returns null without a replica, or if it does not reach the last committed transaction in time. */
+/** Returns the local replica once it has the last committed transaction; null if there is none or on timeout. */
 export async function upToDate(job: Job, { client, replica }: Sources, top: string): Promise<Replica | null> {
   if (replica() === null) return null;
   const newest = await job.patiently(async () => {
@@ -153,7 +153,7 @@ export async function readNode(
   };
 }
 
-/** Returns the code of a refusal. Errors that may pass are thrown. */
+/** Returns the result of a read, or the code NONODE or NOAUTH. Other errors may be temporary and are thrown. */
 async function orCode<T extends object>(reading: Promise<T>): Promise<T | string> {
   try {
     return await reading;

@@ -11,13 +11,13 @@ export interface Account {
   readonly name: string;
   /** argon2id; null until the person has chosen a password. */
   readonly hash: string | null;
-  /** Time at which the password was set, ISO 8601. Earlier sessions have ended. */
+  /** Time at which the password was set, ISO 8601. Sessions opened before it are invalid. */
   readonly since: string;
   /** The link that lets somebody choose a password; null for none. */
   readonly invitation: { readonly digest: string; readonly untilMs: number } | null;
 }
 
-/** Returns a name as it is stored; null if no account can have it. */
+/** Normalises a typed account name; null if it is not a valid name. */
 export function accountName(typed: string): string | null {
   const name = typed.trim().toLowerCase();
   return NAME.test(name) ? name : null;
@@ -47,14 +47,14 @@ export class Accounts {
     return (await isPassword(password, found?.hash ?? null)) ? found : null;
   }
 
-  /** Sets the password of an account, which is created if necessary. Its sessions and its link end. */
+  /** Sets a password, creating the account if necessary. Invalidates its sessions and its invitation link. */
   async setPassword(name: string, password: string): Promise<Account> {
     const account = { name, hash: await hashPassword(password), since: this.#now(), invitation: null };
     await this.#put(account);
     return account;
   }
 
-  /** Returns the secret of a new link, with which somebody sets the password once. The old password ends. */
+  /** Creates a one-time link for choosing a password and returns its secret. Invalidates the old password. */
   async invite(name: string): Promise<string> {
     const secret = draw();
     const invitation = { digest: digest(secret), untilMs: this.#nowMs() + INVITATION_MS };
@@ -80,7 +80,7 @@ export class Accounts {
     return chosen;
   }
 
-  /** @returns false if there was none */
+  /** Deletes an account. Returns false if it did not exist. */
   async remove(name: string): Promise<boolean> {
     let isFound = false;
     await this.#file.change((accounts) => {

@@ -7,11 +7,11 @@ import { StoredFile } from './stored-file.ts';
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 export interface ApiToken {
-  /** As lines of the configuration file name it: `token:NAME`. */
+  /** Access rules refer to the token as `token:NAME`. */
   readonly name: string;
   /** The token itself is not stored. */
   readonly digest: string;
-  /** ISO 8601. */
+  /** Creation time, ISO 8601. */
   readonly since: string;
   readonly until: string;
 }
@@ -35,7 +35,7 @@ export class ApiTokens {
     return this.#file.entries();
   }
 
-  /** Returns a new token. An older one with the same name ends. */
+  /** Creates a token, and revokes an older one with the same name. */
   async add(name: string, lifetimeMs: number): Promise<string> {
     const token = API_TOKEN_BEGIN + draw();
     const nowMs = this.#nowMs();
@@ -49,7 +49,7 @@ export class ApiTokens {
     return token;
   }
 
-  /** @returns false if there was none */
+  /** Revokes a token. Returns false if it did not exist. */
   async remove(name: string): Promise<boolean> {
     let isFound = false;
     await this.#file.change((tokens) => {
@@ -66,7 +66,7 @@ export class ApiTokens {
     return found === undefined || Date.parse(found.until) <= this.#nowMs() ? null : found;
   }
 
-  /** Returns the program that has a token; null like `find`. */
+  /** Resolves an API token to its principal; null if the token is unknown or has expired. */
   readonly program = (token: string): Principal | null => {
     const found = this.find(token);
     if (found === null) return null;

@@ -1,4 +1,4 @@
-/** Texts of the sign-in page. `{…}` is replaced, as HTML. */
+/** Texts of the sign-in page. Placeholders such as `{…}` are replaced with HTML. */
 export const en = {
   title: 'Sign in',
   where: 'ZooKeeper ensembles at {host}',

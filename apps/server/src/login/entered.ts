@@ -7,15 +7,15 @@ import { inert } from './sign-in-document.ts';
 
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivarium</title>';
 
-/** Stores the second secret of a session for this origin only, and opens the page. */
+/** Browser script that saves the session's header secret in the per-origin localStorage, then opens the dashboard. */
 export const ENTERED_SCRIPT = `const { key, to } = document.body.dataset;
 localStorage.setItem('${KEY_STORED}', key);
 location.replace(to);
 `;
 
 /**
- * Answers with the cookie of a new session and a page that continues by itself. Browsers do not send a Strict cookie with
- * a redirect that started on another site, but they do with our own navigation.
+ * Sets the cookie of a new session and sends a page that redirects by script. Browsers omit a SameSite=Strict cookie in
+ * an HTTP redirect that started on another site, but send it when our own page navigates.
  *
  * @param to path on this server, as its routes see it
  */
@@ -30,7 +30,7 @@ export function enter(deps: ServerDeps, reply: FastifyReply, { secret, key }: En
   );
 }
 
-/** Sends a page that opens another one by itself. */
+/** Sends a page that redirects to `target` on the client side. */
 export function sendOnward(reply: FastifyReply, target: string): FastifyReply {
   const address = inert(target);
   return sendDocument(
@@ -47,7 +47,7 @@ function sendDocument(reply: FastifyReply, content: string): FastifyReply {
     .send(`${HEAD}${content}</html>`);
 }
 
-/** Returns the path that somebody wanted before signing in, unless it leads elsewhere. */
+/** Returns the path to open after signing in; `/` if `to` leads to another site or back to signing in. */
 export function wantedPath(to: string | undefined): string {
   return to !== undefined && /^\/(?![/\\])[^\s\\]*$/.test(to) && !/^\/(sign-in|enter)\b/.test(to) ? to : '/';
 }

@@ -4,8 +4,8 @@ import type { ServerDeps } from '../deps.ts';
 import { recordSignIn } from './sign-in-log.ts';
 
 /**
- * Ends the session of a request. Returns the address that the browser should open next: that at which an OpenID provider
- * ends its session too, or the page for signing in; null if people open a printed address instead.
+ * Ends the request's session. Returns the URL for the browser to open next: the OpenID provider's logout URL or the
+ * sign-in page; null if sessions are opened with a URL printed in the terminal instead.
  */
 export async function leave(deps: ServerDeps, request: FastifyRequest): Promise<string | null> {
   const session = deps.secrets.details(request.sessionSecret);

@@ -1,6 +1,6 @@
 import type { SignInText } from './en.ts';
 
-/** Failure of signing in at a provider: a text of the page, and the provider's own words. */
+/** Why an OpenID sign-in failed: the key of the message to show, and the provider's own error text. */
 export interface Cause {
   readonly text: SignInText;
   readonly reason: string;
@@ -41,7 +41,7 @@ interface Detail {
   readonly claim?: string;
 }
 
-/** Returns an error and its causes. The last one may be an object with the compared claim. */
+/** Returns an error and its chain of causes. The last may be a plain object naming the claim that failed a check. */
 function chainOf(error: Failure): Detail[] {
   const chain: Detail[] = [];
   for (let each: unknown = error; typeof each === 'object' && each !== null; each = (each as Error).cause)

@@ -3,8 +3,8 @@ import type { Person } from '../auth/may.ts';
 type Claims = Readonly<Record<string, unknown>>;
 
 /**
- * Returns the person that claims describe. Only an address that the provider has not called unverified names somebody,
- * because people can often type any address into their profile.
+ * Returns the person that the claims describe, identified by email or else by `sub`. An email marked as unverified is
+ * ignored, because users can often enter any address in their profile.
  */
 export function personOf(claims: Claims, groupsClaim: string): Person {
   const email = claims.email_verified === false ? null : textOf(claims.email);

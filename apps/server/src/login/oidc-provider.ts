@@ -4,7 +4,7 @@ import type { TeamSettings } from '../team-settings.ts';
 
 type Declared = NonNullable<DeclaredSignIn['oidc']>;
 
-/** State that is kept until the provider sends somebody back. */
+/** State of one sign-in attempt, kept until the provider redirects the user back. */
 export interface Attempt {
   readonly state: string;
   readonly nonce: string;
@@ -17,10 +17,10 @@ export interface SignedIn {
   readonly idToken: string | null;
 }
 
-/** Addresses of the provider may change, ms. */
+/** Cache lifetime of the discovery document, ms, because the provider's endpoints may change. */
 const DISCOVERED_MS = 3_600_000;
 const TIMEOUT_S = 10;
-/** Accepted difference between the clocks of both servers. */
+/** Tolerated clock skew between this server and the provider. */
 const CLOCKS_S = 30;
 
 /** The OpenID provider of the configuration file. Its library is loaded when somebody signs in there. */
@@ -38,7 +38,7 @@ export class OidcProvider {
     return this.#team.current().signIn.oidc;
   }
 
-  /** Returns the address at which somebody signs in. */
+  /** Starts a sign-in: returns the provider's authorization URL, and the state for checking its response. */
   async begin(callback: URL): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
     const client = await import('openid-client');
     const config = await this.#configuration();
@@ -68,7 +68,7 @@ export class OidcProvider {
       pkceCodeVerifier: verifier,
     });
     const claims = tokens.claims() ?? { sub: '' };
-    // Many providers send name and groups only when asked for them.
+    // Many providers return name and groups only from the userinfo endpoint.
     const more =
       config.serverMetadata().userinfo_endpoint === undefined
         ? {}
@@ -96,7 +96,8 @@ export class OidcProvider {
     const metadata = { [client.clockTolerance]: CLOCKS_S };
     const config = await client.discovery(issuer, clientId, metadata, this.#authentication(client), {
       timeout: TIMEOUT_S,
-      // Check signatures too, although the token comes directly from the provider. Its address says if it has TLS.
+      // Check signatures too, although the token comes directly from the provider. Allow plain HTTP only if the
+      // issuer's URL begins with `http:`.
       execute: [
         client.enableNonRepudiationChecks,
         ...(issuer.protocol === 'http:' ? [client.allowInsecureRequests] : []),

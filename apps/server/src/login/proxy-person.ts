@@ -22,7 +22,7 @@ export function proxyPerson({ team }: Pick<ServerDeps, 'team'>, request: Fastify
   const peer = request.raw.socket.remoteAddress ?? '';
   if (name === null || shown === null || !isWithinNetworks(server.trustedProxies, peer)) return null;
   if (!isSame(digest(shown), digest(readSecret(secret, 'login.proxy.secret')))) return null;
-  // Two values mean that the proxy passes on what the visitor has sent.
+  // Reject several values: they mean that the proxy forwarded the visitor's own header instead of replacing it.
   if (name.includes(',')) return null;
   const listed = groups === null ? null : headerOf(request, groups);
   return {

@@ -6,7 +6,7 @@ import type { FaultError } from '../faults.ts';
 import { sendOnward } from './entered.ts';
 import { usesProvider } from './return-cookie.ts';
 
-/** Shows an error as a page, or leads to the page for signing in if that is what is missing. */
+/** Shows an error as a page, or redirects to sign-in if the error is a missing session. */
 export function refuseVisit(
   deps: ServerDeps,
   request: FastifyRequest,

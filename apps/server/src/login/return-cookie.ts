@@ -4,8 +4,8 @@ import { cookieOf, type Place } from '../auth/cookie.ts';
 const MAX_AGE_S = 30 * 24 * 3_600;
 
 /**
- * Remembers in the browser that somebody signs in at the provider. After a restart of the server, they are sent there at
- * once, and come back without typing anything.
+ * Returns the cookie that remembers that this browser signs in with OpenID, or clears it. After a server restart, the
+ * user is then redirected straight to the provider and comes back without typing anything.
  */
 export function rememberProvider(place: Place, isWanted: boolean): string {
   const end = `Path=${place.path}; HttpOnly; SameSite=Lax${place.isSecure ? '; Secure' : ''}`;

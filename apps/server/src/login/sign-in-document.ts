@@ -52,7 +52,8 @@ export function inert(text: string): string {
 }
 
 /**
- * Applies the theme that was chosen on the page, and counts a pause down unless another name is typed. Everything else works without a script.
+ * Applies the saved theme, and shows the countdown to the next allowed attempt unless another name is typed. Everything
+ * else works without a script.
  */
 export const SIGN_IN_SCRIPT = `try {
   const theme = localStorage.getItem('vivarium.theme');

@@ -3,7 +3,7 @@ import type { ServerDeps } from '../deps.ts';
 
 export interface SignInEvent {
   readonly op: 'sign-in' | 'sign-out' | 'set-password';
-  /** As lines of a configuration file name somebody; for a refused attempt, who it claimed to be. */
+  /** The person's id as written in access rules; for a refused attempt, the claimed id. */
   readonly who: string;
   /** Way of signing in; for a refusal, its reason. */
   readonly about: string;
@@ -12,8 +12,8 @@ export interface SignInEvent {
 }
 
 /**
- * Reports who signed in or out, and writes it to the audit log. If it cannot be written, people can sign in all the same: they may only
- * look then, because writes are refused.
+ * Reports a sign-in or sign-out and writes it to the audit log. If the log is not writable, signing in still works, but
+ * people can only read, because writes are refused.
  */
 export async function recordSignIn(
   { audit, log, tell }: ServerDeps,

@@ -11,7 +11,7 @@ const VERSION = 1;
 const NOTICED_MS = 1_000;
 const LOCK_TRIES = 40;
 const LOCK_PAUSE_MS = 50;
-/** After this time the program that locked the file has died, ms. */
+/** A lock file older than this is assumed to belong to a dead process and is removed, ms. */
 const LOCK_MS = 10_000;
 
 /**
@@ -79,7 +79,7 @@ async function giveToOwner(path: string): Promise<void> {
   await chown(path, uid, gid);
 }
 
-/** Keeps other programs from changing a file. Returns a function that ends this. */
+/** Locks a file against other processes. Returns a function that releases the lock. */
 async function lock(path: string): Promise<() => Promise<void>> {
   for (let tries = 1; ; tries += 1) {
     try {

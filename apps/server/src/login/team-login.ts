@@ -5,7 +5,7 @@ import { ApiTokens } from './api-tokens.ts';
 import { OidcProvider } from './oidc-provider.ts';
 import { Pace } from './pace.ts';
 
-/** The parts of a server for a team that sign people in. */
+/** The sign-in services of a team server. */
 export interface TeamLogin {
   readonly accounts: Accounts;
   readonly tokens: ApiTokens;

@@ -4,8 +4,8 @@ import type { Family } from './prometheus.ts';
 const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member: String(id), name });
 
 /**
- * Values of a member that does not answer are outdated. The page shows their age, but a sample has none, so
- * they are left out.
+ * Wraps a metric getter to return null for a member that does not answer. Its values are stale, and a Prometheus sample
+ * cannot show their age as the page does.
  */
 const fresh =
   <T>(of: (member: MemberView) => T | null) =>

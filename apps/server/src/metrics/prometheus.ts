@@ -8,7 +8,7 @@ export interface Family {
 
 export interface Sample {
   readonly labels?: Readonly<Record<string, string>>;
-  /** Null if unknown: then there is no sample instead of a zero. */
+  /** Null if the value is unknown; the sample is then omitted, not reported as zero. */
   readonly value: number | null;
 }
 

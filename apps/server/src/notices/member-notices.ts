@@ -3,22 +3,22 @@ import type { EnsemblePicture } from '../ensemble/picture.ts';
 import type { Hub } from '../stream/hub.ts';
 import { Outages } from './outages.ts';
 
-/** Key of the lost quorum among the outages; the others are names of members. */
+/** Key under which `Outages` tracks a lost quorum. All other keys are member names. */
 const QUORUM = '';
 
-/** Receives an event, when it happened, and the number of a recorded election. */
+/** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
 export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
 
-/** Finds elections, lost quorums and members that stop and return among the changes of the ensemble. */
+/** Follows the ensemble's state and reports elections, lost quorums, and members that go down or come back. */
 export class MemberNotices {
   readonly #picture: EnsemblePicture;
   readonly #listeners = new Set<MemberListener>();
-  /** Members that have answered; those that never did are only starting. */
+  /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
   readonly #elections = new Set<number>();
   /** The last election if it is not over, because members are still joining or no write has been acknowledged. */
   #running: FailoverSummary | null = null;
-  /** Whether there was a leader; an ensemble that starts has not lost its quorum. */
+  /** Whether the ensemble has had a leader, so that startup is not reported as a lost quorum. */
   #wasLed: boolean;
   readonly #outages = new Outages();
   readonly #unfollow: () => void;
@@ -31,13 +31,13 @@ export class MemberNotices {
     });
   }
 
-  /** Calls a listener for each event from now on. Returns a function that stops it. */
+  /** Calls a listener for each event from now on. Returns a function that unsubscribes. */
   listen(listener: MemberListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Reports what waits for its confirmation, and stops. */
+  /** Stops listening, and flushes the pending outage ends and any unfinished election. */
   close(): void {
     this.#unfollow();
     this.#outages.close();

@@ -28,7 +28,7 @@ export class NoticeList {
 function keyOf(facts: NoticeFacts): string {
   switch (facts.what) {
     case 'elected':
-      // Each epoch has its own line.
+      // Include the epoch, so that separate elections are not merged into one line.
       return `elected ${facts.epoch ?? ''} ${facts.name}`;
     case 'quorumLost':
       return 'quorumLost';

@@ -1,6 +1,6 @@
-/** A shorter outage is not reported, such as a restart that nobody noticed or one answer that came too late, ms. */
+/** Minimum duration of a reported outage, ms. Filters out quick restarts and single late answers. */
 const SHORT_MS = 1_000;
-/** An outage has ended after this long without another one: under load a member answers now and then, ms. */
+/** A recovery must last this long to end an outage, ms, because an overloaded member answers intermittently. */
 const STEADY_MS = 3_000;
 
 export interface OutageListener {
@@ -18,7 +18,7 @@ interface Outage {
   timer: ReturnType<typeof setTimeout>;
 }
 
-/** Reports one outage where something fails and recovers several times within seconds. */
+/** Suppresses flapping: reports several failures and recoveries within seconds as one outage. */
 export class Outages {
   readonly #outages = new Map<string, Outage>();
 
@@ -46,7 +46,7 @@ export class Outages {
     outage.timer = setTimeout(() => this.#settle(key), STEADY_MS);
   }
 
-  /** Reports the ends that still wait for their confirmation. */
+  /** Reports the pending outage ends without waiting for `STEADY_MS`. */
   close(): void {
     for (const [key, { timer, endMs }] of this.#outages) {
       clearTimeout(timer);

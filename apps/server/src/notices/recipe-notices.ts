@@ -3,11 +3,11 @@ import type { NoticeFacts, RecipeView } from '@vivarium/contract';
 const NAME_MAX = 200;
 
 interface Known {
-  /** Time of the last move in a group, token of a leader, or version of a configuration. */
+  /** Change marker of a recipe: time of a group's last join or leave, a leader's token, or a configuration version. */
   readonly last: string | number;
 }
 
-/** Finds clients that took a role, came or went, and changed configurations, by comparing recipes with before. */
+/** Compares recipes with their previous state to report new leaders, joins, leaves and configuration changes. */
 export class RecipeNotices {
   #known = new Map<string, Known>();
 
@@ -18,7 +18,7 @@ export class RecipeNotices {
       const before = this.#known.get(view.path);
       const { last, found } = compared(view, before);
       if (last !== null) known.set(view.path, { last });
-      // The first look at a recipe says nothing about what happened.
+      // The first read of a recipe is only the baseline, so report nothing for it.
       if (before !== undefined) notices.push(...found);
     }
     this.#known = known;

@@ -6,15 +6,15 @@ import type { PartSize, TreeSource } from './tree-source.ts';
 const READS_IN_FLIGHT = 8;
 /** Number of children whose sizes are compared. */
 const COMPARED_MAX = 50;
-/** Time for which a count is reused, ms. To answer, a server compares the paths of all its znodes. */
+/** How long a descendant count is cached, ms. Counting is expensive: the server scans all znode paths. */
 const COUNT_MS = 300_000;
-/** Number of counts that are kept. */
+/** Maximum number of cached descendant counts. */
 const COUNTS_MAX = 500;
 
 export interface Asked {
   /** Returns the number of znodes below a path; null if the server does not count them. */
   count(path: string): Promise<number | null>;
-  /** Whether the tree is small enough for such counts. */
+  /** Whether the tree is small enough to call `count`. */
   readonly mayCount: () => boolean;
   readonly wallMs: () => number;
 }

@@ -2,14 +2,14 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { parentOf } from '../znodes/znode-path.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
-/** If one child holds more than this share of all znodes, its own children are looked at instead. */
+/** A child with more than this share of all znodes is only a wrapper: its children are examined in its place. */
 const ALMOST_ALL = 0.8;
-/** Levels that can be skipped in this way. */
+/** Maximum number of such wrapper levels to skip. */
 const SKIPPED_MAX = 3;
 const COMPARED = 8;
 const LARGEST_PARTS = 3;
 
-/** Nodes of the servers and of the dashboard. */
+/** Internal znodes of ZooKeeper and of the dashboard. */
 export const OWN_NODES: ReadonlySet<string> = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
 
 /** Returns the children of a node, largest first, without those of ZooKeeper and Vivarium. */
@@ -19,7 +19,7 @@ export async function usedBelow(source: TreeSource, path: string, most: number):
   return (await Promise.all(used.map((each) => source.size(each)))).filter((size) => size !== null);
 }
 
-/** The applications of a tree. */
+/** Result of dividing the znode tree into one subtree per application. */
 export interface Division {
   /** Most applications are children of this node: the root, or a node that holds almost everything, such as `/demo`. */
   readonly root: string;
@@ -27,7 +27,7 @@ export interface Division {
   readonly found: readonly PartSize[];
   /** Znodes of all applications, and of the nodes above them; null if unknown. */
   readonly znodes: number | null;
-  /** Number of applications that are not in `found`, and of their znodes. */
+  /** Totals for the applications that are not in `found`. */
   readonly others: { readonly count: number; readonly znodes: number | null };
 }
 
@@ -85,8 +85,8 @@ async function ownSizes(source: TreeSource): Promise<PartSize[]> {
 }
 
 /**
- * Returns the parts by which an application is drawn: its largest ones, and the one with most clients. If one child
- * holds almost everything, its parts are shown instead, so that `/kafka` has topics and brokers, not only `brokers`.
+ * Returns the subtrees to draw for an application: the largest ones, and the one with most clients. A child that holds
+ * almost everything is replaced by its children, so that `/kafka` shows topics and brokers, not only `brokers`.
  */
 export async function partsOf(source: TreeSource, application: PartSize): Promise<PartSize[]> {
   let parts = await usedBelow(source, application.path, COMPARED);
@@ -94,7 +94,7 @@ export async function partsOf(source: TreeSource, application: PartSize): Promis
     const [largest] = parts;
     const all = parts.reduce((sum, { znodes }) => sum + (znodes ?? 0), 0);
     if (largest === undefined || (largest.znodes ?? 0) <= ALMOST_ALL * all) break;
-    // A node with many children is a collection, such as `topics`. One of them says less than all together.
+    // Do not split a node with many children: it is a collection, such as `topics`, and is best shown whole.
     if (largest.children < 2 || largest.children > COMPARED) break;
     const below = (await usedBelow(source, largest.path, COMPARED)).filter(({ znodes }) => (znodes ?? 0) > 1);
     if (below.length === 0) break;
@@ -107,7 +107,7 @@ export async function partsOf(source: TreeSource, application: PartSize): Promis
   return clients === undefined ? shown : [...shown, clients];
 }
 
-/** Returns whether most znodes of a part are ephemeral, so that it is a list of clients. */
+/** Whether most znodes of a subtree are ephemeral, which suggests that it lists clients. */
 export function holdsClients({ ephemerals, znodes, children }: PartSize): boolean {
   return children > 0 && (ephemerals ?? 0) > 0 && 2 * (ephemerals ?? 0) >= (znodes ?? 0) - 1;
 }

@@ -11,9 +11,9 @@ import type { TreeSource } from './tree-source.ts';
 
 /** Interval of looking for applications and recipes while the outline is on a screen, ms. */
 const LOOK_MS = 10_000;
-/** In larger trees, recipes are searched only when somebody opens their pages. */
+/** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
 const SEARCHED_MAX = 500;
-/** In larger trees, the ensemble is not asked for counts, because it compares all paths for each. */
+/** Above this number of znodes, `getAllChildrenNumber` is not used, because each call scans all paths. */
 const COUNTED_MAX = 200_000;
 
 /** Creates the outline of the tree. It reads the replica if there is one, else the ensemble. */
@@ -68,7 +68,7 @@ export function openOutline(
   });
 }
 
-/** Servers before 3.6 do not count, and a count needs permission. */
+/** Maps a refused `getAllChildrenNumber` to null: servers before 3.6 lack it, and it needs permission. */
 function nullIfRefused(error: unknown): null {
   if (error instanceof ZooKeeperError && error.codeName !== 'CONNECTIONLOSS') return null;
   throw error;

@@ -9,19 +9,19 @@ import { WritePace } from './write-pace.ts';
 
 /** Shortest time between two outlines, ms. */
 const REDRAW_MS = 1_000;
-/** Interval of updates while nothing is written, ms: the figures of the last minute fall. */
+/** Update interval while nothing is written, ms. The write counts of the last minute still decay then. */
 const IDLE_MS = 3_000;
 
 export interface OutlinePorts {
   readonly hub: Hub;
   readonly soil: PlantSoil;
-  /** Sizes in a tree that is too large to read. */
+  /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
   /** Whether every write is reported, not only those of nodes on a screen. */
   readonly areWritesReported: () => boolean;
-  /** Whether one application has its root here. */
+  /** Whether the path is the root znode of a recognised application. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
   /** Called while a page shows the outline, to look for new recipes and applications. */
@@ -112,7 +112,7 @@ export class Outline {
       if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
       this.#text = text;
     } catch {
-      // Without a connection the last state remains, with its age. Later changes update it.
+      // While disconnected, pages keep the last outline and show its age. A later change triggers an update.
       this.#known.clear();
     } finally {
       this.#isDrawing = false;

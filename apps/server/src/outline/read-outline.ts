@@ -15,7 +15,7 @@ import { readSmallTree } from './small-tree.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const BUSIEST_MAX = 3;
-/** Znodes that `srvr` counts but the outline leaves out: the two names of the root, and those of ZooKeeper. */
+/** Allowance for znodes that `srvr` counts but the outline omits: the root (counted twice) and ZooKeeper's own. */
 const UNDRAWN = 20;
 
 type TimedSum = WriteSum & { readonly writtenAtMs: number | null };
@@ -25,18 +25,18 @@ export interface OutlineSources {
   readonly atMs: number;
   readonly known: KnownNodes;
   readonly recency: Recency;
-  /** Null if unknown. */
+  /** Total number of znodes; null if unknown. */
   readonly nodeCount: number | null;
-  /** Sizes in a tree that is too large to read. */
+  /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
-  /** Whether one application has its root here. */
+  /** Whether the path is the root znode of a recognised application. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
   /** Returns the writes of the last minute below a path; null if writes are not reported. */
   readonly writes: ((path: string) => TimedSum | null) | null;
 }
 
-/** Returns what the applications are, how large and how busy. */
+/** Builds the outline of the tree: its applications, with their sizes and write rates. */
 export async function readOutline(sources: OutlineSources): Promise<OutlineView> {
   const { known, recency, nodeCount, sizes, isApplication, atMs } = sources;
   const isSmall = (nodeCount ?? 0) <= OUTLINE_NODES_MAX + UNDRAWN;
@@ -72,7 +72,7 @@ async function applicationOf(
   };
 }
 
-/** Returns null if writes are not reported. */
+/** Returns the write counts of the last minute below a path; null if writes are not reported. */
 function sumOf({ writes }: OutlineSources, path: string): TimedSum | null {
   if (writes === null) return null;
   return writes(path) ?? { path, created: 0, deleted: 0, changed: 0, pace: [], writtenAtMs: null };

@@ -1,10 +1,10 @@
 import type { RecipeParticipant, RecipeState, RecipeView } from '@vivarium/contract';
 
 const NAME_MAX = 200;
-/** Of several recipes at the same level, the first of these kinds says most about a path. */
+/** Order of preference among recipes at the same depth, most informative kind first. */
 const TELLING = ['lock', 'election', 'queue', 'group', 'configuration'] as const;
 
-/** Returns what the recipe nearest to the root does now; null if there is none. */
+/** Returns the current state of the recipe nearest to the root; null if there is no recipe. */
 export function recipeStateOf(views: readonly RecipeView[]): RecipeState | null {
   const levels = views.map(({ path }) => path.split('/').length);
   const nearest = views.filter((_, at) => levels[at] === Math.min(...levels));
@@ -34,7 +34,7 @@ function stateOf({ path, facts }: RecipeView): RecipeState | null {
   }
 }
 
-/** Returns how a participant calls itself, else the name of its node. */
+/** Returns a participant's display name: its znode's data if that is one line of text, else the znode's name. */
 function nameOf(participant: RecipeParticipant | null | undefined): string | null {
   if (participant === null || participant === undefined) return null;
   const said = participant.text?.trim() ?? '';

@@ -57,7 +57,7 @@ function nodeOf(
   };
 }
 
-/** Adds up the sizes of the subtrees. */
+/** Builds a `TreeSource` by summing subtree sizes over the znodes that were read. */
 function sourceOf(read: readonly { readonly path: string; readonly found: Known }[]): TreeSource {
   const sizes = new Map<string, { -readonly [K in keyof PartSize]: NonNullable<PartSize[K]> }>();
   for (const { path, found } of read) {

@@ -3,7 +3,7 @@ import type { OutlinePart } from '@vivarium/contract';
 /** Size of a subtree. */
 export type PartSize = Omit<OutlinePart, 'writes'>;
 
-/** Knows the size of subtrees. What it needs a request for is limited. */
+/** Provides subtree sizes, with a limited number of requests to the ensemble. */
 export interface TreeSource {
   /** Returns null if the node does not exist. */
   size(path: string): Promise<PartSize | null>;

@@ -1,18 +1,18 @@
 import { OUTLINE_STEP_MS, type WriteSum, type ZnodeChange } from '@vivarium/contract';
 import { parentOf } from '../znodes/znode-path.ts';
 
-/** Number of intervals: one minute. */
+/** Number of counting intervals in one minute. */
 const STEPS = 60_000 / OUTLINE_STEP_MS;
-/** Writes are counted for the nodes above, down to this level. */
+/** A write counts towards each ancestor of its node, down to this depth. */
 const DEPTH_MAX = 5;
-/** A written node itself is counted down to this level, because it can be an application. */
+/** Down to this depth a write also counts towards the written znode itself, which may be an application's root. */
 const SELF_DEPTH_MAX = 2;
 /** Number of paths whose writes are counted. */
 const PATHS_MAX = 5_000;
 const KINDS = ['created', 'deleted', 'changed'] as const;
 
 interface Entry {
-  /** Number of the newest interval, since 1970. */
+  /** Index of the newest counting interval, counted from 1970. */
   step: number;
   writtenAtMs: number;
   /** For each kind of change the number of writes in each interval, oldest first. */

@@ -12,7 +12,7 @@ import { refuse } from '../faults.ts';
 import { statViewOf } from '../znodes/stat-view.ts';
 import { below } from '../znodes/znode-path.ts';
 
-/** A comparison is reused for this long, and for so many times as long as it took. */
+/** A comparison is cached for `FRESH_MS`, or for `REST` times its duration if that is longer. */
 const FRESH_MS = 1_000;
 const REST = 20;
 
@@ -40,7 +40,7 @@ export class Comparisons {
     this.#inside = inside;
   }
 
-  /** @throws PAST_NOT_KEPT without a tap */
+  /** Returns the current tree from the replica. @throws PAST_NOT_KEPT without an observer tap */
   present(): Later {
     const { tree, reader } = this.#inside;
     if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
@@ -83,7 +83,7 @@ export class Comparisons {
     const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities);
     const top = path === '/' ? '' : path;
     const inside = difference.list.filter((each) => isWithin(top, each.path));
-    // Inside a removed or added subtree there are no entries of its own.
+    // Include entries of ancestors, because a removed or added subtree has only one entry, at its root.
     const around = difference.list.filter((each) => each.path !== path && isWithin(each.path, path));
     const list = [...inside, ...around].slice(0, DIFFERENCES_MAX).map((each) => ({ ...each }));
     const counts = difference.countsAt(path);
@@ -106,7 +106,7 @@ export class Comparisons {
   }
 }
 
-/** Returns the stat of a node then, or later if it did not exist. @throws NONODE */
+/** Returns a znode's stat at the earlier moment, or at the later one if it did not exist yet. @throws NONODE */
 function statOf(then: PastTree, later: Later, path: string) {
   try {
     return then.reader.node(path).stat;

@@ -40,7 +40,7 @@ function leaderOf(epoch: number, events: readonly LoggedEvent[]): string | null 
   return null;
 }
 
-/** Whether a recorded outage includes the moment. One whose end was not recorded only counts if it still lasts. */
+/** Whether the member was down at `atMs`. An outage without a recorded end counts only if it is still going on. */
 function wasDown(member: MemberView, atMs: number, events: readonly LoggedEvent[]): boolean {
   let fromMs: number | null = null;
   for (const event of events) {

@@ -13,13 +13,13 @@ import { LimitedSample } from '../znodes/tree-sample.ts';
 import { ZnodeReader } from '../znodes/znode-reader.ts';
 import { pastClient } from './past-client.ts';
 
-/** Number of reads for recognising applications, which cost the ensemble nothing. */
+/** Maximum number of reads to recognise applications. The past tree is local, so no read reaches the ensemble. */
 const READS_MAX = 5_000;
 
-/** Up to this size all recipes of a tree are read for its outline. */
+/** Up to this number of znodes, the outline of a past tree reads all its recipes. */
 const SEARCHED_MAX = 500;
 
-/** Readers of the tree for the page: of the present, or of a moment in the past. */
+/** Readers of znodes, recipes and applications, for either the live tree or a past one. */
 export interface TreeReaders {
   readonly reader: Pick<ZnodeReader, 'node' | 'children' | 'dataOf' | 'access'>;
   readonly recipes: Pick<RecipeBook, 'view' | 'found'>;
@@ -31,7 +31,7 @@ export interface PastReaders extends TreeReaders {
   outline(): Promise<OutlineView>;
 }
 
-/** Reads one moment in the past with the readers of the present. */
+/** Creates the same readers that serve the live tree, backed by a past tree. */
 export function readersOf(past: PastTree, aliasOf: (session: bigint) => string): PastReaders {
   const { reader: tree, counts, timeMs } = past;
   const client = pastClient(tree);
@@ -75,7 +75,7 @@ export function readersOf(past: PastTree, aliasOf: (session: bigint) => string):
   };
 }
 
-/** The past does not change, so there is nothing to observe. */
+/** Stub tree observer for `ZnodeReader`: a past tree never changes, so it needs no watches. */
 const STILL: ConstructorParameters<typeof ZnodeReader>[1] = {
   watching: 'recursive',
   list: () => Promise.reject(new Error('the past is not watched')),

@@ -27,19 +27,19 @@ export interface ComparedMoments {
   readonly with?: string;
 }
 
-/** The tree as it was at earlier moments. Moments are texts; see `moment` in the contract. */
+/** Reads the tree as it was earlier. A moment is a zxid or a time as a string; see `moment` in the API contract. */
 export interface Past {
-  /** Says whether a moment can be read, and which transaction it is. */
+  /** Resolves a moment to its transaction, and reports whether the tree of that moment is available. */
   moment(at: string): Promise<MomentView>;
-  /** Returns who led then. @throws PAST_NOT_KEPT */
+  /** Returns the leader and the state of the members at a moment. @throws PAST_NOT_KEPT */
   members(at: string): Promise<PastMembers>;
-  /** Returns what reads the tree of a moment. @throws PAST_NOT_KEPT */
+  /** Returns the readers for the tree as it was at a moment. @throws PAST_NOT_KEPT */
   readersAt(at: string): Promise<PastReaders>;
-  /** Returns a page of children at either moment, each compared. @throws PAST_NOT_KEPT, NONODE */
+  /** Returns a page of the children of either moment, with how each changed. @throws PAST_NOT_KEPT, NONODE */
   children(moments: ComparedMoments, path: string, after: string | undefined): Promise<ChildrenPage>;
   /** Returns what changed at and below a path between two moments. @throws PAST_NOT_KEPT */
   changes(moments: ComparedMoments, path: string): Promise<PastChanges>;
-  /** Returns the changes of a subtree nearest to a moment. @throws PAST_NOT_KEPT */
+  /** Returns the nearest transactions before and after a moment that changed a subtree. @throws PAST_NOT_KEPT */
   steps(at: string, path: string): Promise<PastSteps>;
   /** Returns what restoring a znode, or its subtree, would write. @throws PAST_NOT_KEPT, NONODE */
   restorePlan(at: string, path: string, isWhole: boolean): Promise<RestorePlan>;
@@ -74,14 +74,14 @@ export async function openPast({ watch, aliases, desk, events }: PastPorts): Pro
     const then = await keptAt(moments.at);
     if (moments.with === undefined) return { then, later: comparisons.present() };
     const later = await keptAt(moments.with);
-    // A moment before the first one is no later state: then nothing differs.
+    // If `with` is earlier than `at`, compare `at` with itself, so that nothing differs.
     return { then, later: later.zxid < then.zxid ? then : later };
   };
   const oldest = async (): Promise<TxnTimeView | null> => {
     const { history } = inside;
     const zxid = (await history?.oldestState()) ?? null;
     if (history === null || zxid === null) return null;
-    // The oldest state is a snapshot; its first transaction tells when that was.
+    // The oldest state is a snapshot, so take its time from the first transaction after it.
     const first = await history.firstAfter(zxid);
     return first === null ? null : { zxid: hex64(first.zxid), atMs: first.timeMs };
   };

@@ -2,12 +2,12 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import type { ReplicaReader } from '@vivarium/observe';
 
-/** The reads of a client. */
+/** The read methods of the ZooKeeper client. */
 type Reads = Pick<ZooKeeper, 'exists' | 'getData' | 'getChildren' | 'getACL'>;
 
 /**
- * Answers the reads of a client from a past tree, so that everything that reads the ensemble can also read its past. It
- * has no other operations.
+ * Returns a read-only stand-in for a ZooKeeper client that is backed by a past tree, so that code written for the live
+ * ensemble can read the past. Only the methods in `Reads` exist.
  */
 export function pastClient(tree: ReplicaReader): ZooKeeper {
   const readable = (path: string) => {

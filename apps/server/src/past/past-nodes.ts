@@ -5,7 +5,7 @@ import type { UploadNode } from '../transfer/upload-file.ts';
 import { nodeKind } from '../znodes/node-kind.ts';
 import { parentOf } from '../znodes/znode-path.ts';
 
-/** A znode of the past; null data and ACL if it may not be read. */
+/** A znode as it was at an earlier time. Its data and ACL are null if it may not be read. */
 export interface PastNode extends UploadNode {
   readonly isHidden: boolean;
 }

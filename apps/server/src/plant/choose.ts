@@ -3,8 +3,8 @@ import { type LineName, lineName } from '../recipes/line-name.ts';
 import type { Recency } from './recency.ts';
 
 /**
- * Chooses which children of a node are drawn, sorted by name: those that changed last, themselves or below,
- * then the first by name. `/zookeeper` comes last.
+ * Chooses which children of a znode to draw, and returns them sorted by name. Prefers the most recently changed
+ * subtrees, then the first names; `/zookeeper` has the lowest priority.
  */
 export function chooseChildren(
   parent: string,
@@ -28,8 +28,8 @@ export function chooseChildren(
 }
 
 /**
- * Returns the first node of each line of ephemeral sequential siblings. With the names that Curator and ZooKeeper's own
- * recipes use, it holds the lock or is the leader.
+ * Returns the lowest-numbered ephemeral sequential sibling for each name prefix. In Curator's and ZooKeeper's own
+ * recipes, that znode holds the lock or is the leader.
  */
 export function holders(siblings: readonly string[]): Set<string> {
   const first = new Map<string, LineName>();

@@ -11,18 +11,18 @@ export interface PlantSoil {
   /** Returns null if the node does not exist. */
   stat(path: string): Promise<Stat | null>;
   readonly kindOf: KindSource;
-  /** Null if they may not be listed, or the node does not exist. */
+  /** Returns null if the children may not be listed, or the node does not exist. */
   childNames(path: string): Promise<readonly string[] | null>;
 }
 
 export interface Known {
   readonly stat: Stat;
   readonly made: NodeKind;
-  /** Null if they may not be listed. Empty if there are too many. */
+  /** Names of the children; null if they may not be listed, empty if there are too many. */
   readonly names: ReadonlySet<string> | null;
 }
 
-/** Nodes that were read over the client connection. Each is read again only after it changed. */
+/** Cache of znodes read over the client connection. Each is read again only after it changed. */
 export class KnownNodes {
   readonly #soil: PlantSoil;
   readonly #nodes = new Map<string, Known>();
@@ -50,7 +50,7 @@ export class KnownNodes {
     return this.#nodes.get(path);
   }
 
-  /** Forgets the nodes that a change concerns. */
+  /** Evicts the cached znodes that a change makes stale. */
   take(change: Extract<Change, { kind: 'znode' }>): void {
     const { path } = change;
     const parent = parentOf(path);
@@ -63,7 +63,7 @@ export class KnownNodes {
     this.#nodes.clear();
   }
 
-  /** Forgets all other nodes, because they are not kept up to date. */
+  /** Evicts all cached znodes except `paths`, because the others are not kept up to date. */
   keepOnly(paths: ReadonlySet<string>): void {
     for (const path of this.#nodes.keys()) if (!paths.has(path)) this.#nodes.delete(path);
   }

@@ -84,7 +84,7 @@ export class Plant {
       this.#view = { nodes, readAtMs: this.#hub.nowMs };
       this.#hub.publish({ kind: 'plant', plant: this.#view });
     } catch {
-      // Without a connection the last state remains, with its age. Later changes update it.
+      // While disconnected, pages keep the last drawing and its age. A later change triggers an update.
       this.#known.clear();
     } finally {
       this.#isGrowing = false;

@@ -10,12 +10,12 @@ import { type NodeFacts, textOf } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
 
-/** A participant in a line, before the holders are known. */
+/** A participant in a lock or an election, before the holders are known. */
 export interface InLine extends LineName {
   readonly access: 'read' | 'write' | null;
 }
 
-/** Returns the numbered children in order; a read-write lock only if somebody asks to read. */
+/** Returns the sequential children in order. `access` is set only if one is a reader, as in a read-write lock. */
 export function inLine(names: readonly string[]): InLine[] {
   const line = names.map(lineName).filter((name) => name !== null);
   const isReadWrite = line.some((name) => accessOf(name) === 'read');
@@ -48,7 +48,7 @@ export type AliasOf = (owner: bigint) => string;
 interface Looked {
   readonly path: string;
   readonly line: readonly InLine[];
-  /** The first nodes of the line, as many as are listed. */
+  /** The znodes of the first participants, by name; only as many as the page lists. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;
   readonly nowMs: number;
   readonly aliasOf: AliasOf;

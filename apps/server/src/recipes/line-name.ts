@@ -1,4 +1,4 @@
-/** Parts of the name of a numbered child. */
+/** Parsed name of a sequential znode. */
 export interface LineName {
   readonly name: string;
   /** The part between the protection mark, if any, and the number: `lock-`, `latch-`, `__READ__`, … */
@@ -15,17 +15,17 @@ const PROTECTED = /^_c_[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a
 const KAZOO = /^[0-9a-f]{32}(?=__)/;
 
 /**
- * The server writes a signed 32-bit counter as `%010d`: ten digits, or after an overflow a minus sign and
- * nine or ten digits.
+ * Largest sequence number. The server formats a signed 32-bit counter as `%010d`: ten digits, or after an overflow a
+ * minus sign and nine or ten digits.
  */
 const NUMBER_MAX = 2_147_483_647;
 /**
- * A minus sign belongs to the number only after one of these or at the beginning. Otherwise it is a hyphen of
- * the name.
+ * A `-` before the digits is a minus sign only at the start of the name or after `-` or `_`. Otherwise it is a hyphen
+ * in the name.
  */
 const BEFORE_SIGN = /(^|[-_])$/;
 
-/** Returns null if the name does not end in a number from a server. Timestamps are longer. */
+/** Parses a sequential znode's name; null if it has no sequence number. Longer numbers (timestamps) do not count. */
 export function lineName(name: string): LineName | null {
   const digits = /\d+$/.exec(name)?.[0] ?? '';
   const before = name.slice(0, name.length - digits.length);
@@ -44,15 +44,15 @@ export function lineName(name: string): LineName | null {
   };
 }
 
-/** The counter for a node's children, as its stat shows it. */
+/** The stat fields from which a parent's sequence counter can be derived. */
 export interface Counted {
   readonly cversion: number;
   readonly numChildren: number;
 }
 
 /**
- * Returns the names whose number is below the counter of their parent, so that a server can have created them. The stat
- * counts each create twice, less the present children.
+ * Returns the names whose sequence number is below the parent's counter, so that a server can have assigned it. The
+ * counter follows from `cversion = 2 * creates - numChildren`.
  */
 export function givenBelow({ cversion, numChildren }: Counted, names: readonly LineName[]): LineName[] {
   const created = ((cversion + numChildren) >>> 0) / 2;

@@ -9,7 +9,7 @@ export interface NodeFacts {
   readonly name: string;
   readonly path: string;
   readonly stat: Stat;
-  /** Null if there are none or they may not be read. */
+  /** Null if the znode has no data or may not be read. */
   readonly data: Uint8Array | null;
 }
 

@@ -19,15 +19,15 @@ interface Sample {
 }
 
 const RATES_OVER_MS = 10_000;
-/** The tap may receive a transaction slightly later than the node was noticed to be missing. */
+/** How long to keep searching for the transaction that deleted a leader's node, because the tap may lag. */
 const END_WITHIN_MS = 10_000;
-/** Rates over less time are meaningless. */
+/** Minimum observation time before a rate is reported, ms. */
 const RATES_LEAST_MS = 1_000;
 
 /** Remembers what was observed of one recipe, because the tree shows only its current state. */
 export class RecipeMemory {
   readonly sinceMs: number;
-  /** Its last recognized kind: an empty line or queue is not recognizable. */
+  /** The recipe's last recognized kind, kept because an empty lock, election or queue is not recognizable. */
   recognised: Recognised | null = null;
   private looks = 0;
   private held = new Map<string, Held>();
@@ -52,7 +52,7 @@ export class RecipeMemory {
     return this.held;
   }
 
-  /** Returns all reigns, the current leader last; `endOf` returns how a past one ended. */
+  /** Records the current leader and returns all leadership terms, oldest first. `endOf` finds how a term ended. */
   reign(
     leader: Omit<RecipeReign, 'toMs' | 'end'> | null,
     nowMs: number,
@@ -76,7 +76,7 @@ export class RecipeMemory {
     }
   }
 
-  /** Returns the members that joined and left so far. Members that were present at the first read did not join. */
+  /** Records the group's current members and returns the joins and leaves so far. The first read counts no joins. */
   moves(ids: ReadonlySet<string>, nowMs: number): GroupFacts['moves'] {
     const before = this.members;
     this.members = ids;

@@ -15,11 +15,11 @@ import type { EndOf } from './reign-end.ts';
 import { type Recognised, recognise, type Shape } from './shape.ts';
 
 const READS_IN_FLIGHT = 32;
-/** Number of children that are read to recognize a node. */
+/** Number of children that are sampled to recognize which recipe a znode belongs to. */
 const SAMPLED = 8;
 /** Largest list of children that is read from the replica. */
 const CHILDREN_MAX = 100_000;
-/** Number of looks at the replica after which other work gets its turn. */
+/** Number of replica reads after which to yield to the event loop. */
 const LOOKS_AT_ONCE = 200;
 
 /** Result of examining one node in a search. */
@@ -34,7 +34,7 @@ interface Seen {
 interface Listed {
   readonly node: NodeFacts;
   readonly names: readonly string[];
-  /** Read together with the names, so that both are from the same moment. */
+  /** The parent's child counters, read together with `names` so that both are consistent. */
   readonly counted: Counted;
 }
 
@@ -208,7 +208,7 @@ function lookIn(replica: Replica, path: string): Seen | null {
   }
 }
 
-/** Returns the first and the last names, because a mixture shows at the ends. */
+/** Samples both ends of the sorted names, where different kinds of children are most likely to show. */
 function sampleOf(names: readonly string[]): string[] {
   return [...new Set([...names.slice(0, SAMPLED / 2), ...names.slice(-SAMPLED / 2)])];
 }

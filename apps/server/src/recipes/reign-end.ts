@@ -1,20 +1,18 @@
 import type { RecipeReign, TxnView } from '@vivarium/contract';
 
-/** The leader whose time ended. */
+/** A former leader of an election recipe. */
 export type Reigned = Pick<RecipeReign, 'path' | 'session' | 'token'>;
 
-/** Returns how the leader's time ended, from the transactions; null if they do not show it or are not observed. */
+/** Looks up in the observed transactions how a leader's term ended; null if unknown. */
 export type EndOf = (reigned: Reigned) => RecipeReign['end'];
 
 const DELETES = new Set(['delete', 'deleteContainer', 'multi']);
-/**
- * Clients number their requests from 1. The leader closes an expired session itself, without such a number.
- */
+/** The cxid of a closeSession transaction caused by expiry. Clients number their own requests from 1. */
 export const NOBODY_ASKED = 0;
 
 /**
- * Returns how a reign ended: the last transaction that touched the deleted node deleted it. Null if that is not among
- * `txns`, the newest transactions, oldest first.
+ * Returns how a leader lost its node: by a delete, or because its session closed or expired. Null if that transaction
+ * is not in `txns`, the newest transactions, oldest first.
  */
 export function reignEnd({ path, session, token }: Reigned, txns: readonly TxnView[]): RecipeReign['end'] {
   const sinceZxid = BigInt(token);

@@ -8,7 +8,7 @@ export interface Shape {
   readonly names: readonly string[];
   /** Whether a child is ephemeral, for the children that were read. */
   readonly ephemeral: ReadonlyMap<string, boolean>;
-  /** Distinguishes numbers from a server from all others. */
+  /** The node's child counter, to distinguish sequence numbers assigned by a server from other numeric suffixes. */
   readonly counted: Counted;
   readonly dataLength: number;
   readonly version: number;
@@ -36,7 +36,7 @@ const OF_PREFIX: Readonly<Record<string, RecipeKind>> = {
   'qn-': 'queue',
   'queue-': 'queue',
 };
-/** Names that are never chosen by accident. */
+/** Prefixes that only recipes use, so that a match is certain. */
 const OWN = new Set(['__READ__', '__WRIT__', '__lock__', '__rlock__', 'qn-']);
 const USUAL: readonly (readonly [RecipeKind, RegExp])[] = [
   ['election', /elect|leader|master|candidate/i],
@@ -69,8 +69,8 @@ export function recognise(shape: Shape): Recognised | null {
 }
 
 /**
- * Recognizes sequential ephemeral nodes: a lock or an election if a name suggests it, unless they are claims;
- * else members of a group.
+ * Classifies a znode with ephemeral sequential children: a lock or an election if the names suggest it, otherwise a
+ * group. Returns null if the children are claims on queue items.
  */
 function lineAt(path: string, numbered: readonly LineName[]): Recognised | null {
   const { prefix } = numbered[0] as LineName;
@@ -92,8 +92,8 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
 }
 
 /**
- * Numbers alone are not enough for a queue; a name must suggest it too. Copied items have numbers from
- * elsewhere.
+ * Recognizes a queue, which needs a typical item prefix or node name besides numbered children. With a typical prefix
+ * the numbers need not fit the parent's counter (`areGiven`), because the items may have been copied.
  */
 function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
   const { prefix } = ending[0] as LineName;
@@ -123,7 +123,7 @@ function configurationAt({ path, dataLength, version }: Shape): Recognised | nul
   return isChanged ? { kind: 'configuration', confidence: 'possible', evidence: ['changedLeaf'] } : null;
 }
 
-/** Returns the kind suggested by the node's own name, or by the one above it. */
+/** Returns the recipe kind that the name of the znode or of its parent suggests. */
 function usualKind(path: string, among: readonly RecipeKind[]): RecipeKind | null {
   const parts = path.split('/').slice(-2).reverse();
   for (const part of parts) {

@@ -76,7 +76,7 @@ export interface SearchEnd {
 export interface TrueKind {
   readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl';
   readonly ttlMs: number | null;
-  /** The stored owner: a session, or the mark of a container or TTL node. */
+  /** The stored `ephemeralOwner`: a session id, or the special value of a container or TTL node. */
   readonly owner: bigint;
 }
 
@@ -85,7 +85,7 @@ export interface ReplicaNode {
   readonly stat: Stat;
   /** Whether its data may be read and its children listed. */
   readonly isReadable: boolean;
-  /** Undefined if not requested or not readable. */
+  /** The znode's data; undefined if not requested or not readable. */
   readonly data: Uint8Array | null | undefined;
 }
 
@@ -145,5 +145,5 @@ export interface AgedReplica {
   readonly inStepAtMs: number;
 }
 
-/** Returns what can be shown when no member answers; null if nothing was observed since the start. */
+/** Returns the last known replica, to show when no member answers; null if nothing was observed since startup. */
 export type LastKnownSource = () => AgedReplica | null;

@@ -12,7 +12,8 @@ import { type ApiDocument, apiDocsPage } from './api-docs-page.ts';
 export const aboutRoutes =
   (deps: Deps, routes: readonly DeclaredRoute[]): FastifyPluginAsyncTypebox =>
   async (app) => {
-    // People open both in a browser, so the cookie is enough. /metrics names the members, but no znodes and no data.
+    // People open these routes directly in a browser, so the session cookie alone is accepted. /metrics exposes member
+    // names, but no znodes and no data.
     const config = { right: 'view', proof: 'cookie' } as const;
     const document = (): object => openApi([...deps.serverRoutes, ...routes]);
     const asJson = { config: { ...config, gives: 'application/json' } };

@@ -30,7 +30,7 @@ export const accessRoutes =
         schema: { body: authBody, response: { 200: identityView } },
       },
       (request) => {
-        // The connection belongs to everybody, so one login would open protected data to all.
+        // Refuse on a team server: all users share one ZooKeeper session, so all would gain this login's access.
         if (deps.team !== null) throw refuse('IDENTITY_SHARED');
         return deps.identity.add(request.body, authorOf(request));
       },

@@ -4,9 +4,8 @@ import { refuse } from '../faults.ts';
 import type { LockOut } from '../guard/lock-out.ts';
 
 /**
- * Returns who would be locked out by an ACL, if its author has confirmed that; null for nobody.
- *
- * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD if it is not confirmed
+ * Checks whether an ACL would lock out the dashboard or everybody. Returns which of the two, or null for neither.
+ * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD unless the request confirms the lock-out
  */
 export async function confirmedLockOut(
   { identity }: Pick<Deps, 'identity'>,

@@ -32,7 +32,7 @@ export const activityRoutes =
       { config, schema: { querystring: writesQuery, response: { 200: activityWrites } } },
       (request) => activity.writes(request.query),
     );
-    // Logs of clients print the id, but an address of the page must not contain it.
+    // Converts a session id, as client logs print it, to its alias. It is a POST to keep the id out of URLs.
     app.post(
       '/alias',
       { config, schema: { body: aliasBody, response: { 200: aliasResult } } },

@@ -6,11 +6,11 @@ import type { Deps } from '../deps.ts';
 import { refuse } from '../faults.ts';
 import { TRANSFER_TIMEOUT_MS } from '../timeouts.ts';
 
-/** Routes /api/audit: the log of all writes from this dashboard. They cannot change or delete it. */
+/** Routes /api/audit: read-only access to the log of all writes from this dashboard. */
 export const auditRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
-    // Reading a log of several years takes as long as the disk needs.
+    // Use the long timeout, because reading several years of audit log from disk is slow.
     const route = { config: { right: 'view' }, handlerTimeout: TRANSFER_TIMEOUT_MS } as const;
     app.get(
       '/',
@@ -32,9 +32,8 @@ export const auditRoutes =
   };
 
 /**
- * Returns the part of the log that somebody may read. All ensembles of a team share one log. Everybody may read their
- * own records; those of others need a right.
- *
+ * Returns the filter that limits an audit query to what the user may read. All ensembles of a team share one log. Users
+ * may read their own records; those of others need the `audit` right.
  * @throws NO_RIGHT
  */
 function limitsOf(

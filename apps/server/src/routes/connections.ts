@@ -27,7 +27,7 @@ export const connectionRoutes =
         const networks = deps.team?.current().server.reach ?? [];
         const isAllowed = (address: string) => networks.length === 0 || isWithinNetworks(networks, address);
         const own = new Set(deps.clients.servers.map(formatEndpoint));
-        // Another chroot of the same ensemble may be tested. Without one in the text, use our own.
+        // Use the chroot of the tested connect string if it has one, otherwise the dashboard's own.
         const clients = chroot === '' ? deps.clients : deps.clients.below(chroot);
         // Send logins only to the servers that were given at the start.
         const reach = (server: Endpoint): Promise<ReachStep[]> =>
@@ -47,7 +47,7 @@ function read(text: string): ReturnType<typeof parseConnectString> {
     const parsed = parseConnectString(text);
     if (parsed.hosts.length <= HOSTS_MAX) return parsed;
   } catch {
-    // The error below has a text for the page.
+    // Fall through to the error below, which has a message for the page.
   }
   throw refuse('BAD_REQUEST');
 }

@@ -40,7 +40,7 @@ export const ensemblesRoutes =
       ensembles: visibleTo(deps, principal).map((each) => {
         const { summary, hub, may } = each.deps;
         const card = summary.card();
-        // Only operators see who else has signed in.
+        // Only operators see who else has the dashboard open, and only for an unhealthy ensemble.
         const isShown = card.state !== 'well' && may(principal, 'operate');
         return {
           ...card,
@@ -92,7 +92,7 @@ function addedIn(deps: HomeDeps): AddedEnsembles {
   return added;
 }
 
-/** Records an order before it is carried out, and its outcome. */
+/** Runs `act` and audits it: writes a record before it starts, and the outcome afterwards. */
 async function recorded<T>(
   { audit }: HomeDeps,
   request: FastifyRequest,

@@ -84,7 +84,7 @@ export const guardRoutes =
     );
   };
 
-/** Records a change before it is made. Returns a function to call after the request has been answered. */
+/** Audits and applies a change to the write guard. May return a callback to run after the response is sent. */
 async function change(deps: Deps, body: GuardBody, author: Author): Promise<(() => void) | undefined> {
   const { safeMode } = deps.writes;
   const { who, from } = author;
@@ -115,7 +115,7 @@ function aboutOf(body: GuardBody): string {
   return body.action === 'protect' ? body.prefixes.join(' ') : '';
 }
 
-/** @throws NOT_FOUND if there is no doubt about the tree */
+/** @throws NOT_FOUND unless `TreeCheck` has found a mismatch */
 async function accept(
   { writes, separate }: Deps,
   ensemble: 'same' | 'new',

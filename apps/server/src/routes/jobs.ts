@@ -21,7 +21,7 @@ import { EXPORT_FILE } from '../jobs/works/export-tree.ts';
 import { TRANSFER_TIMEOUT_MS } from '../timeouts.ts';
 import { authorOf } from './author-of.ts';
 
-/** The data of znodes may be malicious, so they are always a download and never a page. */
+/** Content type of job results. Znode data may be malicious, so browsers must download it, never render it. */
 const FILE_TYPE = 'application/octet-stream';
 
 /**
@@ -96,7 +96,7 @@ export const jobRoutes =
     );
   };
 
-/** Results of others may contain masked values. @throws NO_RIGHT */
+/** Checks access to the results of another user's job, which may contain masked values. @throws NO_RIGHT */
 function permitResults(
   deps: Deps,
   { principal, query }: { readonly principal: Principal; readonly query: { readonly id: string } },

@@ -23,8 +23,8 @@ const PAGES = [
 ] as const;
 
 /**
- * Serves the built page: its files by name, and the same document for the address of every page. `onlyOne` returns the
- * ensemble to which `/` leads; null if there is a choice.
+ * Serves the built web app: static files, and index.html for every page URL. `onlyOne` returns the ensemble to which
+ * `/` redirects; null for no redirect.
  */
 export const pageRoutes =
   (deps: ServerDeps, onlyOne: (principal: Principal) => string | null = () => null): FastifyPluginAsync =>
@@ -52,7 +52,7 @@ export const pageRoutes =
     for (const url of PAGES) {
       app.get(url, { config }, async ({ principal }, reply) => {
         const only = url === '/' ? onlyOne(principal) : null;
-        // Relative, because a proxy may serve all pages below a path.
+        // Redirect to a relative URL, because a proxy may serve the dashboard below a path prefix.
         if (only !== null)
           return reply.header('cache-control', 'no-store').redirect(`c/${encodeURIComponent(only)}`);
         const nonce = randomBytes(16).toString('base64');
@@ -67,8 +67,8 @@ export const pageRoutes =
   };
 
 /**
- * Adds the nonce for the editor's style element to the document, where styles cannot read it, and the path at which the
- * server is reached. Addresses in the document begin there.
+ * Adds two tags to index.html: `<base>` with the server's base path, for relative URLs, and the CSP nonce for the
+ * editor's style element, in an attribute that CSS cannot read.
  */
 export function withNonce(document: string, nonce: string, basePath = '/'): string {
   return document

@@ -25,7 +25,7 @@ export const recipeRoutes =
       '/found',
       {
         config: { right: 'view' },
-        // A whole tree may be large.
+        // Use the long timeout, because searching a whole tree can be slow.
         handlerTimeout: PATIENT_TIMEOUT_MS,
         schema: { querystring: foundQuery, response: { 200: foundRecipes } },
       },

@@ -21,7 +21,7 @@ import { adminPairs, withoutAdminIds, withoutIds } from '../sessions/word-answer
 import { wordPairs } from '../sessions/word-pairs.ts';
 import { authorOf } from './author-of.ts';
 
-/** Four-letter commands that list every watch or session, which takes a busy member long. */
+/** Four-letter commands that list every watch or session, which is slow on a busy member. */
 const COSTLY_WORDS: ReadonlySet<string> = new Set(['wchp', 'wchc', 'dump']);
 
 /**

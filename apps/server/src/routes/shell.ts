@@ -11,7 +11,7 @@ import type { Deps } from '../deps.ts';
 import { PATIENT_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../timeouts.ts';
 import { authorOf, guardOf } from './author-of.ts';
 
-/** One megabyte of data in a line, and some room. */
+/** Request body limit: a command line with 1 MB of znode data, plus headroom. */
 const BODY_BYTES = 2 * 1_048_576;
 
 /**

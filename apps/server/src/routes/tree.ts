@@ -28,7 +28,7 @@ import { confirmedLockOut } from './acl-lock-out.ts';
 import { authorOf, guardOf } from './author-of.ts';
 import { readersIn } from './readers-in.ts';
 
-/** One megabyte of data as base64, its path, and some room. */
+/** Request body limit: 1 MB of znode data as base64, its path, and headroom. */
 const BODY_BYTES = 2 * 1_048_576;
 
 /**
@@ -85,7 +85,7 @@ export const treeRoutes =
       {
         config: { right: 'edit' },
         bodyLimit: BODY_BYTES,
-        // Thousands of parents may be missing.
+        // Use the long timeout, because thousands of missing parents may have to be created.
         handlerTimeout: PATIENT_TIMEOUT_MS,
         schema: { body: createBody, response: { 200: createResult } },
       },
@@ -127,7 +127,7 @@ export const treeRoutes =
         deps.writes.permit(body.path, author);
         const lockOut = await confirmedLockOut(deps, { acl: body.acl, guard: guardOf(request, body.guard) });
         const { value: stat, undo } = await deps.writer.setAcl(body, author);
-        // The dashboard could not change this ACL back, so there is no undo.
+        // Offer no undo after a lock-out, because the dashboard could not change the ACL back.
         return { stat, undo: lockOut === null ? (undo ?? null) : null };
       },
     );

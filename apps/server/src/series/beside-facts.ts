@@ -4,15 +4,15 @@ import { connectionsByHost } from '../sessions/connections-by-host.ts';
 import { Kept } from '../znodes/kept.ts';
 import type { SampleValues } from './member-sample.ts';
 
-/** Times for which a reading is used, ms. */
+/** How long the connection counts per host and the size of the largest znode are cached, ms. */
 const HOSTS_KEPT_MS = 60_000;
 const LARGEST_KEPT_MS = 60_000;
 /** Share of the time that may be spent on searching the whole tree for its largest znode. */
 const LARGEST_COST = 0.001;
 
 /**
- * Figures that members do not report in `mntr`: sizes from the observer tap, and the connections of the busiest host.
- * Only members of this process are asked for their connections, because others log each question.
+ * Metrics that `mntr` lacks: tree sizes from the observer tap, and the connection count of the busiest client host.
+ * Only embedded members are asked for their connections, because external ones log each command.
  */
 export class BesideFacts {
   readonly #watch: RecordPorts['watch'];
@@ -24,7 +24,7 @@ export class BesideFacts {
     nowMs: () => number,
   ) {
     this.#watch = watch;
-    // Ask again for unknown values at the next sample, as after a failure.
+    // Both reads throw if their value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new Kept({
       keptMs: HOSTS_KEPT_MS,
       nowMs,
@@ -45,7 +45,7 @@ export class BesideFacts {
     });
   }
 
-  /** Returns what is known without waiting. Sizes belong to the whole tree, so only the leader gets them. */
+  /** Returns a member's cached metrics without waiting. Tree sizes are reported for the leader only, being global. */
   of(member: number, leads: boolean): SampleValues {
     const hosts = this.#hosts.latest()?.get(member) ?? {};
     return leads ? { ...hosts, ...this.#sizes() } : hosts;
@@ -54,7 +54,7 @@ export class BesideFacts {
   #sizes(): SampleValues {
     const counts = this.#watch.replica() === null ? null : this.#watch.inside.counts;
     if (counts === null) return {};
-    // Counting begins with the first call; until it ends there is no size.
+    // The first `ready()` starts counting the tree in the background. Sizes are missing until it finishes.
     void counts.ready().catch(() => undefined);
     const tree = counts.of('/');
     const largestZnodeBytes = this.#largest.latest();
@@ -65,7 +65,7 @@ export class BesideFacts {
   }
 }
 
-/** Returns for each member how many connections the host with most of them has, and how many one host may have. */
+/** Returns, for each member, the connection count of its busiest client host and the limit per host. */
 function busiestHosts({ sessions, limits = [] }: SessionList): ReadonlyMap<number, SampleValues> {
   const counts = connectionsByHost(sessions);
   // Members without connections have a limit too.

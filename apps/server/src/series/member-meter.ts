@@ -11,8 +11,8 @@ interface Packets {
 }
 
 /**
- * Turns the counters of one member into figures of the last interval. Members are asked less often than samples are
- * taken, so the last known figures hold until the next answer.
+ * Turns one member's counters into per-interval metrics. Members are polled less often than samples are taken, so the
+ * last values are repeated until the next poll.
  */
 export class MemberMeter {
   #figures: MonitorFigures | null = null;
@@ -23,8 +23,8 @@ export class MemberMeter {
   #lag: number | null = null;
 
   /**
-   * Compares the member with the leader. Call it about once a second, with the leader's newest zxid at the call before:
-   * members are read at different moments, so each seems to lack what was written in between.
+   * Measures the member's lag behind the leader. Call it about once a second with the leader's zxid from the previous
+   * call: members are polled at different times, so the current zxid would show a false lag.
    */
   look(member: MemberView, leaderZxid: number | null): void {
     if (leaderZxid === null || member.zxid === null || !isServing(member)) return;
@@ -44,7 +44,7 @@ export class MemberMeter {
     this.#readTimes(figures);
     this.#readPackets(member);
     return known({
-      // Without sums, the average since the last reset is all that a member reports.
+      // If the member reports no latency sums, fall back to its average since the last statistics reset.
       latencyMs: figures?.requests === undefined ? member.latencyMs?.avg : null,
       answerMs: member.answerMs,
       outstanding: member.outstanding,
@@ -116,7 +116,7 @@ function isServing({ failure, mode }: MemberView): boolean {
   return failure === null && mode !== null && mode !== 'looking';
 }
 
-/** Returns what was added between two readings. After a restart or a reset the counters begin at 0 again. */
+/** Returns a counter's increase between two readings, allowing for a restart or reset that zeroed it. */
 function since(before: TimedCount | undefined, now: TimedCount | undefined): TimedCount | undefined {
   if (before === undefined || now === undefined) return undefined;
   if (now.count < before.count || now.sumMs < before.sumMs) return now;

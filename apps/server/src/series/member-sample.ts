@@ -4,7 +4,7 @@ export { SERIES, type SeriesName };
 
 export type SampleValues = Partial<Readonly<Record<SeriesName, number>>>;
 
-/** The figures of one member at one moment. What it does not report is missing. */
+/** The metrics of one member at one moment. Metrics that the member does not report are omitted. */
 export interface MemberSample {
   readonly member: number;
   /** Wall clock, ms since 1970. */

@@ -10,9 +10,9 @@ import { SubtreeGrowth } from './subtree-growth.ts';
 
 /** The figures of all members over time. */
 export interface Series {
-  /** Calls `listener` with each new sample, every ten seconds for each member. Returns a function that ends it. */
+  /** Calls `listener` with each new sample, every ten seconds per member. Returns a function that unsubscribes. */
   onSample(listener: (sample: MemberSample) => void): () => void;
-  /** Returns the figures that were recorded of the present members. */
+  /** Returns the recorded metrics of the current members for a time range. */
   read(wanted: Wanted): Promise<SeriesPage>;
   /** Returns the subtrees that grow; known only with an observer tap. */
   growth(): Promise<GrowthView>;

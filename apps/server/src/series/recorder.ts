@@ -7,7 +7,7 @@ import { RingFile } from './ring-file.ts';
 import { seriesOf } from './series-of.ts';
 
 const ENDING = '.ring';
-/** Files of members that left are deleted when their last sample is older than the longest ring. */
+/** A former member's metrics file is deleted this long after its last sample: the longest retention time, ms. */
 const UNUSED_MS = 90 * 86_400_000;
 
 /** A member and the name under which its figures are kept. */
@@ -16,11 +16,11 @@ export interface Recorded {
   readonly name: string;
 }
 
-/** Request for a part of the recorded time. */
+/** Time range of a metrics query. */
 export interface Wanted {
   readonly from: number;
   readonly to: number;
-  /** Largest number of steps. Default: 360. */
+  /** Maximum number of time steps in the result. Default: 360. */
   readonly points?: number;
 }
 
@@ -31,10 +31,10 @@ export interface RecorderOptions {
   readonly log: (text: string) => void;
 }
 
-/** Keeps the samples of all members in one file each. A file that cannot be written costs its figures only. */
+/** Stores samples in one file per member. If a file cannot be written, only that member's samples are lost. */
 export class Recorder {
   readonly #options: RecorderOptions;
-  /** By the name of the member, because its id may only become known later. */
+  /** Open ring files, keyed by member name because a member's id may only become known later. */
   readonly #files = new Map<string, Promise<RingFile | null>>();
   #fault = '';
 
@@ -99,7 +99,7 @@ export class Recorder {
     }
   }
 
-  /** Reports a fault once, until a sample could be written again. */
+  /** Logs a recording error. Repeats of the same error are suppressed until a sample is written again. */
   #complain(error: unknown): void {
     const fault = error instanceof Error ? error.message : String(error);
     if (fault !== this.#fault) this.#options.log(`Metrics are not recorded: ${fault}`);
@@ -116,7 +116,7 @@ export async function dropUnused(dir: string, nowMs: number): Promise<void> {
   }
 }
 
-/** Names are `zk-1` or `host:port`; a colon is not allowed in the names of files everywhere. */
+/** Returns the file name for a member (`zk-1` or `host:port`). Some file systems do not allow a colon. */
 function fileName(member: string): string {
   return `${encodeURIComponent(member).slice(0, 200)}${ENDING}`;
 }

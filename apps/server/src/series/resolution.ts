@@ -1,13 +1,13 @@
 import { TIERS, type Tier } from './ring-layout.ts';
 
-/** Lengths of a step on the page, ms. */
+/** Possible intervals between two points of a chart, ms. */
 const STEPS_MS = [
   10, 20, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200, 86_400,
 ].map((seconds) => 1_000 * seconds);
-/** A day beyond the last ring, so that it may begin anywhere in its first step. */
+/** Maximum age of a query's start, ms: the 90 days of retention, plus one day for the longest chart step. */
 const OLDEST_MS = 91 * 86_400_000;
 
-/** The ring to read, and the steps to which its rows are joined. */
+/** Resolution of a metrics query: which ring buffer to read, and the chart steps to aggregate its rows into. */
 export interface Resolution {
   readonly tier: Tier;
   /** Start of the first step. */
@@ -16,7 +16,7 @@ export interface Resolution {
   readonly count: number;
 }
 
-/** Chooses the finest steps that still exist at `fromMs` and are not more than `points`. */
+/** Chooses the finest resolution that is still retained at `fromMs` and covers the range in `points` steps. */
 export function pickRing(fromMs: number, toMs: number, nowMs: number, points: number): Resolution {
   const from = Math.min(Math.max(fromMs, nowMs - OLDEST_MS), nowMs);
   const to = Math.min(Math.max(toMs, from), nowMs);
@@ -29,7 +29,7 @@ export function pickRing(fromMs: number, toMs: number, nowMs: number, points: nu
   return { tier, fromMs: start * stepMs, stepMs, count: Math.floor(to / stepMs) - start + 1 };
 }
 
-/** Returns the ring with the fewest rows for this step; null if the rings that are fine enough are too short. */
+/** Returns the coarsest ring buffer whose interval divides `stepMs` and that reaches back `ageMs`; null if none. */
 function ringFor(stepMs: number, ageMs: number): Tier | null {
   const fits = TIERS.filter((tier) => stepMs % tier.stepMs === 0 && ageMs <= tier.slots * tier.stepMs);
   return fits.at(-1) ?? null;

@@ -18,7 +18,7 @@ import {
 
 const MAGIC = 'VIVARIUM METRICS';
 const VERSION = 1;
-/** Bytes of the magic text, the version and the time of the first sample. */
+/** Offsets in the header, which holds the magic text, the version and the time of the first sample. */
 const VERSION_AT = MAGIC.length;
 const SINCE_AT = VERSION_AT + 4;
 
@@ -28,15 +28,15 @@ export interface Recorded {
   readonly row: Buffer;
 }
 
-/** The slot of a ring that is being recorded, with the slots of the finer ring that it consists of. */
+/** A ring buffer's current, unfinished time slot, with the finer slots that are aggregated into it. */
 interface Growing {
   atMs: number;
   readonly parts: Map<number, Spans>;
 }
 
 /**
- * Figures of one member over time, in a file whose size never changes once it is full. Each row has its time, so a
- * row that was not written is a gap, not an old value.
+ * Stores one member's metrics in ring buffers in a file of bounded size. Each row has a timestamp, so a slot that was
+ * skipped reads as a gap, not as an old value.
  */
 export class RingFile {
   readonly #handle: FileHandle;
@@ -74,7 +74,7 @@ export class RingFile {
     return new RingFile(handle, nowMs);
   }
 
-  /** Continues the slots that an earlier run has begun. */
+  /** After a restart, rebuilds the unfinished slot of each coarse ring from the rows of the next finer ring. */
   async #resume(nowMs: number): Promise<this> {
     for (const [at, tier] of TIERS.entries()) {
       const finer = TIERS[at - 1];
@@ -112,7 +112,7 @@ export class RingFile {
     const end = Math.ceil(toMs / tier.stepMs);
     const found: Recorded[] = [];
     for (let slot = Math.max(Math.floor(fromMs / tier.stepMs), end - tier.slots); slot < end; ) {
-      // The ring may continue at its beginning.
+      // The range may wrap around, so read at most to the end of the ring buffer in one pass.
       const count = Math.min(end - slot, tier.slots - (slot % tier.slots));
       const rows = Buffer.alloc(count * ROW_BYTES);
       await this.#handle.read(rows, 0, rows.length, offsetOf(tier, slot));
@@ -130,7 +130,7 @@ export class RingFile {
     await this.#written().finally(() => this.#handle.close());
   }
 
-  /** Resolves when no row waits. Rows of the same slot overwrite each other, so only the newest is written. */
+  /** Flushes the pending rows to the file. Of several rows for the same slot, only the newest is written. */
   #written(): Promise<void> {
     this.#writing ??= this.#writeAll().finally(() => {
       this.#writing = null;
@@ -159,7 +159,7 @@ function headerOf(sinceMs: number): Buffer {
   return header;
 }
 
-/** Returns null for a file of another program or version. */
+/** Returns the start time in a ring file's header; null if another program or format version wrote it. */
 function sinceOf(header: Buffer): number | null {
   const isOurs =
     header.toString('latin1', 0, VERSION_AT) === MAGIC && header.readUInt32LE(VERSION_AT) === VERSION;

@@ -1,7 +1,7 @@
 import { adler32 } from '@vivarium/jute';
 import { type SampleValues, SERIES, type SeriesName } from './member-sample.ts';
 
-/** One of the rings of a file: `slots` rows, each for `stepMs`. */
+/** One ring buffer of a metrics file: `slots` rows, each covering `stepMs`. */
 export interface Tier {
   readonly stepMs: number;
   readonly slots: number;
@@ -16,7 +16,7 @@ export const TIERS: readonly [Tier, Tier, Tier] = [
 
 export const HEADER_BYTES = 512;
 const FLOAT_BYTES = 4;
-/** Time and checksum. */
+/** Bytes at the start of a row that hold its time and checksum. */
 const BEFORE_VALUES = 8;
 export const ROW_BYTES = BEFORE_VALUES + 3 * FLOAT_BYTES * SERIES.length;
 
@@ -26,7 +26,7 @@ export interface Span {
   readonly max: number;
 }
 
-/** The figures of one slot. What was not reported is missing. */
+/** Minimum, average and maximum of each metric in one time slot. Unreported metrics are omitted. */
 export type Spans = Partial<Readonly<Record<SeriesName, Span>>>;
 
 export function offsetOf(tier: Tier, slot: number): number {
@@ -80,7 +80,7 @@ export function spansOf(values: SampleValues): Spans {
   return Object.fromEntries(found);
 }
 
-/** Joins the figures of successive slots of the same length. */
+/** Aggregates the metrics of consecutive, equally long time slots into one slot. */
 export function joined(slots: readonly Spans[]): Spans {
   const found: Partial<Record<SeriesName, Span>> = {};
   for (const name of SERIES) {

@@ -12,12 +12,12 @@ export type SampleClock = Pick<Clock, 'nowMs' | 'wallMs' | 'every'>;
 export interface SamplerOptions {
   readonly clock: SampleClock;
   readonly view: () => EnsembleView;
-  /** Figures from other sources, for those that the member does not report. */
+  /** Returns metrics from other sources, which fill in those that the member does not report. */
   readonly beside: (member: number, leads: boolean) => SampleValues;
   readonly onSamples: (samples: readonly MemberSample[]) => void;
 }
 
-/** Takes a sample of each member whenever the wall clock enters another ten seconds. Asks the members nothing. */
+/** Samples each member's known state at every ten-second boundary of the wall clock. Sends no requests. */
 export class Sampler {
   readonly #options: SamplerOptions;
   readonly #meters = new Map<number, MemberMeter>();
@@ -45,7 +45,7 @@ export class Sampler {
     const isFirst = this.#slot === null;
     if (slot === this.#slot) return;
     this.#slot = slot;
-    // The first look only starts the meters.
+    // The first tick only initialises the meters and produces no sample.
     if (isFirst) return;
     const nowMs = clock.nowMs();
     const samples = members.map((member) => {

@@ -3,7 +3,7 @@ import type { Resolution } from './resolution.ts';
 import type { Recorded } from './ring-file.ts';
 import { averageIn, highestIn } from './ring-layout.ts';
 
-/** Lays the recorded rows of a member out by series, joined to the steps of a chart. */
+/** Converts a member's recorded rows to one series per metric, aggregated to the time steps of a chart. */
 export function seriesOf(
   { id, name }: { readonly id: number; readonly name: string },
   rows: readonly Recorded[],
@@ -40,7 +40,7 @@ export function seriesOf(
   return found;
 }
 
-/** Three decimals are more than a chart can show. */
+/** Rounds to three decimals, which is more than a chart can show. */
 function rounded(value: number): number {
   return Math.round(1_000 * value) / 1_000;
 }

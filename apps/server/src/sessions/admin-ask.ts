@@ -42,7 +42,7 @@ function mntr(answer: AdminAnswer): string {
     .join('');
 }
 
-/** Returns null if a value is missing, instead of inventing one. */
+/** Formats an AdminServer's answer as `srvr` output; null if a required value is missing. */
 function srvr({ json }: AdminAnswer): string | null {
   const stats = (json.server_stats ?? {}) as Readonly<Record<string, unknown>>;
   const latency = ['min', 'avg', 'max'].map((which) => stats[`${which}_latency`]).join('/');

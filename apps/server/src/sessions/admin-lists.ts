@@ -26,9 +26,7 @@ export function connectionsIn(json: Json): ConnectionLine[] {
   });
 }
 
-/**
- * Reads `dump` of an AdminServer. Its expiry times are by the clock that started with the member's machine.
- */
+/** Parses the AdminServer's `dump`. Its expiry times count from the boot of the member's machine, not from 1970. */
 export function dumpIn(json: Json): Dump {
   const expiries = new Map<bigint, PrintedTime | null>();
   const coming: ComingTime[] = [];

@@ -28,14 +28,14 @@ export interface AdminPorts {
 
 export type AdminAnswer = JsonAnswer;
 
-/** Asks members over HTTP for what they refuse as a four-letter command (ZooKeeper 3.5 and later). */
+/** Queries the AdminServer over HTTP for four-letter commands that a member refuses (ZooKeeper 3.5 and later). */
 export class AdminServers {
   readonly #hosts: NamedHosts;
   readonly #port: number;
   /** Client port of the server behind each AdminServer, by host. */
   readonly #clientPorts = new Map<string, unknown>();
 
-  /** @param port of all AdminServers; clients cannot find it out */
+  /** @param port the AdminServer port of all members; a ZooKeeper client cannot discover it */
   constructor(hosts: NamedHosts, port: number) {
     this.#hosts = hosts;
     this.#port = port;

@@ -7,19 +7,19 @@ const LIMITS = { timeoutMs: 5_000, maxBytes: 1_048_576 };
 /** Limits for the lists of sessions and watches of a large ensemble. */
 const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
 /**
- * How long a refusal is remembered, ms: each question is a line in the member's log, and a member allows a
- * command only after a restart.
+ * How long a refused command is not retried, ms: the member logs each attempt, and its whitelist changes only with a
+ * restart.
  */
 const REFUSAL_KEPT_MS = 20_000;
 
-/** Parsers of a list for both sources. */
+/** A command that returns a list, with parsers for its four-letter text and its AdminServer JSON. */
 export interface ListReader<T> {
   readonly word: Word;
   readonly text: (text: string) => T;
   readonly json: (json: AdminAnswer['json']) => T;
 }
 
-/** One member's list. */
+/** One member's parsed answer to a command that returns a list, such as `cons`. */
 export interface Told<T> {
   readonly member: number;
   readonly list: T;
@@ -29,8 +29,8 @@ export interface Told<T> {
 }
 
 /**
- * Answer of a member, and the line of its configuration that would allow a refused command; null if none
- * would.
+ * A member's answer to a four-letter command. If it was refused, includes the configuration line that would allow it,
+ * or null if there is none.
  */
 export interface Heard {
   readonly answer: Answer;

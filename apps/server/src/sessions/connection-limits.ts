@@ -4,7 +4,7 @@ import { wordPairs } from './word-pairs.ts';
 
 /** Time for which limits are reused, ms: a member reads its configuration only when it starts. */
 const FRESH_MS = 600_000;
-/** The same while some member has not reported its configuration, ms. */
+/** Shorter cache time for the limits while some member has not reported its configuration, ms. */
 const INCOMPLETE_MS = 60_000;
 
 /** `maxClientCnxns`, where 0 means no limit; null if it is missing. */
@@ -14,11 +14,11 @@ const LIMIT: ListReader<number | null> = {
   json: (json) => limitOf(json.max_client_cnxns),
 };
 
-/** Reads how many connections each member accepts from one host, and seldom, because members log the question. */
+/** Reads each member's `maxClientCnxns`. The result is cached, because members log every four-letter command. */
 export class ConnectionLimits {
   readonly #words: MemberWords;
   readonly #nowMs: () => number;
-  /** By member; 0 for no limit. A member that does not answer keeps its last one. */
+  /** Connection limit by member id; 0 for no limit. A member that does not answer keeps its last known limit. */
   readonly #limits = new Map<number, number>();
   #freshUntilMs = Number.NEGATIVE_INFINITY;
 

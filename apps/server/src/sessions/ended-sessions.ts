@@ -18,7 +18,7 @@ export interface EndedSessionsOptions {
   readonly inside: Pick<Inside, 'listen' | 'reader' | 'tree'>;
   readonly aliases: SessionAliases;
   readonly isOwn: (id: bigint) => boolean;
-  /** Returns what a session was in its application, by its alias; null if that is not known. */
+  /** Returns the role that the session with this alias had in its application; null if unknown. */
   readonly clientOf: (alias: string) => EndedSession['client'];
   readonly wallMs: () => number;
 }
@@ -37,7 +37,7 @@ export class EndedSessions implements TxnListener {
     options.inside.listen(this);
   }
 
-  /** Returns them with the latest first; null if no transactions were observed. */
+  /** Returns the ended sessions, latest first; null if no transactions were observed. */
   view(withIds: boolean): EndedView | null {
     const { aliases, clientOf, wallMs } = this.#options;
     const fromMs = wallMs() - DAY_MS;

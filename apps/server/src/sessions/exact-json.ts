@@ -1,9 +1,9 @@
-/** Matches texts, so that digits inside them are left alone, and integers that may not fit in a double. */
+/** Matches JSON strings, so that digits inside them are left alone, and integers that may not fit in a double. */
 const TEXT_OR_LONG = /"(?:[^"\\]|\\.)*"|-?\b\d{16,19}\b(?![.eE])/g;
 
 /**
- * Parses an object and returns integers of 16 or more digits as texts, because session ids need all of them.
- * Null if it is no object.
+ * Parses a JSON object, keeping integers of 16 or more digits as strings so that session ids lose no precision. Returns
+ * null if the text is not an object.
  */
 export function parseExactJson(text: string): Readonly<Record<string, unknown>> | null {
   try {

@@ -13,15 +13,12 @@ export function hideIds(aliases: SessionAliases): (field: string, value: unknown
     FIELDS.has(field) && typeof value === 'string' && ID.test(value) ? aliasOf(value, aliases) : value;
 }
 
-/** Does the same for a line of the shell. */
+/** Replaces the session id in an `ephemeralOwner` line of shell output by its alias. */
 export function hideIdInLine(text: string, aliases: SessionAliases): string {
   return text.replace(STAT_LINE, (_, name: string, id: string) => name + aliasOf(id, aliases));
 }
 
-/**
- * Returns the alias of a session. In the owner field of containers and TTL nodes there are marks instead, which stay
- * unchanged.
- */
+/** Returns the alias for a session id. The special owner values of containers and TTL nodes stay unchanged. */
 function aliasOf(text: string, aliases: SessionAliases): string {
   const id = BigInt(text);
   return isSession(id) ? aliases.of(id) : text;

@@ -16,7 +16,7 @@ const ASK_KNOWN_AGAIN_MS = 10_000;
 export interface JsonAnswer {
   readonly url: string;
   readonly raw: string;
-  /** 64-bit numbers are texts. */
+  /** The parsed body, with 64-bit numbers as strings. */
   readonly json: Readonly<Record<string, unknown>>;
 }
 

@@ -28,7 +28,7 @@ export function openSources(
     words: new MemberWords({ members: watch.members, admin, isKeeper }),
     chroot: watch.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
-    // Embedded members report everything that the tap could see.
+    // Use the tap only for external ensembles, because embedded members report all of this themselves.
     tapped: () =>
       ensemble === undefined && watch.replica() !== null ? (watch.inside.reader?.sessions() ?? null) : null,
   });

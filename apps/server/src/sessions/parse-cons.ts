@@ -50,7 +50,7 @@ export function hexOf(text: string | undefined): bigint | null {
   return text !== undefined && /^0x[0-9a-f]{1,16}$/.test(text) ? BigInt(text) : null;
 }
 
-/** Returns null if it is no count: some servers print -1 for an unknown one. */
+/** Parses a count; null if it is invalid, such as the -1 that some servers print for an unknown value. */
 function countOf(text: string | undefined): number | null {
   const value = readNumber(text);
   return value !== null && Number.isSafeInteger(value) && value >= 0 ? value : null;

@@ -9,25 +9,25 @@ export interface Dump {
   /** Timeouts printed by a follower or observer, ms. */
   readonly timeouts: ReadonlyMap<bigint, number>;
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  /** Printed times that are in the future, whatever the sessions are. */
+  /** Printed times that are known to be in the future, from which the member's clock offset is estimated. */
   readonly coming: readonly ComingTime[];
 }
 
 const BUCKET = /^\d+ expire at (.+):$/;
 const GLOBAL = /^(0x[0-9a-f]+)\t(\d+)ms$/;
-/** ClickHouse Keeper prints no colon, and no heading above the owners. */
+/** Matches the session id above its ephemeral nodes. ClickHouse Keeper omits the colon and the section heading. */
 const OWNER = /^(0x[0-9a-f]+):?$/;
 const EPHEMERALS = /^(?:ephemeral nodes dump:|Sessions with Ephemerals \()/;
 /**
- * Connections without a session, such as the one that asks. They are closed after 10 s, rounded up to the
- * next 10 s.
+ * Matches a connection without a session, such as the one that sent `dump`. The server closes these after 10 s, rounded
+ * up to the next 10 s.
  */
 const SESSIONLESS = /^\tip: \S+ sessionId: 0x0$/;
 const SESSIONLESS_WITHIN_MS = 20_000;
 
 type Part = 'sessions' | 'ephemerals' | 'connections';
 
-/** Paths may contain everything but a line feed. Each one is on its own line after a tab. */
+/** Parses the output of `dump`. Each path is on its own line after a tab, and may contain anything but a line feed. */
 export function parseDump(text: string): Dump {
   const expiries = new Map<bigint, PrintedTime | null>();
   const timeouts = new Map<bigint, number>();

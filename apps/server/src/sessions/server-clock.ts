@@ -3,15 +3,15 @@
  * abbreviation ("CST").
  */
 export interface PrintedTime {
-  /** The printed time read as UTC, ms. */
+  /** Date and time, parsed as if `zone` were UTC, ms since 1970. */
   readonly ms: number;
   readonly zone: string;
 }
 
-/** A printed time that was in the future, and by how much at most. */
+/** A time in a member's answer that is known to lie in the future, such as a session's expiry. */
 export interface ComingTime {
   readonly time: PrintedTime;
-  /** Null if there is no limit. */
+  /** Upper bound on how far in the future the time is, ms; null if there is no bound. */
   readonly withinMs: number | null;
 }
 
@@ -20,7 +20,7 @@ const ZONE_STEP_MS = 15 * 60_000;
 const ZONE_MAX_MS = 15 * 3_600_000;
 /** Tolerance, because printed times are in whole seconds and the answer takes time. */
 const SLACK_MS = 2_000;
-/** If the clock is known less precisely than this, it is useless for timeouts of a few seconds. */
+/** Maximum uncertainty of a member's clock offset, ms. A rougher estimate is useless for timeouts of seconds. */
 const BLUR_MAX_MS = 10_000;
 
 /**

@@ -56,11 +56,11 @@ export class SessionBook {
     this.#limits = new ConnectionLimits(options.sources.words);
   }
 
-  /** `withIds`: the user has the right to end sessions. */
+  /** Lists all sessions. Set `withIds` to include their real ids, for users with the right to end sessions. */
   async list(withIds: boolean): Promise<SessionList> {
     const { sources, wallMs, ownIds } = this.#options;
     const found = await sources.read(false);
-    // One after the other: each question is a connection, and this host may be near its limit.
+    // Do not query in parallel: each command opens a connection, and this host may be near `maxClientCnxns`.
     const limits = await this.#limits.read();
     const { sessions, blind, timeoutsCount } = found;
     // Our own session is known even if no member reports any.

@@ -24,7 +24,7 @@ export type OwnWatches = (
 /** Returns all sessions as known from transactions, by signed id; null if transactions are not observed. */
 export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
 
-/** `isWhole`: all members answered. */
+/** Callback for the connections that members report. `isWhole` is true if all members answered. */
 export type ConnectionsListener = (connections: readonly ConnectionLine[], isWhole: boolean) => void;
 
 /** Facts about one session from all sources. */
@@ -36,7 +36,7 @@ export interface SessionFacts {
   readonly expiresMs: number | null;
   /** Null if its ephemeral nodes are unknown, or only some are known. */
   readonly ephemerals: readonly string[] | null;
-  /** Null if no member reports watches, or they were not requested. */
+  /** Paths that the session watches; null if no member reports watches, or they were not requested. */
   readonly watches: readonly string[] | null;
 }
 
@@ -46,13 +46,13 @@ export interface SessionsFound {
   readonly index: WatchIndex | null;
   readonly blind: readonly BlindSpot[];
   readonly sources: readonly SessionSource[];
-  /** Whether a leader counts timeouts now. */
+  /** Whether sessions can currently expire, that is, whether a leader reports expiry times. */
   readonly timeoutsCount: boolean;
 }
 
 export interface SessionSourcesOptions {
   readonly words: MemberWords;
-  /** Members report complete paths; those outside the chroot are left out. Default: "". */
+  /** Chroot of the connection. Members report full paths; those outside the chroot are dropped. Default: "". */
   readonly chroot?: string;
   readonly own?: OwnWatches | null;
   readonly tapped?: TappedSessions;
@@ -87,7 +87,7 @@ export class SessionSources {
     this.#tapped = tapped;
   }
 
-  /** Passes on the connections that members report, whoever asked for them. Returns a function that stops it. */
+  /** Calls `listener` whenever the members' connections are fetched. Returns a function that unsubscribes. */
   listen(listener: ConnectionsListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -166,7 +166,7 @@ export class SessionSources {
     return { index, blind: [...watches.blind, ...blind] };
   }
 
-  /** Returns null for members that run elsewhere. */
+  /** Builds the watch index by asking the embedded members directly; null for an external ensemble. */
   async #ownIndex(): Promise<Firing | null> {
     const own = this.#own;
     if (own === null) return null;
@@ -217,7 +217,7 @@ function toldIndex({ told }: { readonly told: ToldWatches }): Firing {
   return { index, blind: told.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
 }
 
-/** Returns null if it fails or takes longer. */
+/** Awaits `answer`; returns null if it rejects or takes longer than `ms`. */
 async function within<T>(answer: Promise<T>, ms: number): Promise<T | null> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const late = new Promise<null>((resolve) => {

@@ -1,14 +1,14 @@
 import type { Word } from '@vivarium/contract';
 import type { AdminAnswer } from './admin-server.ts';
 
-/** Text around a session id in the answers that contain any. Zxids look the same, but are not secret. */
+/** Patterns that find session ids in each command's output. They use context, because zxids look the same. */
 const IDS: { readonly [W in Word]?: RegExp } = {
   cons: /(?<=\bsid=)0x[0-9a-f]{1,16}\b/g,
   dump: /\b0x[0-9a-f]{1,16}\b(?=:?$|\t\d+ms$)/gm,
   wchc: /^0x[0-9a-f]{1,16}$/gm,
   wchp: /(?<=^\t)0x[0-9a-f]{1,16}$/gm,
 };
-/** Session ids of an AdminServer: decimal, as a number or as a name. */
+/** Matches session ids in an AdminServer's JSON, where they are decimal numbers or object keys. */
 const ADMIN_IDS = /(?<=[\s"[])-?\d{16,19}(?="? ?[,:\]\s])/g;
 
 /** Replaces session ids in a member's answer by aliases, because they are credentials. */
@@ -17,7 +17,7 @@ export function withoutIds(text: string, word: Word, aliasOf: (id: bigint) => st
   return ids === undefined ? text : text.replace(ids, (id) => aliasOf(BigInt(id)));
 }
 
-/** Does the same for the answer of an AdminServer. */
+/** Replaces session ids in an AdminServer's answer by aliases. */
 export function withoutAdminIds(raw: string, word: Word, aliasOf: (id: bigint) => string): string {
   return word in IDS ? raw.replace(ADMIN_IDS, (id) => aliasOf(BigInt.asUintN(64, BigInt(id)))) : raw;
 }

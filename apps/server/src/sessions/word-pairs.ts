@@ -9,7 +9,7 @@ const SEPARATORS: { readonly [W in Word]?: RegExp } = {
   gtmk: /: /,
 };
 
-/** Returns names and values of an answer that consists of them; empty for others. */
+/** Splits the output of a four-letter command into name-value pairs; empty for commands with other output. */
 export function wordPairs(word: Word, text: string): [string, string][] {
   const separator = SEPARATORS[word];
   if (separator === undefined) return [];

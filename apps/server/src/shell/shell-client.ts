@@ -3,8 +3,8 @@ import { digestIdOf } from '@vivarium/jute';
 import { refuse } from '../faults.ts';
 
 /**
- * Client of a page's shell. It writes only while a line runs that `GuardedWrites` has allowed, so that a
- * command declared with too small a right cannot do harm. Otherwise every method rejects with NO_RIGHT.
+ * ZooKeeper client of the web shell. Its write methods fail with NO_RIGHT unless `GuardedWrites` has allowed the
+ * running command, so that a command wrongly declared as read-only cannot do harm.
  */
 export class ShellClient extends ZooKeeper {
   readonly #mayWrite: () => boolean;

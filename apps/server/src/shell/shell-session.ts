@@ -18,7 +18,7 @@ const CONNECT_MS = 10_000;
 /** Largest text of one answer, in UTF-16 units. */
 const TEXT_MAX = 1_048_576;
 
-/** Commands that need a terminal: here the page ends the session and chooses the servers. */
+/** Commands that the web shell refuses, with the message for each. The page manages the connection itself. */
 const UNAVAILABLE: ReadonlyMap<string, string> = new Map([
   ['connect', 'connect works at a terminal only: here the page chooses the connection.'],
   ['close', 'close works at a terminal only: this session ends with its page.'],
@@ -28,13 +28,13 @@ const UNAVAILABLE: ReadonlyMap<string, string> = new Map([
 const isSame = (now: Plan, then: Plan | null): boolean =>
   then !== null && now.right === then.right && now.line === then.line;
 
-/** Longest durations of commands. */
+/** Timeouts of shell commands that read and that write. */
 export interface ShellLimits {
   readonly readMs: number;
   readonly writeMs: number;
 }
 
-/** Printed lines, and why further ones are missing. */
+/** Result of a shell command: its output lines and, if they were truncated, the reason. */
 export type Answer = Omit<ShellResult, 'session'> & { readonly outcome: Outcome | null };
 
 /** Shell of one page with its own client, so that identities, watches and ephemeral nodes belong to it. */
@@ -54,7 +54,7 @@ export class ShellSession {
   #running: AbortController | null = null;
   #watches = false;
   #connected: Promise<void> | null = null;
-  /** Lines run one at a time. */
+  /** Promise chain that runs command lines one at a time. */
   #turn: Promise<unknown> = Promise.resolve();
   #onLine: (() => void) | null = null;
 
@@ -91,7 +91,7 @@ export class ShellSession {
     return this.#shell.plan(line);
   }
 
-  /** Returns who could not change an ACL again after setting it; null if this session still could. */
+  /** Returns who would be locked out by setting this ACL; null if this session could still change it afterwards. */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     await this.#connect();
     const { digestIds } = this.#client;
@@ -112,7 +112,7 @@ export class ShellSession {
       this.#writes = writes;
       this.#watches ||= plan?.command === 'addWatch' || plan?.options.has('w') === true;
       const abort = new AbortController();
-      // Each request in flight adds a listener.
+      // Lift the listener limit, because each request in flight adds an abort listener.
       setMaxListeners(0, abort.signal);
       this.#running = writes ? null : abort;
       this.#busy = true;

@@ -32,7 +32,7 @@ export interface ShellSessionsOptions {
   /** Checks and records every write of a shell. */
   readonly writes: GuardedWrites;
   readonly may: MayHere;
-  /** Demands of the configuration file as it is now. */
+  /** Returns the current restrictions from the configuration file. */
   readonly rules: () => EnsembleRules;
   readonly audit: AuditLog;
   readonly connection: string;
@@ -40,10 +40,10 @@ export interface ShellSessionsOptions {
   readonly limits?: ShellLimits;
 }
 
-/** The shells of all pages, under names that only their pages know. */
+/** The shell sessions of all pages, each under an id that only its page knows. */
 export class ShellSessions {
   readonly #options: ShellSessionsOptions;
-  /** Sorted by last use. */
+  /** Shell sessions by id, ordered by last use. */
   readonly #sessions = new Map<string, ShellSession>();
   readonly #idle = new Map<string, NodeJS.Timeout>();
 
@@ -73,7 +73,7 @@ export class ShellSessions {
     return { session: id, start, words: [...words], total, common: commonStart(words) };
   }
 
-  /** Returns the output of watches; empty if there was none in time. */
+  /** Long-polls for a shell's watch events; returns an empty list on timeout. */
   async events(session: string, author: Author): Promise<ShellLine[]> {
     const shell = this.#sessions.get(session);
     if (shell === undefined || shell.owner !== idOf(author)) throw refuse('NOT_FOUND');
@@ -93,7 +93,7 @@ export class ShellSessions {
     await Promise.all([...this.#sessions.keys()].map((id) => this.#end(id)));
   }
 
-  /** Checks whether somebody may see a value. @throws NO_RIGHT for a masked one */
+  /** Checks whether the user may see a znode's data. @throws NO_RIGHT if the data is masked for this user */
   async #look(path: string, author: Author): Promise<void> {
     const { may, rules } = this.#options;
     if (!rules().hides(path)) return;
@@ -120,7 +120,7 @@ export class ShellSessions {
     let answer: Answer | null = null;
     const write = async (): Promise<Answer> => {
       answer = await shell.run(line, plan);
-      // End the record with the code of the error.
+      // Throw, so that the audit record gets the command's error code as its outcome.
       if (answer.code !== null) throw new FaultError({ code: answer.code, meaning: '', next: '' });
       if (answer.cut === 'time') throw refuse('UNKNOWN_OUTCOME');
       return answer;
@@ -133,7 +133,7 @@ export class ShellSessions {
     }
   }
 
-  /** Opens a new session if the old one has ended; the page keeps its own transcript. */
+  /** Returns the user's shell session with this id, or a new one if it has ended. The page keeps the transcript. */
   #session(id: string | null, author: Author, timeZone: string | undefined): readonly [string, ShellSession] {
     const owner = idOf(author);
     const known = id === null ? undefined : this.#sessions.get(id);
@@ -146,7 +146,7 @@ export class ShellSessions {
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
     const fresh = randomBytes(16).toString('hex');
     const { clients, writes, may, limits = LIMITS } = this.#options;
-    // A command can write for two minutes, in which its author may lose the right to.
+    // Recheck the right while the command runs: it can write for two minutes, and rights may be revoked.
     const permit = (): void => {
       if (!may(author, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
       writes.safeMode.accept(author);
@@ -187,9 +187,7 @@ const OPS: Readonly<Record<string, WriteEntry['op']>> = {
   handover: 'setData',
 };
 
-/**
- * Returns the description for the record: the command in ZooKeeper's words, with a hash of what it writes.
- */
+/** Describes a shell command for the audit log: ZooKeeper operation, path, and a hash of the written data. */
 function intentOf({ command, words, options }: Plan) {
   const isOfEnsemble = command === 'reconfig' || command === 'handover';
   const path = isOfEnsemble ? '/zookeeper/config' : (words[1] ?? '/');

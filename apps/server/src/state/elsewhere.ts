@@ -11,9 +11,8 @@ import { ENSEMBLES, type EnsembleState, ensembleFolder } from './ensemble-state.
 export type Missing = (kind: 'undo' | 'jobs' | 'uploads', id: string, otherwise: FaultCode) => FaultError;
 
 /**
- * Returns a function that searches for such a record in the folders of all other ensembles, and of other chroots of
- * this one.
- *
+ * Creates a `Missing` function, which looks for the undo record, job or upload in the folders of all other ensembles,
+ * and of other chroots of this one.
  * @param describe returns an ensemble's name with its hosts
  */
 export function missingFrom(

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 export const ENSEMBLES = 'ensembles';
 /** Name of the ensemble whose members run in this process. */
 export const EMBEDDED_NAME = 'local';
-/** Lower case only, because some file systems do not distinguish `Prod` from `prod`. */
+/** Valid ensemble names. Lower case only, because some file systems do not distinguish `Prod` from `prod`. */
 export const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 /** Folders for the state of one ensemble, and the root of the paths in its records. */
 export interface EnsembleState {
-  /** Never changes, even if the hosts do. */
+  /** Name of the ensemble. It never changes, even if the hosts do. */
   readonly name: string;
   /** The chroot of the connection; `/` without one. */
   readonly root: string;
@@ -32,8 +32,8 @@ export function stateOf(dataDir: string, name: string, root = '/'): EnsembleStat
 }
 
 /**
- * Returns a hash, because a path may be too long for a file name, or differ from another one only in letter
- * case.
+ * Returns the folder name for a chroot. It is a hash, because a path may be too long for a file name, or differ from
+ * another one only in letter case.
  */
 function folderOf(root: string): string {
   return createHash('sha256').update(root).digest('hex').slice(0, 16);

@@ -50,7 +50,7 @@ export async function moveFirstLayout(
   for (const name of uploads) await move('uploads', name);
   for (const name of undo) await move('undo', name);
   for (const name of jobs) await move('jobs', name);
-  // Folders with other contents remain.
+  // Remove the old folders if they are empty; `rmdir` fails on the others.
   for (const kind of KINDS) await rmdir(join(dataDir, kind)).catch(() => undefined);
   if (unassigned > 0)
     log(
@@ -79,8 +79,8 @@ async function stateFor(label: string, known: KnownEnsembles): Promise<EnsembleS
 }
 
 /**
- * Returns the connections for which the audit log has these writes and jobs. The log may be large, so it is
- * read as a stream.
+ * Maps the ids of writes and jobs to the connection label in their audit records. The log may be large, so it is
+ * streamed.
  */
 async function labelsOf(dataDir: string, ids: ReadonlySet<string>): Promise<Map<string, string>> {
   const labels = new Map<string, string>();

@@ -9,21 +9,21 @@ import { isRunning, processSpace, processStart } from './process-start.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
 const VERSION = 1;
-/** Interval at which the holder touches the file, and age from which the file counts as untouched, ms. */
+/** Interval at which the holder touches the lock file, and time without a touch after which it is stale, ms. */
 const TOUCH_MS = 1_000;
 const SILENT_MS = 3_000;
-/** Longer than the time between finding a dead lock and replacing it, ms. */
+/** Wait after replacing a stale lock, ms: longer than a competing process needs to find and replace it too. */
 const SETTLE_MS = 100;
 
 const holderShape = Type.Object({
   /** Distinguishes two holders in one process. */
   id: Type.String(),
   pid: Type.Integer({ minimum: 1 }),
-  /** See `processStart`. */
+  /** Start time of the process that holds the lock; see `processStart`. */
   start: Type.Union([Type.String(), Type.Null()]),
-  /** See `processSpace`. */
+  /** Identifies the pid namespace of the process that holds the lock; see `processSpace`. */
   space: Type.String(),
-  /** Address of its page; null until it is served. */
+  /** URL of the lock holder's dashboard; null until it is served. */
   url: Type.Union([Type.String(), Type.Null()]),
 });
 type Holder = Static<typeof holderShape>;
@@ -43,15 +43,14 @@ export class FolderLock {
     this.#holder = holder;
     this.#touching = setInterval(() => {
       const now = new Date();
-      // A deleted folder is noticed when something is written.
+      // Ignore errors: if the data folder was deleted, the next write to it reports that.
       void utimes(file, now, now).catch(() => undefined);
     }, TOUCH_MS);
     this.#touching.unref();
   }
 
   /**
-   * `silentMs` is the age from which a file counts as untouched.
-   *
+   * Locks a data folder. `silentMs` is how long a lock file must go untouched to count as stale.
    * @throws StartError while another process uses the folder; nothing in it has changed then
    */
   static async take(dataDir: string, silentMs = SILENT_MS): Promise<FolderLock> {
@@ -69,8 +68,8 @@ export class FolderLock {
           if (await takeFree(own, file)) break;
           continue;
         }
-        // Two processes may have found the same dead lock. The last one to replace it holds it, and the other
-        // one must notice.
+        // Two processes may have found the same stale lock. The last one to replace it holds it, and the other one must
+        // notice.
         await rename(own, file);
         await pause(SETTLE_MS);
         const after = await readHolder(file);
@@ -101,7 +100,7 @@ export class FolderLock {
   }
 }
 
-/** Returns null for an unreadable file: it may be incomplete, or from a newer program. */
+/** Reads a lock file: 'none' if it is missing, null if it is unreadable (incomplete, or from a newer release). */
 async function readHolder(file: string): Promise<Holder | null | 'none'> {
   try {
     const value: unknown = JSON.parse(await readFile(file, 'utf8'));
@@ -117,7 +116,7 @@ async function write(file: string, holder: Holder): Promise<void> {
   await writeFile(file, `${JSON.stringify({ version: VERSION, ...holder })}\n`, { mode: 0o600 });
 }
 
-/** Returns false if another process was faster. */
+/** Creates the lock file from the prepared file `own`; returns false if another process created it first. */
 async function takeFree(own: string, file: string): Promise<boolean> {
   try {
     await link(own, file);

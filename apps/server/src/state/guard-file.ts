@@ -7,16 +7,14 @@ import { replaceFile } from './replace-file.ts';
 
 export const GUARD_VERSION = 2;
 
-/**
- * Choices made on the page for one ensemble. Paths are complete, without regard to the connection's chroot.
- */
+/** Safe mode and protected paths that users chose for one ensemble. The paths include any chroot. */
 export interface GuardChoice {
-  /** Null until somebody has chosen. */
+  /** The chosen safe mode; null until a user has chosen one. */
   readonly mode: SafeMode | null;
   readonly prefixes: readonly string[];
 }
 
-/** Locks the connection, because the choice is unknown. */
+/** Fallback for an unreadable guard file: block all writes, because the chosen safe mode is unknown. */
 const UNREADABLE: GuardChoice = { mode: 'locked', prefixes: [] };
 const STRICTNESS: readonly (SafeMode | null)[] = [null, 'open', 'review', 'locked'];
 
@@ -33,7 +31,7 @@ export function strictest(modes: readonly (SafeMode | null)[]): SafeMode | null 
   return STRICTNESS[Math.max(0, ...modes.map((mode) => STRICTNESS.indexOf(mode)))] ?? null;
 }
 
-/** Merges choices: everything that one of them protects, in the strictest of their modes. */
+/** Merges guard settings: the union of their protected paths, and the strictest of their safe modes. */
 export function mergeChoices(choices: readonly GuardChoice[]): GuardChoice {
   return {
     mode: strictest(choices.map(({ mode }) => mode)),
@@ -42,8 +40,8 @@ export function mergeChoices(choices: readonly GuardChoice[]): GuardChoice {
 }
 
 /**
- * Returns null without a file. An unreadable file locks.
- * @throws other errors of reading
+ * Reads the stored guard settings; null if the file is missing. Invalid content yields the mode `locked`.
+ * @throws any other file system error
  */
 export async function readGuard(file: string): Promise<GuardChoice | null> {
   const value = await readJson(file);
@@ -55,7 +53,7 @@ export function writeGuard(file: string, { mode, prefixes }: GuardChoice): Promi
   return replaceFile(file, JSON.stringify({ version: GUARD_VERSION, mode, prefixes }));
 }
 
-/** Returns the choices of version 1 for the connections that `isMine` recognizes by their label. */
+/** Returns the guard settings in a version 1 file for the connections whose label `isMine` accepts. */
 export async function firstGuard(
   dataDir: string,
   isMine: (label: string) => boolean,

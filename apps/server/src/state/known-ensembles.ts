@@ -20,12 +20,10 @@ const HOSTS_MAX = 64;
 
 const knownShape = Type.Object({
   name: Type.String(),
-  /**
-   * `host:port` of all servers at which it was reached, the latest first; empty for the embedded ensemble.
-   */
+  /** `host:port` of all servers at which the ensemble was reached, latest first; empty for the embedded one. */
   hosts: Type.Array(Type.String()),
   seenAtMs: Type.Number(),
-  /** Facts by which it is recognized, for each root. */
+  /** Fingerprints of the ensemble's tree, one per chroot, by which the ensemble is recognized. */
   trees: Type.Array(treeFacts),
 });
 type Known = Static<typeof knownShape>;
@@ -36,9 +34,9 @@ export interface Sighting {
   readonly hosts: readonly string[];
   /** The chroot; `/` without one. */
   readonly root: string;
-  /** Null if no server answers. */
+  /** Fingerprint of the ensemble's tree; null if no server answers. */
   readonly tree: TreeSight | null;
-  /** Name given by the user. If missing, the ensemble is recognized. */
+  /** Name given by the user. If missing, the ensemble is identified by its hosts and tree. */
   readonly name?: string;
 }
 
@@ -79,9 +77,9 @@ export class KnownEnsembles {
   }
 
   /**
-   * Identifies the ensemble of a connection, or gives it a new name. Servers where it was reached before identify it,
-   * unless the tree contradicts. A known tree at other servers identifies it only if its configuration has the same
-   * members, because a copy of a production tree is another ensemble.
+   * Identifies the ensemble of a connection, or gives it a new name. A known ensemble matches if it shares a server
+   * address and its tree does not contradict that. At other addresses both the tree and the configured members must
+   * match, because a copy of a production tree is another ensemble.
    */
   async recognise({ hosts, root, tree, name }: Sighting): Promise<Recognised> {
     const addresses = hosts.map(addressKey);
@@ -101,12 +99,11 @@ export class KnownEnsembles {
           b.known.seenAtMs - a.known.seenAtMs,
       )[0];
     const chosen = name ?? best?.known.name ?? this.#freeName();
-    // A name may be in a script or a file for years, so the page asks before it uses the state of another
-    // tree.
+    // A given name may be outdated. If the tree stored under it differs, the user must confirm using its state.
     const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
     let note: string | null = null;
     if (!this.#known.has(chosen)) {
-      // Protections of these servers or this tree under another name apply here too.
+      // A new ensemble inherits the write protections of known ones with the same servers or the same tree.
       const related = candidates.filter(
         ({ shared, fit }) => shared > 0 || fit === 'same' || fit === 'rewound',
       );
@@ -124,12 +121,12 @@ export class KnownEnsembles {
     return { state: stateOf(this.#dataDir, chosen, root), note };
   }
 
-  /** Creates another ensemble for a tree, with all protections that are known for its servers. */
+  /** Registers a tree as a new ensemble, which inherits the write protections known for its servers. */
   async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleState> {
     return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
   }
 
-  /** Returns the latest facts of an ensemble through this chroot; null if its tree was never read. */
+  /** Returns the latest fingerprint of an ensemble's tree for this chroot; null if the tree was never read. */
   factsOf({ name, root }: Pick<EnsembleState, 'name' | 'root'>): TreeFacts | null {
     return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
@@ -230,7 +227,7 @@ function noteOf(name: string, like: Known, fit: Fit): string {
   return `${why}: this ensemble is kept as "${name}", with the same protections. If it is the same one, start with --name ${like.name}`;
 }
 
-/** Returns the servers of a connect string; all names of this machine become one. */
+/** Returns the servers of a connect string, normalising the different names of localhost to one. */
 export function hostsIn(connect: string): string[] {
   return connect.split(',').map((each) => addressKey(each.trim()));
 }

@@ -8,10 +8,7 @@ import { KnownEnsembles } from './known-ensembles.ts';
 import { TreeCheck } from './tree-check.ts';
 import { readTreeFacts, type TreeSight } from './tree-facts.ts';
 
-/**
- * Longest time that a start waits to read the tree, ms. Without it the ensemble is recognized by its hosts
- * alone.
- */
+/** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
 const LOOK_MS = 2_000;
 
 export interface OpenedState {
@@ -89,7 +86,7 @@ async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles
   return known;
 }
 
-/** Returns null if no server answers. */
+/** Connects and reads the fingerprint of the tree; null if no server answers. */
 async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight | null> {
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: LOOK_MS });
   // When each server has failed once, show the reason on the page instead of waiting.

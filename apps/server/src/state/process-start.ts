@@ -2,8 +2,8 @@ import { readFile, readlink } from 'node:fs/promises';
 import { hostname } from 'node:os';
 
 /**
- * Returns a text for the set of processes that are visible from here. Containers of one machine have the same
- * process ids but different namespaces. A restart of the machine changes the text.
+ * Returns an id of this process's pid namespace, because containers on one machine can use the same pids. The id
+ * changes when the machine reboots.
  */
 export async function processSpace(): Promise<string> {
   const boot = await readFile('/proc/sys/kernel/random/boot_id', 'utf8').catch(() => hostname());

@@ -12,23 +12,22 @@ const RETRY_MS = 1_000;
 export interface TreeCheckOptions {
   /** The chroot of the sessions; `/` without one. */
   readonly root: string;
-  /** Facts known so far; null before the first check. */
+  /** Stored fingerprint of the tree; null before the first check. */
   readonly known: TreeFacts | null;
-  /** Stores the facts for the next start. */
+  /** Stores the tree's fingerprint for the next start. */
   readonly keep: (sight: TreeSight) => Promise<void>;
 }
 
 interface Doubt {
   readonly view: TreeDoubt;
   readonly sight: TreeSight;
-  /** The session that read it. */
+  /** Id of the session that read the mismatching tree. */
   readonly session: string;
 }
 
 /**
- * Prevents writes to a tree that is not the known one, for example after another ensemble took over the
- * addresses. If the servers continue a session, they are the same; each new session is compared with the
- * known facts.
+ * Prevents writes to a tree that is not the known one, for example after another ensemble took over the addresses. The
+ * tree is checked once per session, because only the same ensemble can resume a session.
  */
 export class TreeCheck {
   readonly #options: TreeCheckOptions;
@@ -48,17 +47,17 @@ export class TreeCheck {
     this.#known = options.known;
   }
 
-  /** The contradiction; null if there is none. */
+  /** The mismatch between the current tree and the known one; null if there is none. */
   get doubt(): TreeDoubt | null {
     return this.#doubt?.view ?? null;
   }
 
-  /** Called when a doubt appears or is resolved. */
+  /** Called when a mismatch appears or is resolved. */
   set onChange(listener: () => void) {
     this.#onChange = listener;
   }
 
-  /** Receives each state of the dashboard's own session. */
+  /** Handles a connection state change of the dashboard's own session. */
   take(state: ClientState, client: ZooKeeper): void {
     clearInterval(this.#refreshing);
     clearTimeout(this.#retrying);
@@ -91,7 +90,8 @@ export class TreeCheck {
 
   /**
    * Accepts the tree as the same ensemble, for example after restoring a backup.
-   * @throws NOT_FOUND without a doubt
+   *
+   * @throws NOT_FOUND if there is no mismatch
    */
   async accept(): Promise<void> {
     const { sight, session } = this.#doubted();
@@ -101,8 +101,9 @@ export class TreeCheck {
   }
 
   /**
-   * Returns the tree that belongs to another ensemble, as the user says.
-   * @throws NOT_FOUND without a doubt
+   * Returns the mismatching tree, for when the user confirms that it belongs to another ensemble.
+   *
+   * @throws NOT_FOUND if there is no mismatch
    */
   found(): TreeSight {
     return this.#doubted().sight;
@@ -133,14 +134,14 @@ export class TreeCheck {
       await this.#learn(sight);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      // If the connection broke again, the next state starts another check.
+      // Do not retry if the connection broke again: reconnecting starts another check.
       if (!isCurrent(client, session)) return;
       this.#retrying = setTimeout(() => this.#startCheck(client, session), RETRY_MS);
       this.#retrying.unref();
     }
   }
 
-  /** Updates the facts, so that znodes created or deleted since do not cause a doubt later. */
+  /** Updates the tree's fingerprint, so that znodes created or deleted since do not cause a mismatch later. */
   async #refresh(client: ZooKeeper, session: string): Promise<void> {
     if (session !== this.#session) return;
     try {
@@ -157,7 +158,7 @@ export class TreeCheck {
 
   async #learn(sight: TreeSight): Promise<void> {
     this.#known = sight;
-    // If storing fails, the facts are still known until this process ends.
+    // If storing fails, the fingerprint stays in memory until this process ends.
     await this.#options.keep(sight).catch(() => undefined);
   }
 

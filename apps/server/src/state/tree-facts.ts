@@ -9,11 +9,11 @@ const NODES_MAX = 1_000;
 const IN_FLIGHT = 32;
 
 /**
- * Facts by which a tree is recognized later. ZooKeeper gives an ensemble no id, but no two trees have a znode
+ * Fingerprint by which a tree is recognized later. ZooKeeper gives an ensemble no id, but no two trees have a znode
  * with the same path, creation zxid and creation time, unless one is a copy of the other.
  */
 export const treeFacts = Type.Object({
-  /** Chroot through which they were read. The paths are complete. */
+  /** Chroot through which the tree was read. The paths in `nodes` include it. */
   root: Type.String(),
   /** Newest known transaction when the nodes were listed. */
   zxid: Type.String(),
@@ -27,7 +27,7 @@ export const treeFacts = Type.Object({
 export type TreeFacts = Static<typeof treeFacts>;
 type Fact = TreeFacts['nodes'][number];
 
-/** Facts that were just read. */
+/** A tree fingerprint that was just read from the ensemble. */
 export interface TreeSight extends TreeFacts {
   /**
    * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that it is behind.
@@ -41,7 +41,7 @@ export interface TreeSight extends TreeFacts {
  */
 export type Fit = 'same' | 'rewound' | 'other' | 'unknown';
 
-/** @throws ZooKeeperError without a connection */
+/** Reads the fingerprint of the tree. @throws ZooKeeperError without a connection */
 export async function readTreeFacts(client: ZooKeeper, root: string): Promise<TreeSight> {
   // A member without a quorum cannot sync; compare its data anyway.
   const isSynced = await client.sync('/').then(
@@ -91,8 +91,8 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
 }
 
 /**
- * Returns why a tree cannot be the one that was seen shortly before, with a znode as the example; null if it can. At
- * least one of the known znodes must still exist.
+ * Compares a tree with its recent fingerprint. Returns the mismatch, with a differing znode as an example, or null if
+ * there is none. It is also a mismatch if all known znodes are gone.
  */
 export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
   const fit = compareTrees(earlier, now);
@@ -114,13 +114,13 @@ export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
   };
 }
 
-/** Leaves out ZooKeeper's own nodes, which have neither a zxid nor a time. */
+/** Returns a znode's fingerprint entry; none for ZooKeeper's own nodes, which have neither a zxid nor a time. */
 function factOf(path: string, stat: Stat | null | undefined): Fact[] {
   if (stat === null || stat === undefined || stat.czxid === 0) return [];
   return [{ path, czxid: hex64(stat.czxid), ctimeMs: stat.ctime }];
 }
 
-/** Returns `otherwise` for something unreadable, missing or unknown to the server. */
+/** Awaits a read; returns `otherwise` on a permanent ZooKeeper error, such as NOAUTH or NONODE. */
 async function readable<T>(read: Promise<T>, otherwise: T | null): Promise<T | null> {
   try {
     return await read;

@@ -6,8 +6,8 @@ import type { FastifyInstance } from 'fastify';
 const ANSWER_MS = 500;
 
 /**
- * Cuts off pages that do not answer. A server only stops after its last socket, so a sleeping page would
- * delay a stop by half a minute. Install it behind the plugin that notifies the pages.
+ * At shutdown, terminates WebSockets that do not answer the close frame; otherwise a sleeping page would delay the
+ * shutdown by half a minute. Install this hook after the plugin that notifies the pages.
  */
 export function cutOffSilentPages(app: FastifyInstance): void {
   app.addHook('preClose', async () => {

@@ -18,28 +18,28 @@ const CHANGES_KEPT = 5_000;
 const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all parts of one transaction, so that they are sent together. */
 const GATHER_MS = 4;
-/** Number of paths for which it is remembered whether anyone shows them. */
+/** Maximum number of paths in the cache of `isSeen`. */
 const SEEN_MAX = 10_000;
 
 /** An open socket of a page. */
 export interface Subscriber {
   /** Called when there are changes or time has passed. */
   flush(): void;
-  /** Whether a change at this path is on its screen. */
+  /** Whether a change at this path affects what the page shows. */
   sees(path: string): boolean;
-  /** Name of the person who signed in; missing if a printed address opened the page. */
+  /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
-  /** Path of the node whose data are on its screen; missing for none. */
+  /** Path of the znode whose data the page shows, if any. */
   readonly focus?: string | null;
-  /** Whether the background of the overview is on its screen. */
+  /** Whether the page shows the drawing of the znode tree (the "plant") on the Overview. */
   seesPlant(): boolean;
-  /** Whether the outline of the tree is on its screen. Default: no. */
+  /** Whether the page shows the outline of the tree. Default: no. */
   seesOutline?(): boolean;
-  /** Returns the recipes that are on its screen. Default: none. */
+  /** Returns the recipes that the page shows. Default: none. */
   recipes?(): readonly FollowedRecipe[];
 }
 
-/** The parts of a reset message that are not about the ensemble. */
+/** Returns the jobs and the write guard's state for a reset message, which sends a page the complete state. */
 export type Desk = () => Pick<ResetMessage, 'jobs' | 'guard'>;
 
 const NO_DESK: ReturnType<Desk> = {
@@ -47,7 +47,7 @@ const NO_DESK: ReturnType<Desk> = {
   guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
 };
 
-/** Numbers all changes once and passes them to every page, whatever its speed. */
+/** Gives each change a sequence number and broadcasts it to all connected pages, each at its own speed. */
 export class Hub {
   /** Id of this run of the server. Numbers of changes from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
@@ -55,7 +55,7 @@ export class Hub {
   readonly #wallMs: () => number;
   readonly #ring = new Ring<Change>(CHANGES_KEPT);
   readonly #pending = new Pending();
-  /** Results for each path that was checked since the last batch, or since a page changed what it shows. */
+  /** Cache for `isSeen`, cleared with each batch and when a page changes what it shows. */
   readonly #seen = new Map<string, boolean>();
   readonly #subscribers = new Set<Subscriber>();
   readonly #followers = new Set<() => void>();
@@ -72,12 +72,12 @@ export class Hub {
     this.#wallMs = wallMs;
   }
 
-  /** Sets the source of jobs and guard for reset messages. */
+  /** Sets the callback that provides the jobs and the write guard's state for reset messages. */
   attach(desk: Desk): void {
     this.#desk = desk;
   }
 
-  /** Sets the source of the states of the data sources for reset messages. */
+  /** Sets the callback that provides the status of each data source for reset messages. */
   seenBy(means: () => MeansView[]): void {
     this.#means = means;
   }
@@ -117,8 +117,8 @@ export class Hub {
   }
 
   /**
-   * Passes every change from now on to a part of this server, batch by batch, or null if some were missed.
-   * Returns a function that stops it.
+   * Calls `take` with each new batch of changes, or with null if some were missed. Returns a function that
+   * unsubscribes.
    */
   follow(take: (changes: readonly Change[] | null) => void): () => void {
     let seen = this.seq;
@@ -244,7 +244,7 @@ export class Hub {
     );
   }
 
-  /** Moves the waiting changes to the ring, which assigns their numbers. */
+  /** Moves the pending changes to the ring buffer, which assigns their sequence numbers. */
   #settle(): void {
     for (const change of this.#pending.take()) this.#ring.push(change);
   }
@@ -268,7 +268,7 @@ export class Hub {
   #list(event: EventView): void {
     if (this.#events.at(-1)?.id === event.id) this.#events.pop();
     else if (this.#events.length === EVENTS_KEPT) {
-      // There are many writes; they must not displace the events of members.
+      // Evict znode events first, so that frequent writes do not displace events about members.
       const isRoutine = ({ path, what }: EventView) => path !== null || what === 'eventsThinned';
       this.#events.splice(Math.max(0, this.#events.findIndex(isRoutine)), 1);
     }

@@ -1,7 +1,7 @@
 import type { Change, LinkCounts } from '@vivarium/contract';
 import { Pending } from './pending.ts';
 
-/** Fields that change all the time and only show as figures. */
+/** Fields that change constantly and are only displayed as numbers, so their updates can be throttled. */
 const FIGURES: ReadonlySet<string> = new Set([
   'zxid',
   'connections',
@@ -18,7 +18,7 @@ const FIGURES: ReadonlySet<string> = new Set([
   'lastAckAtMs',
 ]);
 
-/** The content of a change without its figures. It is computed once, however many pages receive the change. */
+/** Caches each change's content without the `FIGURES` fields, so that it is computed once for all pages. */
 const states = new WeakMap<Change, string>();
 
 function stateOf(change: Change): string {
@@ -30,16 +30,15 @@ function stateOf(change: Change): string {
 }
 
 /**
- * Decides when a page gets the changes that wait for it. Figures can wait until the next interval; everything else
- * is sent immediately, together with what has waited. A hidden page only gets a new state of the ensemble, which its
- * title and icon show.
+ * Throttles updates to a page. Changes of `FIGURES` wait for the next interval; any other change flushes everything at
+ * once. A hidden page is updated only when the ensemble's state changes, which its title and icon show.
  */
 export class Pace {
   #figuresMs = 0;
   #isHidden = false;
   #sentAtMs = 0;
   #isUrgent = false;
-  /** Last state of the ensemble, of each member, and of what else the page has. */
+  /** Last noted state of the ensemble, each member and other items, to detect changes other than figures. */
   readonly #states = new Map<string, string>();
 
   /** Whether every change is sent immediately. */
@@ -48,8 +47,8 @@ export class Pace {
   }
 
   /**
-   * Sets the interval for figures in ms, and whether the page is hidden. A page that shows something else, or is seen
-   * again, gets what it has missed immediately.
+   * Sets the throttle interval for `FIGURES` in ms, and whether the page is hidden. If the page is visible, the changes
+   * held back so far become due immediately.
    */
   set(figuresMs: number, isHidden: boolean): void {
     this.#isUrgent = !isHidden;
@@ -101,7 +100,7 @@ export class Pace {
   }
 }
 
-/** Merges changes of several batches: the newest of those that replace each other, and one sum of link counts. */
+/** Merges the changes of several batches: drops superseded changes, and sums all `links` counters into one change. */
 export function merged(changes: readonly Change[]): readonly Change[] {
   const pending = new Pending();
   const links: LinkCounts[] = [];

@@ -27,9 +27,9 @@ const MESSAGES_PER_SECOND_MAX = 50;
 export interface PageSocketOptions {
   readonly socket: WebSocket;
   readonly hub: Hub;
-  /** Name of the person who signed in; missing if a printed address opened the page. */
+  /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
-  /** Uses the ticket; returns false to refuse the socket. */
+  /** Redeems the single-use ticket from the page's first message; returns false to refuse the socket. */
   readonly admit: (ticket: string) => boolean;
   /** Whether the session still exists. Checked for each message. */
   readonly isWelcome: () => boolean;
@@ -50,9 +50,9 @@ export interface PageSocketOptions {
 }
 
 /**
- * Connection to one page. Changes wait in the hub's ring, so a slow page only has a position in it. Data sent
- * to its socket are limited by `QUEUE_BYTES_MAX`; above it the page gets one reset after the socket has
- * drained.
+ * WebSocket connection to one page. Changes wait in the hub's ring buffer, so a slow page needs only a position in it.
+ * If the send buffer would exceed `QUEUE_BYTES_MAX`, sending stops until it has drained, and the page then gets the
+ * complete state in one reset message.
  */
 export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;
@@ -63,10 +63,10 @@ export class PageSocket implements Subscriber {
   #recipes: readonly FollowedRecipe[] = [];
   #seq = 0;
   readonly #pace = new Pace();
-  /** Number of the last change that the pace has noted. */
+  /** Sequence number of the last change that was passed to the throttle, `#pace`. */
   #notedSeq = 0;
   #isAdmitted = false;
-  /** Time since which nothing could be sent; null while the socket drains. */
+  /** When sending stopped because the socket's send buffer was full; null while sending works. */
   #stuckAtMs: number | null = null;
   #second = { startMs: 0, messages: 0 };
   #spokeAtMs = 0;

@@ -1,4 +1,4 @@
-/** Keeps the newest of numbered values. Returns all values after number N, or null if some are gone. */
+/** Ring buffer of the newest values, each with a sequence number from which a reader can resume. */
 export class Ring<T> {
   readonly #limit: number;
   #first = 1;
@@ -24,7 +24,7 @@ export class Ring<T> {
     return this.seq;
   }
 
-  /** Removes all values, so that readers who have not read them notice the gap. Counts as one value. */
+  /** Removes all values and skips one sequence number, so that every reader notices a gap. */
   clear(): void {
     this.#first = this.seq + 2;
     this.#values = [];

@@ -1,4 +1,4 @@
-/** Limits for one session and for all. Nobody has this many tabs open. */
+/** Maximum number of open WebSockets per session and in total. Nobody has this many tabs open. */
 const OF_ONE_MAX = 20;
 const IN_ALL_MAX = 500;
 
@@ -7,7 +7,7 @@ export class SocketCount {
   readonly #bySession = new Map<string, number>();
   #all = 0;
 
-  /** Returns false if there are too many already. */
+  /** Counts a new socket of a session; returns false if a limit has been reached. */
   take(session: string): boolean {
     const own = this.#bySession.get(session) ?? 0;
     if (own >= OF_ONE_MAX || this.#all >= IN_ALL_MAX) return false;

@@ -21,7 +21,7 @@ export class RunningTeam {
   readonly #ensembles: TeamEnsembles;
   readonly #monitor: MonitorPort | null;
   readonly #closeLog: () => Promise<void>;
-  /** Changes of the file are applied one at a time. */
+  /** Promise chain that applies changes of the configuration file one at a time. */
   #turn: Promise<void> = Promise.resolve();
   #isStarted = false;
 
@@ -62,7 +62,7 @@ export class RunningTeam {
     return this.#server.port;
   }
 
-  /** Applies the file as it is now. A mistake is reported and changes nothing. */
+  /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */
   reload(): Promise<void> {
     this.#turn = this.#turn.then(async () => {
       try {
@@ -99,7 +99,7 @@ export class RunningTeam {
     this.#settings.watch(() => void this.reload());
   }
 
-  /** A lost quorum is no reason: the page shows it. */
+  /** Returns why the server is not ready, or null. A lost quorum does not count, because the page must show it. */
   async #unready(): Promise<string | null> {
     if (!this.#isStarted) return 'ensembles are starting, or the server is stopping';
     return this.#server.shared.audit.check().then(

@@ -8,7 +8,7 @@ import { TeamFile } from './team-file.ts';
 export interface TeamOptions {
   /** The configuration file. */
   readonly file: string;
-  /** Gets events for machines, as lines of JSON. */
+  /** Receives the machine-readable event log, one JSON line per event. */
   readonly write: (line: string) => void;
   /** Prints lines for the person who runs the server, such as an address that opens the page if nobody can sign in. */
   readonly print: (line: string) => void;
@@ -17,7 +17,7 @@ export interface TeamOptions {
 /** A server for a team. */
 export interface TeamServer {
   readonly port: number;
-  /** Reads the configuration file again. A mistake is reported and changes nothing. */
+  /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */
   reload(): Promise<void>;
   close(): Promise<void>;
 }

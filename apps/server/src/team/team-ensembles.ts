@@ -26,14 +26,14 @@ export class TeamEnsembles {
     for (const ensemble of ensembles) await declaredEnsemble(ensemble);
   }
 
-  /** Starts new ensembles, stops missing ones, and restarts those that are reached or named in another way. */
+  /** Starts added ensembles, stops removed ones, and restarts those whose startup settings (`startOf`) changed. */
   async follow(team: DeclaredTeam): Promise<void> {
     const { server } = this.#options;
     const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each, team)]));
     const gone = [...this.#started].filter(([name, start]) => wanted.get(name) !== start);
     for (const [name] of gone) await this.#stop(name);
     const missing = team.ensembles.filter(({ name }) => !this.#started.has(name));
-    // An unreachable ensemble takes seconds, and must not delay the others.
+    // Start in parallel, because an unreachable ensemble takes seconds and must not delay the others.
     await Promise.all(missing.map((each) => this.#start(each, team)));
     server.arrange(team.ensembles.map(({ name }) => name));
   }
@@ -61,12 +61,12 @@ export class TeamEnsembles {
   }
 }
 
-/** The mode of the file acts at once, so it is not given at the start. */
+/** Omits the safe mode from the start options, because changes to it in the file apply without a restart. */
 function withoutMode({ safeMode: _safeMode, ...elsewhere }: ConnectedEnsemble): ConnectedEnsemble {
   return elsewhere;
 }
 
-/** Returns what needs a restart of the ensemble when it changes. All else is read from the file when it is used. */
+/** Serializes the settings whose change requires restarting an ensemble's dashboard. The others are read on use. */
 function startOf({ mask: _mask, writes, ...rest }: DeclaredEnsemble, { alerts }: DeclaredTeam): string {
   return JSON.stringify([rest, writes.protect, alerts]);
 }

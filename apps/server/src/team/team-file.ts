@@ -5,21 +5,21 @@ import { type DeclaredTeam, loadTeam } from '@vivarium/host';
 import { KNOWN_RULES } from '../alerts/alert-book.ts';
 import type { TeamSettings } from '../team-settings.ts';
 
-/** Interval at which the content is compared, ms. Kubernetes replaces links, which a watch on the file would miss. */
+/** Poll interval for the configuration file, ms. Kubernetes swaps symlinks, which a file watch would miss. */
 const LOOK_MS = 10_000;
-/** A content counts when it has stayed the same for this time, ms: an editor may be writing it. */
+/** Debounce delay, ms, so that a file that an editor is still writing is not loaded. */
 const SETTLE_MS = 200;
 
 /** Reads a vivarium.yaml. @throws ConfigError with file, line, column and how to fix it */
 export const readTeamFile = (path: string): Promise<DeclaredTeam> =>
   loadTeam(path, { parseConnect: parseConnectString, rules: KNOWN_RULES });
 
-/** The configuration file of a team, and its last content without mistakes. */
+/** The configuration file of a team, and its last valid content. */
 export class TeamFile implements TeamSettings {
   readonly #path: string;
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   #team: DeclaredTeam;
-  /** The content that was read last, with or without mistakes. */
+  /** The file content that was read last, whether valid or not. */
   #seen: string;
   #fault: string | null = null;
   #looking: ReturnType<typeof setInterval> | undefined;
@@ -42,7 +42,7 @@ export class TeamFile implements TeamSettings {
     this.#listeners.push(listener);
   };
 
-  /** The mistake in the present content of the file; null without one. */
+  /** The error in the file's current content; null if it is valid. */
   get fault(): string | null {
     return this.#fault;
   }
@@ -59,8 +59,8 @@ export class TeamFile implements TeamSettings {
   }
 
   /**
-   * Reads the file again. With a mistake in it, everything stays as it is. So does the section `server:` always, because
-   * it needs a restart.
+   * Reloads the file, and keeps the current settings if it is invalid. Changes to the section `server:` are never
+   * applied, because they need a restart.
    *
    * @param check may refuse the new content by throwing
    * @returns whether `server:` differs from that of the start

@@ -90,7 +90,7 @@ function wideDecoder([a, b, c, d]: Buffer): TextDecoder | null {
   return null;
 }
 
-/** Returns the length without a character that continues in the next chunk. */
+/** Returns the length of a chunk in bytes, excluding an incomplete UTF-8 character at its end. */
 function wholeCharacters(bytes: Buffer): number {
   for (let back = 1; back <= Math.min(CUT_BYTES_MAX, bytes.length); back += 1) {
     const byte = bytes[bytes.length - back] as number;

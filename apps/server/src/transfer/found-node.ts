@@ -28,7 +28,7 @@ export interface Findings {
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
   node(node: FoundNode, line: number): void;
-  /** Adds a node of which the file shows only that it exists. */
+  /** Adds a znode that the file names without giving its data, such as a parent of other znodes. */
   folder(path: string, line: number): void;
   /**
    * Notes that an entry is left out or partly ignored.

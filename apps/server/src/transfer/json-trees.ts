@@ -28,7 +28,7 @@ function* document(into: Findings): Grammar {
     yield* entries(function* (key, start) {
       if (key.startsWith('/')) pathEntry(childPath('/', key), yield* value(start), into);
       else {
-        // If names are relative, the file describes everything below the target, so its root is `/`.
+        // Relative names are imported below the target path, so the file's root is `/`.
         into.root = '/';
         yield* branch(childPath('/', key), start, into);
       }
@@ -36,7 +36,7 @@ function* document(into: Findings): Grammar {
   } else throw syntaxFault(first.line);
 }
 
-/** Reads a plain tree with only one of its values in memory at a time. */
+/** Reads nested JSON objects as a znode tree, holding only one leaf value in memory at a time. */
 function* branch(path: string, start: Token, into: Findings): Grammar {
   if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* value(start), into);
   else {

@@ -2,7 +2,7 @@ import { checkPath } from '@vivarium/shell';
 import { refuse } from '../faults.ts';
 
 /**
- * Returns a typed path without spaces before and slashes after it. Spaces at the end may belong to the name.
+ * Trims leading spaces and trailing slashes from a path that a user entered. Trailing spaces may belong to the name.
  * @throws BADARGUMENTS
  */
 export function targetPath(typed: string): string {

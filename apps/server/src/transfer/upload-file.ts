@@ -40,7 +40,7 @@ export interface UploadNode extends Omit<FoundNode, 'kindKnown'> {
   readonly hasChildren: boolean;
 }
 
-/** A further line of a converted upload. */
+/** Any line of a converted upload after the header line. */
 export type UploadLine = { readonly node: UploadNode } | { readonly failure: ImportFinding };
 
 type NodeLine = Partial<TextExportedNode> & {
@@ -159,7 +159,7 @@ export function headOf(line: string): UploadHead | null {
   return fits(uploadHead, value) ? value : null;
 }
 
-/** Parses a further line of a converted upload, which `convertUpload` has already checked. */
+/** Parses a line after the header of a converted upload, which `convertUpload` has already checked. */
 export function uploadLineOf(line: string): UploadLine {
   const value = parse(line) as NodeLine | { readonly failure: ImportFinding };
   if ('failure' in value) return value;

@@ -8,7 +8,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const VERSION = 2;
 const HEAD = new Set(['format', 'version', 'root', 'connection', 'atMs']);
 const KINDS = new Set(['persistent', 'ephemeral', 'container', 'ttl']);
-/** Fields of both versions. `stat` is accepted but ignored, because it cannot be restored. */
+/** Znode fields of export versions 1 and 2. `stat` is accepted but ignored, because it cannot be restored. */
 const KNOWN = new Set('path data text base64 acl kind kindKnown ttlMs ephemeralOwner stat'.split(' '));
 
 /** Whether a line is the first one of an export, or a node of an export that lacks its first line. */

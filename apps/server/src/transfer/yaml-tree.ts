@@ -41,7 +41,7 @@ export function yamlTree(into: Findings): FormatReader {
         };
         if (document.contents === null) continue;
         if (!isMap(document.contents)) throw syntaxFault(1);
-        // If names are relative, the file describes everything below the target, so its root is `/`.
+        // Relative names are imported below the target path, so the file's root is `/`.
         if (document.contents.items.some(({ key }) => !textOf(key).startsWith('/'))) into.root = '/';
         plantTree('/', read(document.contents), into);
       }

@@ -3,16 +3,16 @@ import type { StatView } from '@vivarium/contract';
 import type { ReplicaSource } from '../replica/replica.ts';
 import { contentOf } from './last-known.ts';
 
-/** Largest data that are sent without a request, bytes. Pages request larger ones themselves. */
+/** Maximum size of znode data that is pushed to pages with a change, bytes. Pages fetch larger data themselves. */
 const DATA_MAX = 16_384;
-/** The tap receives a transaction within milliseconds of the member that sent the watch event. */
+/** Longest wait for the tap to receive the transaction behind a watch event; it normally takes a few ms. */
 const TAP_WITHIN_MS = 50;
 
 /** A znode after a change. */
 export interface ChangedNode {
   /** Null if the znode was deleted. */
   readonly stat: StatView | null;
-  /** Base64. Missing if not requested, or if it would need another read. */
+  /** The znode's data as base64. Missing if not requested, or if it would need another read. */
   readonly data?: string;
 }
 

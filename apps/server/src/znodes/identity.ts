@@ -16,7 +16,7 @@ export interface IdentityOptions {
   readonly connection: string;
 }
 
-/** Identity of the dashboard's own session. Credentials are passed on; for `digest` the hash is kept. */
+/** Manages the logins of the dashboard's own session. Forwards credentials to ZooKeeper, and keeps `digest` hashes. */
 export class Identity {
   readonly #options: IdentityOptions;
   readonly #digestIds: string[] = [];
@@ -29,7 +29,7 @@ export class Identity {
     return { identities: await identitiesOf(this.#options.client()) };
   }
 
-  /** Returns who could not change an ACL again after setting it; null if the dashboard still could. */
+  /** Returns who would be locked out by setting this ACL; null if the dashboard could still change it afterwards. */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     const { clients } = this.#options;
     return lockOutOf(acl, { ...(await this.read()), digestIds: [...clients.digestIds, ...this.#digestIds] });
@@ -44,7 +44,7 @@ export class Identity {
     try {
       await trial.connect();
       await trial.addAuth(scheme, auth);
-      // Some servers refuse the session only after their answer. A successful read shows that it still works.
+      // Some servers reply to `addAuth` first and only then end the session, so verify it with a read.
       await trial.exists('/');
     } catch (error) {
       if (error instanceof ZooKeeperError && error.codeName === 'SESSIONEXPIRED') throw refuse('AUTHFAILED');

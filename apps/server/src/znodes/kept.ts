@@ -7,12 +7,12 @@ export interface KeptOptions<T> {
 
 interface Answer<T> {
   readonly value: Promise<T>;
-  /** Null while it is being read. */
+  /** When the read finished; null while it is in progress. */
   endedAtMs: number | null;
   keptMs: number;
 }
 
-/** An answer that is reused for a while. A read that fails is repeated at the next call. */
+/** Caches the result of a read for a while. A failed read is retried at the next call. */
 export class Kept<T> {
   readonly #options: KeptOptions<T>;
   #answer: Answer<T> | null = null;
@@ -26,7 +26,7 @@ export class Kept<T> {
   get(): Promise<T> {
     const nowMs = this.#options.nowMs();
     const { endedAtMs = 0, keptMs = -1, value } = this.#answer ?? {};
-    // A wall clock can be set back.
+    // Use the absolute difference, because a wall clock can be set back.
     const isFresh = endedAtMs === null || Math.abs(nowMs - endedAtMs) <= keptMs;
     return value !== undefined && isFresh ? value : this.#read(nowMs);
   }

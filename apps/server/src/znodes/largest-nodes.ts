@@ -42,7 +42,7 @@ export class LargestNodesList {
   }
 }
 
-/** Descends into the largest subtree found so far: a subtree is never larger than the one around it. */
+/** Finds the subtrees with most znodes by best-first search, which works because none is larger than its parent. */
 function largestSubtrees(counts: Pick<SubtreeCounts, 'of' | 'largestBelow'>): LargestNodes['subtrees'] {
   const found: { path: string; bytes: number; nodes: number }[] = [];
   const open: { readonly path: string; readonly size: SubtreeCount }[] = [];

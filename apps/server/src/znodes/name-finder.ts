@@ -5,12 +5,12 @@ import { inParallel } from './in-parallel.ts';
 import { Kept } from './kept.ts';
 import { below, nameOf } from './znode-path.ts';
 
-/** Matches that the replica collects before the best are chosen. */
+/** Maximum number of matches to collect from the replica before ranking them. */
 const HITS_MAX = 5_000;
-/** Without a replica, lists of children are read level by level, up to this many. */
+/** Maximum number of child lists to read in the breadth-first search that is used without a replica. */
 const READS_MAX = 5_000;
 const READS_IN_FLIGHT = 16;
-/** How long the names that were read serve further searches, ms. */
+/** How long the znode names are cached for further searches, ms. */
 const KEPT_MS = 30_000;
 
 interface Listing {
@@ -89,7 +89,7 @@ async function childrenOf(client: ZooKeeper, path: string): Promise<string[]> {
   }
 }
 
-/** Returns 0 for the whole name, 1 for its beginning, 2 for the beginning of a word in it, else 3. */
+/** Ranks a match: 0 if `text` is the whole name, 1 if it begins the name, 2 if it begins a word in it, else 3. */
 function fitOf(name: string, text: string): number {
   if (name === text) return 0;
   const at = name.indexOf(text);

@@ -10,7 +10,7 @@ export interface NodeKind {
   readonly ttlMs: number | null;
   /** False if a persistent node cannot be distinguished from a container or a TTL node. */
   readonly isKnown: boolean;
-  /** The stored owner, which marks containers and TTL nodes, or the owner that clients see. */
+  /** `ephemeralOwner` as the server stores it, encoding containers and TTL nodes; if unknown, as clients see it. */
   readonly owner: bigint;
 }
 
@@ -29,13 +29,13 @@ export function nodeKind(owner: bigint): NodeKind {
   return { kind: isOwned ? 'ephemeral' : 'persistent', ttlMs: null, isKnown: isOwned, owner };
 }
 
-/** Returns whether the owner of a znode is a session. For containers and TTL nodes it is a mark instead. */
+/** Whether an `ephemeralOwner` is a session id, and not the special value of a container or TTL node. */
 export function isSession(owner: bigint): boolean {
   const id = BigInt.asUintN(64, owner);
   return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
 }
 
-/** Returns kinds from a replica; without one, as clients see them. */
+/** Returns a function that looks up a znode's kind in the replica or, without one, derives it from the stat. */
 export function kindsOf(replica: ReplicaSource): KindSource {
   return async (path, { czxid, ephemeralOwner }) => {
     const told = nodeKind(ephemeralOwner);

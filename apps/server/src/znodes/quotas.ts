@@ -84,10 +84,7 @@ export class Quotas {
     return { ...(await this.read(path)), ...(this.#undo.has(undo.id) ? { undo } : {}) };
   }
 
-  /**
-   * Carries out an inverse.
-   * @throws NOT_UNDOABLE if the quota has changed since
-   */
+  /** Undoes a quota change by restoring the previous limits. @throws NOT_UNDOABLE if the quota has changed since */
   async undo({ path, limits, left }: QuotaInverse, author: Author): Promise<UndoOffer | undefined> {
     const now = await this.read(path);
     const own = now.at === path ? now.limits : null;
@@ -109,7 +106,7 @@ async function put(client: ZooKeeper, path: string, text: string): Promise<void>
     return;
   }
   await unlessThere(client.create(`${at}/${LIMITS}`, text));
-  // When this node is created, the members count the nodes below.
+  // Start with zeros: creating the stats node makes the servers count the subtree.
   await unlessThere(client.create(`${at}/${STATS}`, 'count=0,bytes=0'));
 }
 

@@ -14,10 +14,10 @@ export interface SampledNode {
   readonly childCount: number;
 }
 
-/** `unknown`: not permitted, too long, or the search has used up its reads. */
+/** Why a read has no result. `unknown`: no permission, too many children, or the read budget is used up. */
 export type Unread = 'absent' | 'unknown';
 
-/** Reads of a part of the tree, such as for recognising an application. */
+/** Read access to a part of the tree, for example to recognise an application. */
 export interface TreeSample {
   node(path: string): Promise<SampledNode | Unread>;
   /** Returns the names of the children, sorted. */
@@ -91,7 +91,7 @@ export class LimitedSample implements TreeSample {
     return this.#left >= 0;
   }
 
-  /** Returns null if the connection must be asked, which may know and read more than the replica. */
+  /** Tries a read on the replica. Null means: ask the ensemble, which may be newer or permit more. */
   #fromReplica<T>(read: (replica: Replica) => T): T | null {
     const replica = this.#replica();
     if (replica === null) return null;

@@ -19,7 +19,7 @@ import { statViewOf } from './stat-view.ts';
 import { LimitedSample } from './tree-sample.ts';
 import { below } from './znode-path.ts';
 
-/** Number of sorted lists kept for the next page, by path. */
+/** Maximum number of sorted child lists that are cached for paging. */
 const LISTS_MAX = 8;
 const STATS_IN_FLIGHT = 32;
 
@@ -35,7 +35,7 @@ export interface NodeRead {
   readonly made: NodeKind;
 }
 
-/** The parts of the observer that a reader needs. */
+/** The parts of `TreeObserver` that `ZnodeReader` needs. */
 export type ListingObserver = Pick<TreeObserver, 'watching' | 'list'>;
 
 /** Reads znodes for the page. ZooKeeper has neither paging nor sorting, so both are done here. */
@@ -95,10 +95,7 @@ export class ZnodeReader {
     });
   }
 
-  /**
-   * Returns the access to a node whose data may not be read.
-   * @throws NONODE
-   */
+  /** Returns the stat and ACL, as far as permitted, of a znode whose data may not be read. @throws NONODE */
   async access(path: string): Promise<AccessView> {
     const [stat, list] = await Promise.all([this.#statIfTold(path), this.#acl(path)]);
     if (stat === null) throw refuse('NONODE');
@@ -140,17 +137,17 @@ export class ZnodeReader {
       try {
         return await from(known);
       } catch (other) {
-        // The replica may not know this identity, or the node may be newer: then nothing is known.
+        // Prefer the original error to the replica's, because the replica may not know this identity or a newer node.
         throw other instanceof ZooKeeperError ? error : other;
       }
     }
   }
 
-  /** Returns null without a replica, or if it does not have everything that this connection has seen. */
+  /** Lists children from the replica; null if there is none, or if it is behind what this connection has seen. */
   async #fromReplica(path: string, wanted: ChildrenWanted): Promise<ChildrenPage | null> {
-    // Before server 3.6 only the observer's own listing creates the watches that report changes.
+    // Before ZooKeeper 3.6, children must be listed through `TreeObserver`, which sets the one-shot watches.
     if (this.#replica() === null || this.#observer.watching === 'one-shot') return null;
-    // The answer must contain what this connection has just written, and nothing that it may not read.
+    // Ask the ensemble first: the result must include this connection's latest writes and respect its permissions.
     const known = await this.#client().exists(path);
     const replica = this.#replica();
     if (known === null || replica === null) return null;
@@ -161,7 +158,7 @@ export class ZnodeReader {
         path,
         stat: statViewOf(stat),
         total,
-        // The replica cannot check digests, so the connection may read more: ask the ensemble.
+        // Ask the ensemble for stats that the replica withholds, because the replica cannot check digest logins.
         rows: await inParallel(rows, STATS_IN_FLIGHT, async (row) => {
           if (row.stat !== null) return { name: row.name, stat: statViewOf(row.stat) };
           const told = await this.#statIfTold(below(path, row.name));
@@ -172,7 +169,7 @@ export class ZnodeReader {
         readAtMs: this.#wallMs(),
       };
     } catch (error) {
-      // The answer of the ensemble counts, because the replica may know less about this identity.
+      // Fall back to the ensemble, because the replica may know less about this identity.
       if (error instanceof ZooKeeperError) return null;
       throw error;
     }
@@ -217,7 +214,7 @@ export class ZnodeReader {
     });
   }
 
-  /** Before server 3.6 only the observer's own listing creates the watches that report changes. */
+  /** Lists children through `TreeObserver`, which sets the one-shot watches needed before ZooKeeper 3.6. */
   async #watched(path: string, offset: number): Promise<ChildRow[]> {
     const listing = await this.#observer.list(path, { offset, limit: PAGE_ROWS });
     return listing.children.map(({ name, stat }) => ({
@@ -226,7 +223,7 @@ export class ZnodeReader {
     }));
   }
 
-  /** Later pages reuse the list of the first one while the node's children are unchanged. */
+  /** Returns the sorted child names. Later pages reuse the first page's list while the children are unchanged. */
   async #names(path: string, mayReuse: boolean): Promise<{ names: readonly string[]; stat: Stat }> {
     const client = this.#client();
     const kept = this.#lists.get(path);

@@ -40,8 +40,8 @@ export interface Done<T> {
 }
 
 /**
- * Writes for the page. Each write requires the state that its author saw, passes the guard, and has its
- * inverse stored.
+ * Writes znodes for the page. Each write requires the znode to be as its author saw it, passes the write guard, and
+ * stores an undo record.
  */
 export class ZnodeWriter {
   readonly #options: ZnodeWriterOptions;
@@ -66,8 +66,8 @@ export class ZnodeWriter {
       },
       write: () => client.create(body.path, data, options),
     } as const;
-    // Only plain nodes can be found again: the name of a sequential one is not known yet, and an ephemeral
-    // one is deleted with our session.
+    // Prepare an undo for a lost reply only for plain nodes: the name of a sequential one is not known yet, and an
+    // ephemeral one is deleted with our session.
     const isPlain = !body.kind.includes('sequential') && body.kind !== 'ephemeral';
     const back = isPlain ? unheardCreate(body.path, data, client.lastZxid) : null;
     const { writes, undo } = this.#options;
@@ -146,7 +146,7 @@ export class ZnodeWriter {
     return inverse === null ? { value: view } : this.#kept(view, seq, inverse);
   }
 
-  /** Carries out an inverse: a write like any other, with an inverse of its own. @throws NOT_UNDOABLE */
+  /** Undoes a write by applying its stored inverse, which can itself be undone. @throws NOT_UNDOABLE */
   async undo(step: NodeInverse, author: Author): Promise<UndoOffer | undefined> {
     const { path } = step;
     if (step.op === 'create') {

@@ -7,7 +7,7 @@ import { SHELL_LINES } from '../routes/shell-lines.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 import { startTeamPage, type TeamPage } from './team-page.ts';
 
-/** The table of docs/team.md. */
+/** The roles that have each right, as documented in docs/team.md. */
 const TABLE: Readonly<Record<Right, readonly Role[]>> = {
   view: ['viewer', 'editor', 'operator', 'admin'],
   export: ['editor', 'operator', 'admin'],
@@ -73,7 +73,7 @@ describe.each(cases)('$who, who is $role on $ensemble,', ({ who, ensemble, role 
   it('may use exactly the routes of the role', async () => {
     let checked = 0;
     for (const [url, operations] of Object.entries(paths)) {
-      // The front passes these to the server itself.
+      // Skip routes that belong to the server as a whole and not to one ensemble.
       if (!url.startsWith('/api/') || /^\/api\/(server\/|ticket$|leave$|stream$)/.test(url)) continue;
       for (const [method, operation] of Object.entries(operations)) {
         const right = operation['x-right'];

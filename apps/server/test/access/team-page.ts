@@ -9,13 +9,13 @@ import { stateOf } from '../../src/state/ensemble-state.ts';
 import { Asker } from '../asker.ts';
 import type { TestSettings } from './team.ts';
 
-/** A server with the declared ensembles, which all show the same member. */
+/** A server whose declared ensembles all connect to the same ZooKeeper member. */
 export interface TeamPage {
   readonly server: DashboardServer;
   readonly base: string;
   readonly member: string;
   readonly dataDir: string;
-  /** Returns a client for somebody, as if they had just signed in. */
+  /** Returns a client that is signed in as `principal`. */
   as(principal: Principal): Asker;
   close(): Promise<void>;
 }
@@ -48,7 +48,7 @@ export async function startTeamPage(team: TestSettings): Promise<TeamPage> {
   await server.listen(0);
   const base = `http://127.0.0.1:${server.port}`;
   const { secrets } = server.shared;
-  // One test calls every route, and that for signing out is among them.
+  // Disable sign-out, because one test calls every route and would end its own session.
   Object.assign(secrets, { end: () => undefined });
   const as = (principal: Principal): Asker => {
     const { secret } = secrets.open({ principal, how: 'password', visitor: 'program' });

@@ -2,7 +2,7 @@ import type { DeclaredAccess, DeclaredEnsemble, DeclaredTeam } from '@vivarium/h
 import type { Person, Principal } from '../../src/auth/may.ts';
 import type { TeamSettings } from '../../src/team-settings.ts';
 
-/** Returns an ensemble as a configuration file with only its name and address declares it. */
+/** Returns an ensemble declaration with a name, an address and otherwise defaults; `more` overrides them. */
 export function declared(name: string, more: Partial<DeclaredEnsemble> = {}): DeclaredEnsemble {
   return {
     name,
@@ -18,7 +18,7 @@ export function declared(name: string, more: Partial<DeclaredEnsemble> = {}): De
   };
 }
 
-/** Returns a line of `access:`; `line` is its number. */
+/** Returns a rule of `access:`, without its line number. */
 export function line(
   role: DeclaredAccess['role'],
   to: readonly string[],
@@ -28,7 +28,7 @@ export function line(
   return { role, to, on, below };
 }
 
-/** A configuration that a test can change, as reading the file again does. */
+/** A configuration that a test can change, to simulate a reload of the file. */
 export class TestSettings implements TeamSettings {
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   #team: DeclaredTeam;
@@ -57,7 +57,7 @@ export class TestSettings implements TeamSettings {
     this.#listeners.push(listener);
   };
 
-  /** Replaces the lines of `access:`. */
+  /** Replaces the rules of `access:`. */
   grant(access: readonly Omit<DeclaredAccess, 'line'>[]): void {
     this.change({ access: numbered(access) });
   }
@@ -71,7 +71,7 @@ export class TestSettings implements TeamSettings {
 const numbered = (access: readonly Omit<DeclaredAccess, 'line'>[]): DeclaredAccess[] =>
   access.map((each, at) => ({ ...each, line: at + 1 }));
 
-/** Returns somebody who signed in, with no rights but those of the file. */
+/** Returns a signed-in user who has only the rights that the access rules grant. */
 export function signedIn(id: string, ...groups: string[]): Principal & { readonly person: Person } {
   const name = id.slice(id.indexOf(':') + 1);
   return { who: name, rights: [], person: { id, name, groups } };

@@ -9,7 +9,7 @@ it('finds sessions and addresses in lines of the audit logs of ZooKeeper 3.6 to 
     '2026-12-23 20:46:53,797 INFO audit.Slf4jAuditLogger: session=0x1000181362b0000\tuser=127.0.0.1\tip=127.0.0.1\toperation=create\tznode=/b\tznode_type=persistent\tresult=success',
     '2026-12-23 20:46:55,037 ERROR audit.Log4jAuditLogger: session=0x1000181362b0001\tuser=bob,10.0.0.7\tip=10.0.0.7\toperation=setData\tznode=/ip=1.1.1.1\tresult=failure',
     'session=0xf\tuser=0:0:0:0:0:0:0:1\tip=0:0:0:0:0:0:0:1\toperation=delete\tznode=/session=0x5\tresult=success',
-    // A JSON layout.
+    // The same kind of record, logged with a JSON layout.
     String.raw`{"log.level":"INFO","message":"session=0xa\tuser=x\tip=10.0.0.8\toperation=delete\tznode=/b"}`,
     '',
   ].join('\n');

@@ -13,7 +13,7 @@ export interface Received {
 export class Receiver {
   readonly received: Received[] = [];
   readonly url: string;
-  /** Status of the next answers; null does not answer. */
+  /** HTTP status of the next responses; null leaves requests unanswered. */
   status: number | null = 200;
   readonly #server: Server;
   #wake: () => void = () => undefined;
@@ -42,7 +42,7 @@ export class Receiver {
     return new Receiver(server);
   }
 
-  /** Resolves with the message of this number, counted from 0. */
+  /** Resolves with the message at index `at` once it has arrived. */
   async message(at: number): Promise<Received> {
     while (this.received.length <= at)
       await new Promise<void>((resolve) => {

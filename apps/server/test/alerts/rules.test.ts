@@ -12,7 +12,7 @@ const DAY = 24 * HOUR;
 const START = Date.UTC(2026, 11, 23);
 
 interface Moment extends Partial<Omit<Facts, 'members' | 'nowMs'>> {
-  /** State of the second member; the others are well. */
+  /** State of the second member; the others are healthy. */
   readonly second?: Partial<MemberFacts>;
   /** Figures that the second member reports every ten seconds. */
   readonly figures?: MemberSample['values'];
@@ -53,7 +53,7 @@ function run(lastsMs: number, at: (ms: number) => Moment, book = new AlertBook(D
   return told;
 }
 
-/** Returns a moment's facts between two times, and others outside. */
+/** Returns a function of time that yields `inside` from `fromMs` until `toMs`, and `outside` otherwise. */
 const during =
   (fromMs: number, toMs: number, inside: Moment, outside: Moment = {}) =>
   (ms: number) =>

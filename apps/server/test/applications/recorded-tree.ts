@@ -10,7 +10,7 @@ interface RecordedNode {
   readonly session?: string;
 }
 
-/** A tree from a file that maps paths to nodes. Nodes above them exist without data. */
+/** A tree from a file that maps paths to nodes. Ancestors that the file omits exist without data. */
 export class RecordedTree implements TreeSample {
   readonly #nodes = new Map<string, RecordedNode>();
   readonly #children = new Map<string, Set<string>>();

@@ -68,7 +68,7 @@ describe('audit log on a full disk', () => {
     });
     await expect(log.begin([entry('/refused')])).rejects.toMatchObject(code('DISK_FULL'));
     await expect(log.begin([entry('/refused')])).rejects.toMatchObject(code('DISK_FULL'));
-    // The outcome of a write in progress must be kept.
+    // Even on a full disk, the outcome of a write that has already begun must not be lost.
     await log.end([[1, 'late']]);
     vi.restoreAllMocks();
     expect(await log.begin([entry('/after')])).toBe(4);

@@ -25,7 +25,7 @@ const write = (znode: string, job?: string): WriteEntry => ({
   ...(job === undefined ? {} : { job }),
 });
 
-/** Creates an `audit.jsonl` of the released version, a month in which a job writes a lot, and the month after it. */
+/** Writes an audit log in three parts: records in the released format, a month with a large job, the next month. */
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
   path = join(dir, 'audit.jsonl');

@@ -27,7 +27,7 @@ it('changes the members for those who may, and observes only those that are left
   const view = (await page.get('/api/ensemble/members')).json<MembersView>();
   const version = /^version=(.+)$/m.exec(view.config)?.[1];
   expect(view.observed.map(({ server }) => server).sort()).toEqual([1, 2, 3]);
-  // A leader that leaves would end the request with its connection.
+  // Remove a follower: removing the leader would close the connection before the reply arrives.
   await page.until(() => page.ensemble?.members.at(0)?.id === 1);
   const leaving = page.ensemble?.standing.leader === 3 ? '2' : '3';
   const change = async (more: object) => {

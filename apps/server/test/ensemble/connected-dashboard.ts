@@ -5,9 +5,9 @@ import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { type Dashboard, startDashboard } from '../../src/index.ts';
 import { PageClient } from '../page-client.ts';
 
-/** A dashboard that is connected to an ensemble like those of users, and its page. */
+/** A dashboard that connects to a separately started ensemble, as with `--connect`, and a client for its page. */
 export class ConnectedDashboard {
-  /** The connect string. It lists the servers in reverse order, so that positions are no server ids. */
+  /** The connect string. It lists the servers in reverse order, to catch code that uses a position as a server id. */
   readonly connect: string;
   readonly page: PageClient;
   /** Folder of the dashboard. */
@@ -31,7 +31,7 @@ export class ConnectedDashboard {
     this.page = page;
   }
 
-  /** Starts members with these keys of zoo.cfg. */
+  /** Starts the members with these zoo.cfg settings, and a dashboard connected to them. */
   static async start(
     voters: number,
     settings: Readonly<Record<string, string>> = {},

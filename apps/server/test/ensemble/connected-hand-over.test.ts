@@ -10,7 +10,7 @@ let ensemble: ConnectedDashboard;
 let page: PageClient;
 
 beforeAll(async () => {
-  // Everybody may change the members, and so the leader.
+  // skipACL lets any client send `reconfig`, which is also how a hand-over is requested.
   ensemble = await ConnectedDashboard.start(3, { skipACL: 'yes' });
   page = ensemble.page;
 });

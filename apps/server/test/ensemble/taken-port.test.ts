@@ -59,7 +59,7 @@ function answerAt(port: number): Promise<void> {
 }
 
 it('writes nothing to another ZooKeeper on the port of a killed member, and shows none of its data', async () => {
-  // Clients besides the dashboard's own session: the canary and the demo.
+  // Enable the canary. It and the demo are clients besides the dashboard's own session that the test must cover.
   expect((await page.post('/api/ensemble/canary', { enabled: true })).status).toBe(200);
   await page.until(() => page.ensemble?.standing.canary?.lastAckAtMs !== null);
   const port = Number(dashboard.member.split(':')[1]);
@@ -69,7 +69,7 @@ it('writes nothing to another ZooKeeper on the port of a killed member, and show
   const client = new ZooKeeper(`127.0.0.1:${stranger.clientPort}`);
   await client.connect();
   expect((await client.getChildren('/')).children).toEqual(['zookeeper']);
-  // Each new session is a transaction, and this client's must be the first.
+  // Opening a session is a transaction, so a zxid of at most 1 shows that no other client opened one.
   expect(client.lastZxid).toBeLessThanOrEqual(1);
   await client.close();
   expect((await page.get('/api/tree/node?path=/')).status).toBe(503);

@@ -60,7 +60,7 @@ async function grow(top: string): Promise<void> {
 
 const node = async (path: string) =>
   (await asker.get(`/api/tree/node?path=${encodeURIComponent(path)}`)).json<NodeView>();
-/** Returns the `ephemeralOwner` of the three nodes below, which encodes their kind. */
+/** Returns the `ephemeralOwner` of the three children of `top`, which encodes their kind. */
 const owners = async (top: string) =>
   Promise.all(
     ['plain', 'box', 'brief'].map(async (name) => (await node(`${top}/${name}`)).stat.ephemeralOwner),

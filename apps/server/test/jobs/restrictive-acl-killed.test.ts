@@ -32,7 +32,7 @@ async function begin(): Promise<Asker> {
   return running.asker;
 }
 
-/** Expects the ACL of an unfinished node: as wanted, plus full rights for the dashboard that will finish it. */
+/** Expects the ACL that an unfinished job leaves: the target ACL, plus full rights for the dashboard. */
 async function expectOnlyMarked(path: string): Promise<void> {
   const { acl } = await other.getACL(path);
   expect(acl).toEqual([

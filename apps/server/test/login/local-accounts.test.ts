@@ -8,7 +8,7 @@ import { startTeamServer, type TeamServer } from '../team.ts';
 
 const PASSWORD = 'correct horse battery';
 let page: TeamServer;
-/** The same file as the server's, as `vivarium account` opens it. */
+/** The server's accounts file, opened separately as `vivarium account` does. */
 let accounts: Accounts;
 
 beforeAll(async () => {

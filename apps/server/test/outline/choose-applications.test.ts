@@ -3,7 +3,7 @@ import { divide, partsOf } from '../../src/outline/choose-applications.ts';
 import type { PartSize, TreeSource } from '../../src/outline/tree-source.ts';
 import { parentOf } from '../../src/znodes/znode-path.ts';
 
-/** A tree of leaves: the number of leaves below each path. Paths with a star have ephemeral leaves. */
+/** Creates a tree with the given number of leaves below each path. A `*` in a path makes its leaves ephemeral. */
 function treeOf(leaves: Readonly<Record<string, number>>): TreeSource {
   const nodes = new Map([['/', false]]);
   for (const [key, count] of Object.entries(leaves)) {

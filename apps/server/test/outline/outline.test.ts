@@ -22,7 +22,7 @@ afterAll(async () => {
   await dashboard.close();
 });
 
-/** Waits for an outline. */
+/** Waits until the stream sends an outline of the tree for which `isWanted` returns true. */
 async function outline(isWanted: (outline: OutlineView) => boolean): Promise<OutlineView> {
   const fits = (change: Change) => change.kind === 'outline' && isWanted(change.outline);
   const change = await page.change(fits);

@@ -13,7 +13,7 @@ it('counts the writes of the last minute for each node above them', () => {
     writtenAtMs: 30_000,
   });
   expect(pace.of('/app', 30_000)?.pace.slice(-4)).toEqual([1, 1, 1, 2]);
-  // After a minute only the newer half is left, and after another one nothing.
+  // At 75 s only the newer writes are still in the one-minute window; at 150 s none are.
   expect(pace.of('/app/queue', 75_000)).toMatchObject({ created: 4, deleted: 1 });
   expect(pace.of('/app/queue', 150_000)).toMatchObject({ created: 0, deleted: 0 });
   expect(pace.of('/elsewhere', 0)).toBeNull();

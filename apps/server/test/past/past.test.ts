@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 const get = async <T>(path: string): Promise<T> => (await asker.get(path)).json<T>();
-/** Returns the newest transaction, after which the next writes happen. */
+/** Returns the newest zxid, in hexadecimal. */
 async function now(): Promise<string> {
   await other.sync('/');
   return `0x${other.lastZxid.toString(16)}`;

@@ -48,7 +48,7 @@ class Garden implements PlantSoil {
   }
 }
 
-/** A page that shows the plant. */
+/** A fake page that subscribes to the drawing of the znode tree (the "plant"). */
 class Onlooker {
   readonly hub: Hub;
   seq = 0;

@@ -3,7 +3,7 @@ import { BesideFacts } from '../../src/series/beside-facts.ts';
 
 type Ports = ConstructorParameters<typeof BesideFacts>[0];
 
-/** An ensemble with four connections from two hosts, and a replica if it is tapped. */
+/** Creates `BesideFacts` for a fake ensemble with four connections from two hosts, and a replica if `isTapped`. */
 function factsOf(thread: 'running' | null, isTapped: boolean) {
   let asked = 0;
   let nowMs = 0;
@@ -28,7 +28,7 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
   } as unknown as Ports;
   const facts = new BesideFacts(ports, () => nowMs);
   return {
-    /** Returns the facts after what is read in the background has arrived. */
+    /** Advances the clock by `afterMs` and returns the member's facts once the background reads have finished. */
     async of(member: number, leads: boolean, afterMs = 0) {
       nowMs += afterMs;
       facts.of(member, leads);

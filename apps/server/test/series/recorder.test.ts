@@ -12,7 +12,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 const START_MS = Date.UTC(2026, 0, 1);
 const ZK = [{ id: 1, name: 'zk-1' }];
-/** Promised size of a member's file. */
+/** Size that a member's metrics file must never exceed, bytes. */
 const FILE_MAX = 7_000_000;
 const AT_ONCE = 200;
 
@@ -37,7 +37,7 @@ afterEach(async () => {
   await rm(root, { recursive: true });
 });
 
-/** Writes samples until `toMs`, with a value that follows from the time. */
+/** Writes samples until `toMs`, with values derived from their time. */
 async function record(toMs: number, everyMs: number): Promise<void> {
   while (nowMs < toMs) {
     const writes: Promise<void>[] = [];
@@ -49,7 +49,7 @@ async function record(toMs: number, everyMs: number): Promise<void> {
   }
 }
 
-/** Rises by one every ten seconds. */
+/** Returns the sample value for a time; it rises by one every ten seconds. */
 const valueAt = (ms: number): number => (ms - START_MS) / 10_000;
 
 function heapUsed(): number {
@@ -75,7 +75,7 @@ describe('Recorder', () => {
 
     const day = await recorder.page(ZK, { from: nowMs - DAY_MS, to: nowMs - 1 });
     expect([day.stepMs, day.count]).toEqual([300_000, 288]);
-    // Thirty samples are in each step: the average is in their middle, the peak is the last.
+    // Each step covers 30 rising samples, so the average is their midpoint and the peak is the last one.
     const first = valueAt(day.fromMs) + SERIES.indexOf('znodes');
     expect(day.members[0]?.averages.znodes?.[0]).toBe(first + 14.5);
     expect(day.members[0]?.peaks.znodes?.[0]).toBe(first + 29);
@@ -83,7 +83,7 @@ describe('Recorder', () => {
 
     const all = await recorder.page(ZK, { from: nowMs - 89 * DAY_MS, to: nowMs - 1 });
     expect(all.members[0]?.averages.outstanding).not.toContain(null);
-    // The first day was overwritten by the last one.
+    // The ring buffer has wrapped around, so the last day has overwritten the first.
     const old = await recorder.page(ZK, { from: START_MS, to: START_MS + DAY_MS - 1 });
     expect(old.members[0]?.averages).toEqual({});
   });

@@ -25,7 +25,7 @@ const status = (zxid: number, facts: Partial<MemberStatus> = {}): MemberStatus =
   ...facts,
 });
 
-/** An ensemble whose members answer what the test says, and the samples that follow. */
+/** Runs a `Sampler` on a fake ensemble whose replies the test sets, and keeps the resulting samples. */
 class Rig {
   readonly clock = new SteppedClock();
   samples: readonly MemberSample[] = [];
@@ -103,7 +103,7 @@ describe('Sampler', () => {
       outstanding: 1,
       znodes: 50,
     });
-    // No requests have no average.
+    // An interval without requests has no average latency.
     rig.answers(1, status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
     rig.clock.pass(10_000);
     expect(rig.valuesOf(1)).toMatchObject({ writesPerSecond: 0 });

@@ -1,6 +1,6 @@
 import type { SampleClock } from '../../src/series/sampler.ts';
 
-/** A clock that advances only when the test says so. Its wall clock starts at a full ten seconds. */
+/** A clock that only the test advances. Its wall clock starts at a multiple of ten seconds. */
 export class SteppedClock implements SampleClock {
   #nowMs = 0;
   readonly #wallAtStartMs: number;

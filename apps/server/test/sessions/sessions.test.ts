@@ -71,7 +71,7 @@ describe('sessions', () => {
     expect(blast.vanishing[0]?.path).toBe('/locks/held');
     expect(blast.vanishing[0]?.watchedBy).toContain(watching);
     expect(blast.told).toContain(watching);
-    // For this member, only four-letter commands are available.
+    // This member's watches are known only from `wchc`, so the result must warn that recursive ones may be missed.
     expect(blast.blind).toMatchObject([
       { member: 1, word: 'wchc', cause: expect.stringContaining('recursive') },
     ]);

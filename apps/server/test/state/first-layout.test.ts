@@ -31,7 +31,10 @@ async function move(): Promise<KnownEnsembles> {
 
 const namesIn = async (path: string) => (await readdir(join(dataDir, path))).sort();
 
-/** Writes the files of version 1 after work on an embedded ensemble and on the same servers in two orders. */
+/**
+ * Writes a data folder in layout version 1, with records of an embedded ensemble and of an external one whose servers
+ * were listed in two different orders.
+ */
 async function writeFirstLayout(): Promise<void> {
   const records = [
     { seq: 1, kind: 'write', connection: EMBEDDED },

@@ -83,7 +83,7 @@ describe('second dashboard on a data folder', () => {
 
 describe('lock of a data folder', () => {
   const file = (): string => join(dataDir, LOCK_FILE);
-  /** Nobody touches the files of these tests, so a short look is enough. */
+  /** Time after which an untouched lock file counts as stale, ms. Short, because no process refreshes these files. */
   const SILENT_MS = 200;
 
   /** Leaves a lock file like that of this process, with some fields changed, but held by nobody. */

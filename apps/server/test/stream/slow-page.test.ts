@@ -57,8 +57,7 @@ class Page {
     page.say({ type: 'hello', ticket: '' });
     page.say({ type: 'look', open: ['/'], focus: null });
     await page.until(() => page.messages.length > 0);
-    // A second hello would be refused. The page is signed in, so wait until the server has processed the `look`
-    // message.
+    // The first message only shows that the page is signed in. Also wait until the server has processed `look`.
     while (!hub.isSeen('/any')) {
       hub.looked();
       await new Promise((resolve) => setTimeout(resolve, 5));

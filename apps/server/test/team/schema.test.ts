@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 type Json = { [key: string]: unknown };
 
 const SECRET = { file: 'secret' };
-/** A file with every mapping that exists. */
+/** A configuration that contains every YAML mapping of the schema. */
 const WHOLE: Json = {
   version: 1,
   server: {
@@ -45,14 +45,14 @@ const WHOLE: Json = {
 
 const isValid = (content: unknown): boolean => fits(TEAM_SCHEMA as unknown as TSchema, content);
 
-/** Reads a file; JSON is YAML. */
+/** Writes `content` as JSON, which is valid YAML, and reads it as a configuration file. */
 function read(content: Json): Promise<unknown> {
   const file = join(folder, 'vivarium.yaml');
   writeFileSync(file, JSON.stringify(content));
   return readTeamFile(file);
 }
 
-/** Returns the keys that lead to each mapping. */
+/** Returns the key path of each mapping in `value`. */
 function mappingsIn(value: unknown, path: readonly string[] = []): (readonly string[])[] {
   if (typeof value !== 'object' || value === null) return [];
   const inside = Object.entries(value).flatMap(([key, each]) => mappingsIn(each, [...path, key]));

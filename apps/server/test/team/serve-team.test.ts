@@ -48,7 +48,7 @@ afterAll(async () => {
   await rm(folder, { recursive: true, maxRetries: 5 });
 });
 
-/** Writes the configuration file. `more` are keys of each ensemble. */
+/** Writes the configuration file. `more` is extra YAML to append to each ensemble's entry. */
 async function declare(names: readonly string[], more = ''): Promise<void> {
   const entries = names.map(
     (name) => `  - { name: ${name}, connect: "127.0.0.1:${member.clientPort}"${more} }`,

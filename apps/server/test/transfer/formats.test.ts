@@ -15,7 +15,7 @@ afterAll(() => rm(dir, { recursive: true }));
 interface Read extends UploadHead {
   /** `path = data` in the order of creation; only `path` if the file contains no data for the node. */
   readonly lines: readonly string[];
-  /** `code line about` for each node that was left out. */
+  /** One string per skipped node: the error code, the line number and what the error is about. */
   readonly failures: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Kept } from '../../src/znodes/kept.ts';
 
-/** Counts reads, each of which takes a while of a clock that only the test moves. */
+/** Creates a `Kept` cache on a fake clock. Each read is counted and advances the clock by `tookMs`. */
 function counted(keptMs: number | ((tookMs: number) => number), tookMs = 0) {
   const clock = { nowMs: 1_000_000, reads: 0, fails: false };
   const read = async () => {

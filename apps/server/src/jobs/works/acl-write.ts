@@ -34,7 +34,7 @@ export function aclWrite(before: AclBefore, wanted: readonly AclView[]): JobWrit
   };
 }
 
-/** Returns the inverse; null if the previous ACL is not completely readable. `version` is the one after the write. */
+/** Returns the write that restores the old ACL; null if that is not fully readable. `version` is the new aversion. */
 export function aclInverse({ path, stat, acl }: AclBefore, version: number): Inverse | null {
   if (acl === null || isMasked(acl)) return null;
   return { op: 'setACL', path, acl: [...acl], version, czxid: hex64(stat.czxid) };

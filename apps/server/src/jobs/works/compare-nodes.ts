@@ -8,7 +8,7 @@ import type { Job } from '../job.ts';
 import { hasMark, withoutMark } from '../unfinished-mark.ts';
 import type { Tools } from './tools.ts';
 
-/** Effect of writing a wanted node. */
+/** What importing or restoring a node would do to the current tree. */
 export type Difference = 'create' | 'change' | 'same' | 'conflict' | 'skipped';
 
 /** An existing node. */
@@ -22,7 +22,7 @@ export interface Found {
   readonly isUnfinished: boolean;
 }
 
-/** A wanted node beside the existing one. */
+/** A node to import or restore, compared with the node that is currently at its path. */
 export interface Compared {
   readonly path: string;
   readonly node: UploadNode;
@@ -44,7 +44,7 @@ export async function compareWithNow(
   return compare(path, node, now, isExact);
 }
 
-/** Whether the node is counted and listed. A parent that is not in the file counts only if it is missing. */
+/** Whether to report the node in the job's results. A parent that the file only implies is reported only if missing. */
 export function isNews({ node, difference }: Compared): boolean {
   return !node.isImplied || difference !== 'same';
 }

@@ -35,7 +35,7 @@ export async function moveTree(job: Job, tools: Tools): Promise<void> {
   job.names('copied', 'same', 'skipped', 'deleted', 'gone', 'failed');
   const isMoved = async () => (await tools.client().exists(job.spec.path)) === null;
   if (tools.undo.has(job.id) && (await job.patiently(isMoved))) {
-    // An earlier run was killed between its last write and its end.
+    // The source is gone: an earlier run finished the move, but was killed before it was marked as done.
     job.offer(await tools.undo.offerOf(job.id));
     return;
   }

@@ -41,7 +41,7 @@ export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   job.digest(digest.digest('hex'));
 }
 
-/** Returns a digest of a subtree, which changes with every write to it; the same text while there is none. */
+/** Returns a digest that changes with every write to the subtree; an empty string if the subtree does not exist. */
 export async function digestOfTree(job: Job, sources: Sources, path: string): Promise<string> {
   const digest = createHash('sha256');
   try {
@@ -83,7 +83,7 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
   }
 }
 
-/** Deletes nodes in the given order, and stores what would create each one again. */
+/** Deletes nodes in the given order, and stores an undo step that recreates each one. */
 export async function deleteAll(
   job: Job,
   tools: Tools,
@@ -124,8 +124,8 @@ export async function deleteAll(
 }
 
 /**
- * Returns what would create the node again; null if that is impossible: an ephemeral node, or an unreadable
- * ACL or data.
+ * Returns the undo step that recreates a deleted node; null for an ephemeral node, or if its ACL or data are
+ * unreadable.
  */
 export function inverseOf({ path, made, data, acl }: Walked): Inverse | null {
   const { kind, ttlMs } = made;

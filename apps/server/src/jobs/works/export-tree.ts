@@ -90,7 +90,7 @@ function textLineOf({ path, data, acl, stat, made }: Walked, tools: Tools): Text
   };
 }
 
-/** Returns a line of version 1; null if the node could not be read. */
+/** Converts a node to a line of the export format, version 1; null if the node could not be read. */
 function lineOf({ path, data, acl, stat, made }: Walked, tools: Tools): ExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
@@ -107,7 +107,7 @@ function lineOf({ path, data, acl, stat, made }: Walked, tools: Tools): Exported
   };
 }
 
-/** Returns the alias of a session, because the file may be read later by people without rights. */
+/** Returns an ephemeral node's owner as an alias, not the session id, because anybody may read the export later. */
 function ownerOf(stat: Stat, kind: NodeKind['kind'], { aliasOf }: Tools): { ephemeralOwner?: string } {
   return kind === 'ephemeral' ? { ephemeralOwner: aliasOf(stat.ephemeralOwner) } : {};
 }

@@ -22,7 +22,7 @@ export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');
   const past = await tools.past.at(Number(at));
   if (past === null) throw refuse('PAST_NOT_KEPT');
-  // An earlier run of this job has changed the nodes itself.
+  // Skip the digest check on resume, because the earlier run has itself changed the nodes.
   if (!tools.undo.has(job.id)) {
     const now = await upToDate(job, tools, '/');
     if (now === null) throw refuse('CONNECTIONLOSS');

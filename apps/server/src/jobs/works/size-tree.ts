@@ -27,7 +27,7 @@ export async function sizeTree(job: Job, tools: Tools): Promise<void> {
     job.advance(chunk.length);
   }
   job.expect(own.length);
-  // Children follow their parents in the list. From its end, each sum is complete before it is added to the parent's.
+  // Sum subtree sizes in reverse order: children follow their parents, so each sum is complete before it is used.
   const sums = new Map<string, { bytes: number; nodes: number }>();
   for (const { path, bytes } of own) sums.set(path, { bytes, nodes: 1 });
   for (const { path } of own.toReversed()) {

@@ -23,7 +23,7 @@ export interface Tools {
   readonly uploads: Uploads;
   /** Earlier states of the tree. */
   readonly past: PastTrees;
-  /** Marks unfinished nodes. */
+  /** The temporary ACL entry for nodes whose children a job has yet to create. */
   readonly unfinished: UnfinishedMark;
   readonly connection: string;
   readonly wallMs: () => number;

@@ -15,18 +15,18 @@ import type { Tools } from './tools.ts';
 
 const IN_FLIGHT = 32;
 
-/** A step that changes or deletes an existing node. */
+/** An undo step that changes or deletes an existing node. */
 type Written = Exclude<NodeInverse, { op: 'create' }>;
 
-/** A write that undoes a step, and the inverse of that write, given its result. */
+/** The write that carries out an undo step, and a function that builds that write's own inverse from its result. */
 interface Taking {
   readonly planned: JobWrite<unknown>;
   readonly undone: (value: unknown) => Inverse | null;
 }
 
 /**
- * Undoes the writes of another job, the last one first. Each step requires the state after its write. Failed steps are
- * stored, so that the undo can be tried again.
+ * Undoes the writes of another job in reverse order. A step applies only if the znode is still as that job left it.
+ * Failed steps are stored, so that the undo can be retried.
  */
 export async function undoAll(job: Job, tools: Tools): Promise<void> {
   const { id } = job.spec.body as UndoBody;
@@ -39,7 +39,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);
   try {
-    // The job may have been killed before it finished its nodes.
+    // Get access to nodes that still have a temporary ACL, in case the original job was killed midway.
     await maker.identify();
     const sources = { ...tools, client: maker.client };
     const left = new Set<NodeInverse>();
@@ -49,7 +49,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
       for (const step of await takeBack(job, sources, ledger, batch)) left.add(step);
       job.advance(batch.length);
     }
-    // Leave nodes with missing children unfinished: their final ACL might forbid the next attempt to create these.
+    // Keep the temporary ACL on nodes with missing children: the final ACL might stop a retry from creating them.
     const unfinished = new Set(
       [...left].flatMap(({ op, path }) => (op === 'create' ? (parentOf(path) ?? []) : [])),
     );

@@ -50,7 +50,7 @@ interface Over {
   readonly after?: (stat: Stat) => void;
 }
 
-/** Writes over existing nodes that differ, if that is wanted. Others are listed as kept. */
+/** Overwrites existing nodes that differ, if `isWanted`. Differing nodes that are not written are reported as kept. */
 export async function writeOver(
   job: Job,
   tools: Tools,
