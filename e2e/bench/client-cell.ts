@@ -52,14 +52,14 @@ const CELLS: readonly ClientCell[] = [
 type Measured = Readonly<Record<ClientName, number[]>>;
 
 /**
- * Measures our client and those of the registry, and prints the table. Returns false unless ours is faster in each
- * cell.
+ * Measures our client and the ZooKeeper clients from npm, and prints the table. Returns false unless ours is faster in
+ * each cell.
  */
 export async function measureClients(timing: Timing, wanted: (name: string) => boolean): Promise<boolean> {
   console.error('installing the other clients');
   const { folder, names, missing } = await installClients();
   const clients = CLIENTS.filter((name) => name === 'vivarium' || names.includes(name));
-  // Keep the disk out of it: only the clients are measured.
+  // Disable fsync, so that the disk does not affect the comparison of the clients.
   const server = await startServer({ kind: 'vivarium', config: { forceSync: 'no' } });
   await prepare(server);
   const table: string[] = [
@@ -107,7 +107,7 @@ async function prepare(server: RunningServer): Promise<void> {
   await client.close();
 }
 
-/** Returns how many times better ours is than the best of the others. */
+/** Returns how many times better our client's result is than that of the best other client. */
 function leadOf(cell: ClientCell, clients: readonly ClientName[], measured: Measured): number | null {
   const others = clients
     .filter((name) => name !== 'vivarium')

@@ -9,7 +9,7 @@ const PINNED: Readonly<Record<OtherName, string>> = {
   'node-zookeeper-client': '1.1.3',
 };
 const INSTALL_TIMEOUT_MS = 300_000;
-/** Long, because the native client compiles ZooKeeper's C library. */
+/** Timeout for building the native client. It is long because the build compiles ZooKeeper's C library. */
 const BUILD_TIMEOUT_MS = 900_000;
 
 export interface InstalledClients {

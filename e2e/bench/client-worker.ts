@@ -4,22 +4,22 @@ import { type ClientName, driverOf } from './client-drivers.ts';
 
 export interface ClientJob {
   readonly client: ClientName;
-  /** Folder in which the clients of the registry are installed. */
+  /** Folder in which the ZooKeeper clients from npm are installed. */
   readonly folder: string;
   readonly port: number;
   /** Path of an existing node. */
   readonly path: string;
   readonly cell: 'get' | 'set' | 'memory';
-  /** Requests in flight at any time; in a memory cell, requests outstanding at once. */
+  /** Number of requests kept in flight; when measuring memory, the number sent before the first measurement. */
   readonly requests: number;
-  /** Memory cells only: requests added after the first measurement. */
+  /** Only when measuring memory: number of requests added after the first measurement. */
   readonly further: number;
   readonly warmUpMs: number;
   readonly durationMs: number;
 }
 
 export type ClientMessage =
-  /** Sent when the client is connected; a memory cell starts once the parent has paused the server. */
+  /** Sent when the client is connected. A memory measurement starts only after the parent pauses the server. */
   | { readonly type: 'connected' }
   | { readonly type: 'measured'; readonly value: number }
   | { readonly type: 'failed'; readonly reason: string };
@@ -39,7 +39,7 @@ function afterMs(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Measures replies per second of one connection whose window is always full. */
+/** Measures replies per second on one connection that always has `job.requests` requests in flight. */
 async function measureSpeed(job: ClientJob): Promise<number> {
   let replies = 0;
   const driver = driverOf(job.client, job.folder, (error) => {

@@ -56,7 +56,7 @@ class Generator {
   }
 }
 
-/** The processes that generate load. Each cell decides how many of them it uses. */
+/** Pool of load generator processes. Each benchmark row decides how many of them it uses. */
 export class Generators {
   readonly #all: Generator[];
 
@@ -81,7 +81,7 @@ export class Generators {
     return sum(await Promise.all(done));
   }
 
-  /** Like `run`, for jobs that report when they are armed; then calls `armed`. */
+  /** Runs the job on every generator and adds up the results. Calls `armed` once all have set their watches. */
   async runArmed(job: Job, armed: () => Promise<void>): Promise<LoadResult> {
     const ready = this.#all.map((generator) => generator.heard('armed'));
     const done = this.#all.map((generator) => generator.heard('done'));

@@ -13,7 +13,7 @@ export interface Timing {
   readonly durationMs: number;
 }
 
-/** Creates the znodes that the load cells use. */
+/** Creates the znodes that the load benchmarks read and write. */
 export async function prepareKeys(subject: Subject): Promise<void> {
   const connection = await LoadConnection.open(subject.ports[0] as number, 1);
   await connection.ask(createFrame(KEY_PARENT, null));
@@ -25,7 +25,7 @@ export async function prepareKeys(subject: Subject): Promise<void> {
   connection.destroy();
 }
 
-/** Distributes a cell's connections evenly over the generators. */
+/** Distributes the connections of one benchmark row evenly over the load generators. */
 function jobsOf(
   cell: LoadCell,
   ports: readonly number[],

@@ -4,7 +4,7 @@ import type { Figures } from './figures.ts';
 
 const MEMBERS = 5;
 const MINUTES = 10;
-/** A run with fewer client operations does not show what the checkers cost. */
+/** Minimum number of client operations in a run; with fewer, the run does not show what the checkers cost. */
 const OPERATIONS_MIN = 1_600;
 const US_PER_SECOND = 1e6;
 

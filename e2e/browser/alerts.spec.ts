@@ -12,7 +12,7 @@ test('a problem is shown with its messages, and each destination can be tested',
     let text = '';
     for await (const chunk of request) text += chunk;
     const { state, about } = JSON.parse(text);
-    // On a busy machine, another member may be silent for a moment too.
+    // Ignore alerts about other members: on a busy machine they may briefly stop answering too.
     if (state === 'test' || about === 'zk-4') received.push(state);
     response.end();
   }).listen(0, '127.0.0.1');

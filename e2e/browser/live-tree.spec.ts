@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
-/** Records the marks of a row while it is created and deleted: each is shown for two seconds only. */
+/** Records the highlights (`data-mark`) of a tree row as they appear, because each is shown for two seconds only. */
 function marksOf(page: Page, path: string) {
   return page.evaluateHandle(
     (selector) => {

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Returns the pairs of names in the plants and their labels that cover each other. Slanted names are compared as turned
- * rectangles. Waits until the drawing has the size of its frame, which can change with each text.
+ * Returns the pairs of overlapping labels in the Overview's Plants view. Slanted labels are compared as rotated
+ * rectangles. Waits until the drawing fills its container, whose size can change whenever a text changes.
  */
 export function overlappingNames(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
@@ -39,7 +39,7 @@ export function overlappingNames(page: Page): Promise<string[]> {
       range.selectNodeContents(element);
       const { left, right, top, bottom } = range.getBoundingClientRect();
       const { clientWidth, scrollWidth } = element;
-      // A shortened name ends where its element does.
+      // Clip a truncated name at the right edge of its element.
       const end = scrollWidth > clientWidth ? element.getBoundingClientRect().right : right;
       const corners = [
         [left, top],

@@ -71,7 +71,7 @@ test('a new leader is named in the title of the tab, and in a notification if th
   page,
   vivarium,
 }) => {
-  // The browser of the tests shows no notifications, so the page gets one that remembers them.
+  // The test browser shows no notifications, so replace `Notification` with a stub that records them.
   await page.addInitScript(() => {
     const shown: string[] = [];
     class Remembered {

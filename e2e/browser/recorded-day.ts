@@ -6,11 +6,11 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const MEMBERS = ['zk-1', 'zk-2', 'zk-3', 'zk-4'];
 
-/** The disk of zk-2 becomes slow, until it stops and zk-3 leads. Hours before the end of the day. */
+/** When zk-2 gets a slow disk, stops (zk-3 takes over) and returns, in hours before the end of the day. */
 export const INCIDENT = { slowFrom: 11, stops: 7.5, returns: 6.8 } as const;
 
 /**
- * Records a day of figures for the embedded ensemble before it starts, as if it had run: one sample a minute, and one in
+ * Writes a day of synthetic metrics for the embedded ensemble before it starts: one sample a minute, and one every
  * ten seconds in the last hour.
  */
 export async function recordDay(dataDir: string, nowMs: number): Promise<void> {

@@ -94,7 +94,7 @@ test('a person signs in at an OpenID provider, opens the wanted page, and signs 
   await page.waitForURL('**/c/prod/tree?path=%2Fzookeeper');
   await isLive(page);
 
-  // After a restart, the provider brings people back without a question; here they press its button again.
+  // After a restart, a real provider signs users in again silently; the test provider needs a click.
   await stop();
   await start();
   await page.goto(`${origin}/c/prod`);

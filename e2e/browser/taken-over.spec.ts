@@ -32,7 +32,7 @@ test('if another ensemble answers at the known address, the page stops writing a
     await vivarium.open(page);
     await expect(page.getByTestId('guard')).toBeVisible();
     await expect(page.getByTestId('doubt')).toHaveCount(0);
-    // Vivarium writes once it knows the tree.
+    // Retry, because Vivarium refuses writes until it has checked which ensemble it is connected to.
     const create = () =>
       page.request.post(`${vivarium.origin}/api/tree/create`, {
         headers: { origin: vivarium.origin },

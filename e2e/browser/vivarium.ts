@@ -16,7 +16,7 @@ interface Each {
   readonly other: ZooKeeper;
   /** Deletes all znodes that a test has left, so that the next test starts with an empty tree. */
   readonly tidied: undefined;
-  /** Requests to other origins and errors in the console; a test may expect none. */
+  /** Collects cross-origin requests, uncaught errors and CSP violations, so a test can assert there are none. */
   readonly strays: string[];
 }
 
@@ -102,7 +102,7 @@ async function tryToDelete(client: ZooKeeper, path: string): Promise<string | nu
   }
 }
 
-/** Repeats a request while its connection gets lost, as it may after a test that stopped members. */
+/** Retries a request on connection loss, which can follow a test that stopped members. */
 async function patiently<T>(request: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
@@ -118,7 +118,7 @@ export function row(page: Page, path: string) {
   return page.locator(`[role=treeitem][data-path=${JSON.stringify(path)}]`);
 }
 
-/** Confirms the dialog of a control. If the control stops all writes, ticks its checkbox first. */
+/** Confirms a member action such as Kill. If the action stops all writes, ticks the dialog's checkbox first. */
 export async function confirm(page: Page, stopsWrites = false): Promise<void> {
   const dialog = page.getByRole('dialog');
   if (stopsWrites) await dialog.getByRole('checkbox', { name: 'Yes, stop all writes' }).check();
@@ -132,7 +132,7 @@ export function editor(page: Page) {
 }
 
 /**
- * Keeps messages at the foot and in the title of the page for as long as a test needs them. They disappear after 6 to 15 s,
+ * Keeps toasts and notices in the tab title for as long as a test needs them. They disappear after 6 to 15 s,
  * which can be too short on a busy machine. Call it before the page is opened.
  */
 export async function keepMessages(page: Page): Promise<void> {
@@ -145,7 +145,7 @@ export async function keepMessages(page: Page): Promise<void> {
   });
 }
 
-/** Runs a command of the palette, once it is the selected one. */
+/** Types a command into the command palette, waits until it is selected, and runs it. */
 export async function runCommand(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog', { name: 'Search and commands' });
@@ -155,8 +155,8 @@ export async function runCommand(page: Page, text: string): Promise<void> {
 }
 
 /**
- * Presses keys one right after the other, as for G T. Both events get the same time, because on a busy machine the
- * second one could come too late.
+ * Presses a key sequence, such as the shortcut G T. All events get the same timestamp, because on a busy machine the
+ * second key could arrive too late to count as part of the sequence.
  */
 export async function pressAtOnce(page: Page, keys: string): Promise<void> {
   const session = await page.context().newCDPSession(page);
@@ -168,7 +168,7 @@ export async function pressAtOnce(page: Page, keys: string): Promise<void> {
   await session.detach();
 }
 
-/** Returns what a pattern finds in a text of the page, as soon as it is there. */
+/** Waits until the element's text matches `pattern`, and returns the match. */
 export async function found(text: Locator, pattern: RegExp): Promise<string> {
   let match = '';
   await expect
@@ -184,7 +184,7 @@ export function treeUrl(path: string, more = ''): string {
   return `/c/local/tree?path=${encodeURIComponent(path)}${more}`;
 }
 
-/** Counts the visible elements that have the colour of the leader. */
+/** Counts the visible elements in amber, the colour that marks the leader. */
 export function amber(page: Page, selector: string): Promise<number> {
   return page.evaluate((among) => {
     const probe = document.createElement('i');

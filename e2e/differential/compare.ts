@@ -50,11 +50,11 @@ function parsed(frame: unknown): unknown {
 
 export interface Verdict {
   readonly equal: boolean;
-  /** Names of the exceptions that were needed to find the outcomes equal. */
+  /** Names of the known differences (exceptions.ts) that had to be ignored for the outcomes to match. */
   readonly excepted: readonly string[];
 }
 
-/** Compares the outcomes of two servers, first unchanged, then with the known exceptions removed. */
+/** Compares the outcomes of two servers: first as they are, then ignoring the known differences (exceptions.ts). */
 export function compare(step: Step, reference: Outcome, ours: Outcome): Verdict {
   if (isDeepStrictEqual(plain(reference), plain(ours))) return { equal: true, excepted: [] };
   let left = ordered(step, reference);

@@ -23,11 +23,11 @@ import {
 
 /** Replaces values that differ even between two servers with the same behaviour. */
 export interface Masks {
-  /** Returns a zxid relative to the server's own first one. */
+  /** Converts a zxid of this server to the numbering of the reference server (Apache's). */
   zxid(value: number): number;
-  /** Returns the slot and serial number of the session with this id. */
+  /** Returns a name for a session id that is equal on both servers: its client slot and serial number. */
   owner(value: bigint): string;
-  /** Returns the current wall clock time, ms. Only times of this run are masked. */
+  /** Returns the wall clock time, ms. Only timestamps within `RUN_MS` of it are masked. */
   nowMs(): number;
 }
 

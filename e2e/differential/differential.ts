@@ -15,14 +15,14 @@ export interface DifferentialOptions {
   /** Stop after this many differences. */
   readonly maxDifferences: number;
   readonly progress: (done: number, differences: number) => void;
-  /** Called for every step with the reference's outcome, to help to investigate a difference. */
+  /** Debug callback, called after every step with the outcome on the reference server (Apache's). */
   readonly log: (text: string, outcome: Outcome) => void;
 }
 
 export interface DifferentialResult {
   readonly steps: number;
   readonly differences: readonly string[];
-  /** How often each known exception was needed. */
+  /** How often each known difference (exceptions.ts) had to be ignored. */
   readonly excepted: ReadonlyMap<string, number>;
   /** Number of requests per op code and error. Shows that the script reached the intended cases. */
   readonly coverage: ReadonlyMap<string, number>;
@@ -70,7 +70,7 @@ class Run {
     this.#ours = ours;
   }
 
-  /** Performs a step on both servers and returns the reference's outcome. */
+  /** Performs a step on both servers and returns the outcome on the reference server (Apache's). */
   async step(step: Step, at: number): Promise<Outcome> {
     const text = describe(step);
     const perform = async (side: Side) => {

@@ -37,7 +37,7 @@ const MAX_DEPTH = 4;
 /** Picks paths for the script: mostly existing ones, some new and some invalid ones. */
 export class Names {
   readonly #random: Random;
-  /** Znodes that exist according to the reference's replies. Insertion order makes the picks repeatable. */
+  /** Znodes that exist according to Apache's replies. Insertion order makes the random picks repeatable. */
   readonly #known = new Set<string>();
 
   constructor(random: Random) {
@@ -68,7 +68,7 @@ export class Names {
     ])();
   }
 
-  /** Returns a path for a read, sometimes a read-only one. */
+  /** Returns a path to read, sometimes one of `READ_ONLY_PATHS`. */
   readable(): string {
     return this.#random.oneIn(20) ? this.#random.pick(READ_ONLY_PATHS) : this.path();
   }

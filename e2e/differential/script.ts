@@ -31,9 +31,9 @@ type WatchKind = 'once' | 'persistent' | 'recursive';
 type Plan = Pick<Request, 'type' | 'body' | 'text' | 'probes'>;
 
 interface SlotPlan {
-  /** True while the connection is open, according to the reference's replies. */
+  /** True while the connection is open, according to the replies of the reference server (Apache's). */
   attached: boolean;
-  /** True when the slot has a session that was not closed. */
+  /** True while this client has a session that was not closed. */
   session: boolean;
   xid: number;
   /** Watch mode of each path on this connection: see `watchable`. */
@@ -50,7 +50,7 @@ const HEADER_BYTES = 8;
 interface Reply {
   readonly header: { readonly err: number };
 }
-/** Requests that are only truncated: a changed byte could produce a difference that is listed in DIVERGENCE.md. */
+/** Request types that are corrupted only by truncation: a changed byte could hit a difference in DIVERGENCE.md. */
 const ONLY_CUT: ReadonlySet<number> = new Set([
   OpCode.createTTL,
   OpCode.getAllChildrenNumber,
@@ -83,7 +83,7 @@ const UNMANGLED: ReadonlySet<number> = new Set([
   OpCode.reconfig,
 ]);
 
-/** Generates the steps one by one from a seed and the reference's replies, so that most paths exist. */
+/** Generates random steps one by one from a seed. It tracks Apache's replies so that most paths it picks exist. */
 export class Script {
   readonly #random: Random;
   readonly #names: Names;
@@ -114,7 +114,7 @@ export class Script {
     return { kind: 'request', slot: at, xid, ...plan };
   }
 
-  /** Updates the script's state with the reference's outcome of a step. */
+  /** Updates the script's state with the outcome of a step on the reference server (Apache's). */
   learn(step: Step, outcome: Outcome): void {
     const slot = this.#slots[step.slot] as SlotPlan;
     if (step.kind === 'open') {
@@ -259,7 +259,7 @@ export class Script {
    * connection, 3.9 keeps all (DIVERGENCE.md), so the script does not mix them.
    */
   #watchable(slot: SlotPlan, kind: WatchKind, path: string): boolean {
-    // Apache stores a watch on the root's second name, "", but never fires it.
+    // Never watch "", an alias of the root: Apache stores such a watch but never fires it.
     if (path === '') return false;
     const now = slot.watched.get(path) ?? kind;
     slot.watched.set(path, now);
@@ -335,8 +335,8 @@ export class Script {
   }
 
   /**
-   * Checks or removes watches. Types 4 and 5 exist only from 3.9 on, where types 1 and 2 leave persistent watches
-   * alone; 3.8 removes half of such a watch (DIVERGENCE.md).
+   * Returns a checkWatches or removeWatches request. Avoids watcher types 4 and 5, which exist only from 3.9 on, and
+   * types 1 and 2 on a persistent watch: 3.9 leaves that watch alone, while 3.8 removes half of it (DIVERGENCE.md).
    */
   #watcherType(slot: SlotPlan): Plan {
     const op = this.#random.pick([OpCode.checkWatches, OpCode.removeWatches]);
@@ -376,7 +376,7 @@ export class Script {
       const body = encode(getEphemeralsRequest, { prefixPath });
       return fixed(OpCode.getEphemerals, body, `getEphemerals ${prefixPath}`);
     }
-    // Avoid "": Apache counts the root itself under that name.
+    // Avoid the path "": for this alias of the root, Apache includes the root itself in the count.
     const path = this.#names.path() || '/';
     return fixed(OpCode.getAllChildrenNumber, encode(pathRecord, { path }), `getAllChildrenNumber ${path}`);
   }
@@ -455,7 +455,7 @@ export class Script {
     const sound = plan.body((zxid) => zxid as never);
     if (sound.length === 0) return plan;
     const at = this.#random.below(sound.length);
-    // A changed byte could set or remove a watch that the script does not know about.
+    // Only truncate `ONLY_CUT` types: a changed byte could set or remove a watch without the script knowing.
     if (ONLY_CUT.has(plan.type) || this.#random.oneIn(2)) {
       return fixed(plan.type, sound.slice(0, at), `${plan.text}, cut to ${at} of ${sound.length}`);
     }

@@ -47,15 +47,15 @@ const QUIET: ReadonlySet<number> = new Set([
   OpCode.addWatch,
 ]);
 
-/** One of the two servers: its connections, and the masks for its output. */
+/** One of the two compared servers: its connections, and the masks that normalize its replies. */
 export class Side {
   readonly name: string;
   readonly port: number;
   readonly #slots: Slot[];
-  /** Names of session ids: the slot, and the serial number of the session in it. */
+  /** Maps each session id to a name that is equal on both servers: its client slot and serial number. */
   readonly #sessions = new Map<bigint, string>();
   #serial = 0;
-  /** How far this server's zxids are ahead of the reference's, starting at `from`. The last matching entry applies. */
+  /** From zxid `from` on, this server's zxids are `by` ahead of Apache's. The last matching entry applies. */
   readonly #ahead: { readonly from: number; readonly by: number }[] = [{ from: 1, by: 0 }];
   /** The unmasked zxid of the last reply. */
   lastZxid = 0;
@@ -71,12 +71,12 @@ export class Side {
     this.#slots = Array.from({ length: slots }, () => ({ connection: null, sessionId: NO_SESSION }));
   }
 
-  /** Converts a zxid to the one that the reference would have. */
+  /** Converts a zxid of this server to the numbering of the reference server (Apache's). */
   relativeZxid(value: number): number {
     return value <= 0 ? value : value - (this.#ahead.findLast(({ from }) => value >= from)?.by ?? 0);
   }
 
-  /** Call after a difference: later zxids are compared with the current offset. */
+  /** Records the current zxid offset from the reference server, for later comparisons. Call after a difference. */
   alignWith(reference: Side): void {
     const by = this.lastZxid - reference.lastZxid;
     if (by !== this.#ahead.at(-1)?.by) this.#ahead.push({ from: this.lastZxid + 1, by });

@@ -4,7 +4,7 @@ import type { Zxid } from '@vivarium/jute';
 export type Attach =
   /** A new session. With the usual timeout it survives any stall of the machine. */
   | { readonly as: 'new'; readonly timeoutMs: number }
-  /** The slot's own session with its password. */
+  /** Resumes this client's own session with the correct password. */
   | { readonly as: 'same' }
   | { readonly as: 'wrongPassword' }
   /** A session id that was never used. */
@@ -19,9 +19,11 @@ export type Step =
       readonly slot: number;
       readonly xid: number;
       readonly type: number;
-      /** Encodes the body; zxids in it are relative to each server's own first one. */
+      /**
+       * Encodes the body for one server. `relativeZxid` converts a zxid of the reference to that server's numbering.
+       */
       readonly body: (relativeZxid: (zxid: number) => Zxid) => Uint8Array;
-      /** The path whose readability this request checks for the script. */
+      /** Path that this request reads, so that the script learns whether the client has read permission there. */
       readonly probes?: string;
       /** Description for reports. */
       readonly text: string;
@@ -40,10 +42,10 @@ export type Step =
 
 /** The comparable result of a step on one server. */
 export interface Outcome {
-  /** Frames on the acting slot's connection, in order, decoded and masked. */
+  /** Frames received by the client that performed the step, in order, decoded and masked. */
   readonly frames: readonly unknown[];
   readonly closed: boolean;
-  /** Frames sent to the other slots, in order, and whether their connections were closed. */
+  /** For each other client, by slot number: the frames it received, in order, and whether it was disconnected. */
   readonly others: ReadonlyMap<number, { readonly frames: readonly unknown[]; readonly closed: boolean }>;
 }
 

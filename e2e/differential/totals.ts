@@ -24,7 +24,7 @@ import type { Side } from './side.ts';
  */
 const FIGURES = ['zk_znode_count', 'zk_ephemerals_count'];
 
-/** Collects the whole tree of a server, path by path, and its figures. */
+/** Collects the whole tree of a server, path by path, and counters such as its number of znodes. */
 export async function totals(
   side: Pick<Side, 'port' | 'relativeZxid'>,
   credentials: string,

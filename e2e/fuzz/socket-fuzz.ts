@@ -23,7 +23,7 @@ const NEIGHBOUR_PATH = '/neighbour/own';
 export interface SocketFuzzResult {
   readonly frames: number;
   readonly connections: number;
-  /** Number of replies that the other client received and checked. */
+  /** Number of replies checked by the well-behaved client that runs during the fuzzing. */
   readonly neighbourAnswers: number;
 }
 

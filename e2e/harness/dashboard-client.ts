@@ -25,7 +25,7 @@ export class DashboardClient {
     return new DashboardClient(origin, cookie);
   }
 
-  /** Uses the session that a browser test has already opened. */
+  /** Creates an API client that reuses the dashboard session of a browser test. */
   static beside(vivarium: Vivarium): DashboardClient {
     return new DashboardClient(vivarium.origin, vivarium.cookieHeader());
   }

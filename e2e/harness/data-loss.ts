@@ -1,4 +1,4 @@
-/** An acknowledged write is missing, or replies contradict each other. A check that ends with it is never repeated. */
+/** An acknowledged write is missing, or replies contradict each other. A check that throws this is never retried. */
 export class DataLoss extends Error {
   override readonly name = 'DataLoss';
 }

@@ -1,6 +1,6 @@
 import { DataLoss } from './data-loss.ts';
 
-/** A write to a register by a client. Each value is written only once, so it identifies its write. */
+/** A client's write to a register (a test znode). Each value is written only once, so it identifies its write. */
 export interface WriteRecord {
   readonly client: number;
   readonly register: string;
@@ -48,7 +48,7 @@ export class History {
     return this.writes.length + this.reads.length;
   }
 
-  /** Returns the times without an acknowledged write, longest first. */
+  /** Returns the gaps between consecutive acknowledged writes, longest first. */
   gapsMs(): number[] {
     const at = this.writes.filter((write) => write.outcome?.error === 0).map((write) => write.returnedMs);
     at.sort((a, b) => a - b);
@@ -64,7 +64,7 @@ interface Placed {
   readonly version: number;
 }
 
-/** Throws the first contradictions of a history, if it has any. */
+/** Throws `DataLoss` with the first contradictions of the history, if it has any. */
 export function expectConsistent(history: History): void {
   const wrong = contradictions(history);
   if (wrong.length > 0)

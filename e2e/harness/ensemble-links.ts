@@ -112,7 +112,7 @@ export class EnsembleLinks {
   }
 
   #accept(socket: Socket, from: number, to: number, purpose: Purpose): void {
-    // The greeting contains the address for connections in the other direction, which must use a proxy too.
+    // An election greeting contains the sender's address for connecting back; rewrite it to that direction's proxy.
     const rewrite = purpose === 'election' ? this.#port(to, from, 'election') : undefined;
     const connection = new Connection(from, to, socket, this.#gate(from, to), this.#gate(to, from), rewrite);
     this.#connections.add(connection);
@@ -193,7 +193,7 @@ function dialOnce(port: number): Promise<Socket | undefined> {
   });
 }
 
-/** One direction of a connection: a queue that is held back while the gate is stalled and by its delay. */
+/** One direction of a connection. Queues each chunk for the gate's delay, and for as long as the gate is stalled. */
 class Pipe {
   readonly #sink: Socket;
   readonly #gate: Gate;

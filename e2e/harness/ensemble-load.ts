@@ -3,7 +3,7 @@ import { History } from './ensemble-history.ts';
 import { parseRead, parseStat, type RawSession } from './raw-session.ts';
 
 export interface EnsembleLoadOptions extends EnsembleClientOptions {
-  /** Parent of the registers; created by `begin`. */
+  /** Parent path of the registers, the znodes that the clients read and write; created by `begin`. */
   readonly root: string;
   readonly clients: number;
   readonly registers: number;
@@ -14,7 +14,7 @@ export interface EnsembleLoadOptions extends EnsembleClientOptions {
   readonly apachePorts?: readonly number[];
 }
 
-/** Ten operations: three sets, two conditional sets, four reads, and one read after a sync. */
+/** Operation mix of the clients: three sets, two conditional sets, four reads, and one read after a sync. */
 const mix = ['set', 'read', 'swap', 'read', 'set', 'synced', 'read', 'set', 'swap', 'read'] as const;
 
 /**

@@ -1,6 +1,6 @@
 import type { Keeper } from './keeper.ts';
 
-/** Sent without a newline at the end. */
+/** ClickHouse Keeper's reply to a four-letter command while it does not serve. It has no trailing newline. */
 export const NOT_ACTIVE = 'This instance is not currently serving requests';
 const REVISION = '0a9d2b3c4e5f60718293a4b5c6d7e8f901234567';
 

@@ -26,7 +26,7 @@ const NAMES = new Map<number, string>([
   [OpCode.multi, 'Multi'],
 ]);
 
-/** A client of a Keeper and its connection to the backend. */
+/** One client connection of the mock ClickHouse Keeper, proxied to the ZooKeeper server behind it. */
 export class KeeperClient {
   readonly establishedMs = Date.now();
   readonly address: string;

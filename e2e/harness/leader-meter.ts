@@ -14,7 +14,7 @@ interface Seen {
   readonly leads: boolean;
 }
 
-/** Time without a leader in ms, ± `blurMs`. */
+/** A measured leader change: `gapMs` is the time without a leader, accurate to ± `blurMs`. */
 export interface Leaderless {
   readonly fromSid: number;
   readonly toSid: number;
@@ -54,8 +54,8 @@ export class LeaderMeter {
     const last = seen.findLast(({ leads, sid }) => leads && sid === first.sid) ?? first;
     const missed = seen.find(({ sid, askedAtMs }) => sid === first.sid && askedAtMs > last.askedAtMs);
     const before = seen.findLast(({ sid, askedAtMs }) => sid === next.sid && askedAtMs < next.askedAtMs);
-    // On a busy machine a reply may be read long after it was sent, so use the time of the request: the leader was
-    // certainly alive then.
+    // Use the request time, not the reply time, as the last moment when the old leader was certainly alive: on a busy
+    // machine a reply may be read long after it was sent.
     const ended = middle(last.askedAtMs, missed?.answeredAtMs ?? last.answeredAtMs);
     const began = middle(before?.askedAtMs ?? next.askedAtMs, next.answeredAtMs);
     return {

@@ -2,7 +2,7 @@ import { createHash, generateKeyPairSync, type KeyObject, randomUUID, sign } fro
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** A mistake in the answer of the provider. */
+/** A fault that a test can inject into the provider's response. */
 export type ProviderFault = 'state' | 'nonce' | 'expired' | 'key' | 'denied';
 
 export interface MockProvider {
@@ -10,7 +10,7 @@ export interface MockProvider {
   /** Claims of the person who signs in next. */
   claims: Readonly<Record<string, unknown>>;
   fault: ProviderFault | null;
-  /** Sessions that were ended at the provider. */
+  /** Number of sign-outs at the provider. */
   ended: number;
   close(): Promise<void>;
 }
@@ -25,7 +25,7 @@ export const CLIENT_ID = 'vivarium';
 export const CLIENT_SECRET = 'a secret of the client';
 const LIFETIME_S = 300;
 
-/** Starts an OpenID provider on a free loopback port. It shows a page with one button, and then sends people back. */
+/** Starts an OpenID provider on a free loopback port. Its sign-in page has one button, which redirects back. */
 export async function startMockProvider(): Promise<MockProvider> {
   const published = generateKeyPairSync('rsa', { modulusLength: 2_048 });
   const unpublished = generateKeyPairSync('rsa', { modulusLength: 2_048 });

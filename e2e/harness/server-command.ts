@@ -24,7 +24,7 @@ export const apacheClassPath = ['zookeeper', 'slf4j-simple', 'netty-codec', 'net
 /** Our script with the same commands as Apache's zkServer.sh. */
 export const vivariumScript = fileURLToPath(new URL('../../apps/cli/bin/zkServer.sh', import.meta.url));
 
-/** Our command line, without arguments. */
+/** Command that runs Vivarium's CLI, without arguments. */
 export const vivariumCommand: Command = { file: process.execPath, args: [launcher] };
 
 /** Returns whether this kind of server is installed (Apache's) or built (ours) on this machine. */

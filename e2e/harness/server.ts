@@ -236,7 +236,7 @@ class ServerProcess implements RunningServer {
 function waitUntilStopped(pid: number): void {
   const clock = new Int32Array(new SharedArrayBuffer(4));
   const deadline = performance.now() + STOPPED_WITHIN_MS;
-  // T: stopped, Z: ended.
+  // Process states in /proc: T is stopped, Z is a zombie.
   while (!/\) [TZ] /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'))) {
     if (performance.now() > deadline) throw new Error(`process ${pid} did not stop`);
     Atomics.wait(clock, 0, 0, 1);

@@ -98,9 +98,9 @@ export class Vivarium {
   /** Opens a separate client session, whose reads see every finished write of the page; the test must close it. */
   async client(): Promise<ZooKeeper> {
     const client: ZooKeeper = new ZooKeeper(this.members.join(','), {
-      // The client's member may be behind the one that the page writes to.
+      // Sync before each read: this client's member may be behind the one that the page writes to.
       beforeRead: () => client.sync('/'),
-      // An election on a busy machine may take longer than the default.
+      // An election on a busy machine may take longer than the default request deadline.
       requestDeadlineMs: 300_000,
     });
     await client.connect();

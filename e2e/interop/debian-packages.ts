@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { run } from '../harness/index.ts';
 
-/** The required Debian packages; each counts as installed if this file exists. */
+/** Maps each required Debian package to a file whose existence shows that the package is installed. */
 const wanted: Readonly<Record<string, string>> = {
   zookeeper: '/usr/share/zookeeper/bin/zkServer.sh',
   'zookeeper-bin': '/usr/lib/zookeeper/bin/cli_mt',

@@ -3,7 +3,7 @@ import { DataLoss } from '../harness/data-loss.ts';
 export interface Failure {
   readonly name: string;
   readonly detail: string;
-  /** True for lost data, which no later run excuses. */
+  /** True for data loss, which counts as a failure even if a retry would pass. */
   readonly isFinal: boolean;
 }
 

@@ -93,7 +93,7 @@ const lanes: readonly (readonly Suite[])[] = [
 /** Suites that only run when named, because they need more time or memory than CI has. */
 const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
 
-/** CI repeats a suite with failed checks once and lists those that pass then as flaky. Lost data are final. */
+/** CI retries a failed suite once and lists the checks that then pass as flaky. Data loss always fails the run. */
 const isRepeated = process.env.CI !== undefined;
 
 async function main(): Promise<number> {

@@ -12,7 +12,7 @@ import { watchVersion } from './shared/stores/version.ts';
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
-// No `await` at the top level: the texts share code with this file, so neither could load before the other.
+// No top-level `await`: the translations import code from this bundle, so each would wait for the other.
 void speak(languageAtStart(), false).then(() =>
   createRoot(root).render(
     <StrictMode>

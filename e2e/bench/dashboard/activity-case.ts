@@ -5,7 +5,7 @@ import type { Stage } from './stage.ts';
 const ANSWER_MS = 500;
 const LOOK_MS = 500;
 const SEEN_WITHIN_MS = 120_000;
-/** Znodes that are created before the tap has to catch up. Further behind, it would need a copy of the whole tree. */
+/** Znodes to create before waiting for the dashboard's observer tap. With more lag, it would need a full snapshot. */
 const BATCH = 50_000;
 
 interface Page {
@@ -49,7 +49,7 @@ export async function measureActivity(
   outcomes: Outcomes,
 ): Promise<void> {
   await stage.create('/sought');
-  // The tap sees a write a moment after the client's answer.
+  // Wait for the dashboard's observer tap, which sees a write slightly after the client gets its reply.
   await untilSeen(stage, '/sought');
   const took: number[] = [];
   for (let at = 0; at < repetitions; at += 1) {

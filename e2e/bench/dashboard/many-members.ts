@@ -2,15 +2,15 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { fourLetterWord, type RunningServer } from '../../harness/index.ts';
 
 const WORD = /^[a-z]{4}$/;
-/** Time for which an answer of the real server is repeated, ms. */
+/** How long the real server's reply to a four-letter command is cached, ms. */
 const FRESH_MS = 1_000;
 
 /**
- * Members of many ensembles, each at a port of its own. One real server answers for all of them: its clients' protocol as
- * it is, its four-letter commands with the mode of the simulated member.
+ * Simulates the members of many ensembles, each on its own port, with one real server behind them. Client connections
+ * are proxied unchanged; replies to four-letter commands get the mode of the simulated member.
  */
 export class ManyMembers {
-  /** Number of four-letter commands and of connections of clients. */
+  /** Numbers of four-letter commands and of client connections received. */
   readonly asked = { words: 0, clients: 0 };
   readonly #target: RunningServer;
   readonly #servers: Server[] = [];

@@ -1,11 +1,11 @@
 import { summarize } from '../figures.ts';
 
-/** One row of the table. */
+/** One row of the dashboard benchmark's result table. */
 export interface Outcome {
   readonly name: string;
   readonly reach: string;
   readonly figure: string;
-  /** Null when the case has no floor. */
+  /** Whether the measurement met its goal; null if the case has no goal. */
   readonly isReached: boolean | null;
 }
 

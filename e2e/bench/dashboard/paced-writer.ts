@@ -4,8 +4,8 @@ import type { RequestSource } from '../load/requests.ts';
 const PACE_MS = 10;
 const MS_PER_SECOND = 1_000;
 /**
- * Limit of requests in flight, in seconds of the wanted rate. At the limit the ensemble is too slow, and the measured
- * rate shows it.
+ * Limits the requests in flight to this many seconds' worth at the target rate. If the ensemble is too slow, the writer
+ * hits this limit and the measured rate drops.
  */
 const AHEAD_SECONDS = 2;
 

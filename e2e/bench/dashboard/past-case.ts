@@ -15,8 +15,8 @@ const LOOKS_MAX = 600;
 const keyPath = (at: number): string => `${TOP}/k${String(at % KEYS).padStart(4, '0')}`;
 
 /**
- * Measures how long the Tree page takes to show old transactions, spread over a log of `transactions`. Each is opened
- * from disk once.
+ * Measures how long the Tree page takes to show the tree at past zxids, spread over a log of `transactions` entries.
+ * Each past tree is loaded from disk once.
  */
 export async function measurePast(
   stage: Stage,
@@ -38,7 +38,7 @@ export async function measurePast(
   while (at < transactions) {
     writer.send(AT_ONCE, write);
     await writer.idle();
-    // A tap that falls far behind its leader is disconnected, and the history would have a gap.
+    // Wait for the observer tap: if it lagged far, the leader would disconnect it, leaving a gap in the history.
     await client.sync('/');
     await untilSeen(stage, client.lastZxid);
     if (at < (moments.length + 0.5) * (transactions / repetitions)) continue;
@@ -70,7 +70,7 @@ export async function measurePast(
   });
 }
 
-/** Waits until the tap has received a transaction; throws if that takes a minute. */
+/** Waits until the dashboard's observer tap has received this zxid; throws after a minute. */
 async function untilSeen({ vivarium }: Stage, zxid: number): Promise<void> {
   for (let tries = 0; tries < LOOKS_MAX; tries += 1) {
     const headers = { cookie: vivarium.cookieHeader(), origin: vivarium.origin };

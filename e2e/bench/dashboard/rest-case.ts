@@ -6,7 +6,7 @@ import { PlainTab } from './plain-tab.ts';
 
 const SIZE = { width: 1_440, height: 900 };
 const SETTLE_MS = 3_000;
-/** Highest share of a core for a page that nobody touches: with motion, with paused motion, in a hidden tab. */
+/** CPU limits of an idle page, as a fraction of a core: animated, with animations paused, and in a hidden tab. */
 const LIMITS = { moving: 0.1, paused: 0.02, hidden: 0.01 };
 
 type Mode = keyof typeof LIMITS;
@@ -29,7 +29,7 @@ export async function measureRest(browser: Browser, restMs: number, outcomes: Ou
     const links = (await tab.evaluate(
       `[...document.querySelectorAll('nav a')].map(({ title, href }) => ({ title, url: href }))`,
     )) as { title: string; url: string }[];
-    // The recipes share one page.
+    // Keep one link per page; all recipe links lead to the same page.
     const pages = new Map(links.map((link) => [new URL(link.url).pathname.split('/')[3], link]));
     for (const { title, url } of pages.values()) {
       const shares = {} as Record<Mode, number>;

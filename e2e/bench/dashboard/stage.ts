@@ -21,7 +21,7 @@ const CHROMIUM_ARGS = [
   '--disable-background-networking',
 ];
 
-/** The part of the meter in the page that is read from here; see in-page.js. */
+/** Frame statistics collected by in-page.js, the measuring script that is injected into the page. */
 export interface Meter {
   readonly gapsMs: readonly number[];
   readonly drawn: number;
@@ -36,7 +36,7 @@ export function launchChromium(): Promise<Browser> {
   });
 }
 
-/** Creates a browser context whose pages contain the meter. */
+/** Creates a browser context that injects the measuring script in-page.js into every page. */
 export async function metered(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: 'dark' });
   await context.addInitScript({ path: METER });
@@ -113,7 +113,7 @@ export class Stage {
     return page;
   }
 
-  /** Opens a session that sends prepared requests. */
+  /** Opens a ZooKeeper session for pre-encoded requests, with at most `window` of them in flight. */
   writer(window: number): Promise<LoadConnection> {
     return LoadConnection.open(this.ensemble.members[0]!.server.port, window);
   }

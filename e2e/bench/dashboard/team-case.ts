@@ -15,14 +15,14 @@ const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', impo
 const ENSEMBLES = 50;
 const MEMBERS = 5;
 const CORE_SHARE_MAX = 1;
-/** The applications of an ensemble are looked for in the first seconds. */
+/** Delay before measuring, ms, because the server scans each ensemble for applications right after its start. */
 const SETTLE_MS = 30_000;
 const ENSEMBLE_MIB_MAX = 5;
 
 interface Measured {
   readonly coreShare: number;
   readonly residentMiB: number;
-  /** Requests that each member got, per second. */
+  /** Four-letter commands that each member received per second. */
   readonly words: number;
   readonly packets: number;
 }

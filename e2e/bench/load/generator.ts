@@ -6,7 +6,7 @@ import { getFrame, numberedCreates, type RequestSource, sourceOf } from './reque
 // A process that generates load: it receives jobs from the parent and returns results.
 
 const TIMER_MS = 1;
-/** With a larger backlog, a fixed-rate generator reports that it cannot keep the rate. */
+/** Backlog of requests above which a fixed-rate generator reports that it cannot keep up. */
 const MAX_BACKLOG = 100_000;
 /**
  * Most requests in flight on one connection at a fixed rate. Reaching it means that the server has stalled for
@@ -165,7 +165,7 @@ async function fill(job: FillJob): Promise<void> {
   done(job.count, performance.now() - started);
 }
 
-/** Keeps up to `window` creates in flight until none is left. Works in rounds, since a fill needs no exact depth. */
+/** Sends all creates of a fill in batches of up to `window`; filling needs no constant number in flight. */
 async function fillOver(
   connection: LoadConnection,
   window: number,

@@ -1,6 +1,6 @@
 export type Operation = 'get' | 'children' | 'set' | 'mix' | 'create' | 'multi' | 'ephemeral';
 
-/** A job for one generator process; the parent decides all of it. */
+/** Parameters of the load that one generator process sends, all chosen by the parent process. */
 export interface LoadJob {
   readonly kind: 'load';
   /** Client ports; the connections are distributed over them. */
@@ -11,7 +11,7 @@ export interface LoadJob {
   readonly dataBytes: number;
   readonly warmUpMs: number;
   readonly durationMs: number;
-  /** Requests per second of this process at fixed times; 0 sends the next request when a reply arrives. */
+  /** Fixed request rate of this process, per second; 0 sends the next request when a reply arrives. */
   readonly ratePerSecond: number;
   /** Makes the znode names of this process and run unique. */
   readonly label: string;

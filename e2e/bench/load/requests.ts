@@ -20,7 +20,7 @@ export const CHILDREN_PARENT = '/bench-children';
 export const CHILDREN = 100;
 const MULTI_PARTS = 5;
 const MIX_SET_EVERY = 10;
-/** Coprime to the number of keys, so that steps of this size visit all of them. */
+/** Step from one key index to the next. It is coprime to the number of keys, so every key is visited. */
 const STRIDE = 389;
 
 const OPEN: Acl[] = [{ perms: Perms.all, scheme: 'world', id: 'anyone' }];

@@ -17,7 +17,7 @@ import { subject } from '../subject.ts';
 
 const reference: ServerKind = 'apache-3.9.6';
 
-/** Asks Apache's AdminServer and ours for every command, and carries a snapshot from each to the other. */
+/** Sends every command to Apache's AdminServer and ours, and restores each server from a snapshot of the other. */
 export const adminServerSuite: Suite = { name: 'AdminServer', run: compareServers };
 
 const COMMANDS = [
@@ -30,14 +30,14 @@ const COMMANDS = [
   ['connection_stat_reset', 'crst', 'snapshot', 'snap', 'restore', ''],
 ].flat();
 
-/** Answers whose values are equal on both servers, besides those that are equal everywhere. */
+/** Commands whose values must match. Others are compared by field names and types, plus `command` and `error`. */
 const EQUAL_VALUES =
   /^(watch|wch|leader|lead|ruok|hash|voting_view|zabstate|isro|is_read|.*trace_mask|.tmk|nothing)/;
-/** Describe Java, or the machine by names that only Java has. */
+/** Commands whose fields are not compared, because they are Java's system properties. */
 const OWN_FIELDS = /^(system_properties|sysp)/;
-/** Apache has metrics of parts that our server does not have. */
+/** Commands for which our fields may be a subset: Apache has metrics for components that our server lacks. */
 const SUBSET = /^(monitor|mntr)/;
-/** Restores that are interrupted. */
+/** Number of restores that are interrupted by a kill. */
 const KILL_ROUNDS = 12;
 const LOGIN = { authorization: 'digest admin:secret' };
 
@@ -184,7 +184,7 @@ async function withClient<T>({ server }: Asked, work: (client: ZooKeeper) => Pro
   }
 }
 
-/** Ours must also have the restored tree, and what was written to it, after kill -9. */
+/** Restores Apache's snapshot on both servers. On ours, the restored tree and a later write must survive kill -9. */
 async function restoreByBoth(theirs: Asked, ours: Asked): Promise<void> {
   await withClient(theirs, (client) => client.create('/only-theirs', Buffer.from('2')));
   await withClient(ours, (client) => client.create('/replaced'));

@@ -10,7 +10,7 @@ import type { Suite } from '../report.ts';
 
 const PATIENCE_MS = 60_000;
 
-/** Tests that Activity names clients by the audit logs of two Apache members, and by nothing without them. */
+/** Tests that Activity shows a client's address from the audit logs of two Apache members, and none without them. */
 export const auditAddressesSuite: Suite = {
   name: 'audit-addresses',
   async run(report) {
@@ -50,7 +50,7 @@ async function addressOfWriter(
     const startedMs = Date.now();
     let write: ActivityWrite | undefined;
     let at = 0;
-    // The tap may still be connecting, so write until it has seen one.
+    // The dashboard's observer tap may still be connecting, so keep writing until the Activity page shows a write.
     while (write === undefined || (write.client.address === null && flags.length > 0)) {
       if (Date.now() - startedMs > PATIENCE_MS) break;
       if (write === undefined) await client.create(`${path}-${at++}`, 'x');

@@ -20,7 +20,7 @@ const HOST = 'zk.example.test';
 interface Ports {
   readonly own: number;
   readonly proxy: number;
-  /** A proxy that does not pass on the host. */
+  /** Port of a proxy that does not forward the Host header. */
   readonly careless: number;
 }
 

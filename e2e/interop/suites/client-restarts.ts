@@ -10,7 +10,7 @@ const WATCHED = 8;
 const TREE_NODES = 12;
 const IN_FLIGHT = 20;
 const SESSION_TIMEOUT_MS = 30_000;
-/** Time limit of each step; normally a step ends with an event. */
+/** Timeout of each test step; normally the awaited event ends the step sooner. */
 const STEP_DEADLINE_MS = 30_000;
 /** Shortens the start of the JVMs: each of the hundred restarts needs one, and none runs for long. */
 const QUICK_JAVA = { JDK_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto' };
@@ -54,7 +54,7 @@ interface Watched {
   readonly events: WatchEvent[];
 }
 
-/** The client under test, and a second client that changes what the first one watches. Both connect through a gate. */
+/** The client under test, and a second client that changes the watched nodes. Both connect through a `Gate` proxy. */
 class Survivor {
   readonly #gate: Gate;
   readonly #writerGate: Gate;
@@ -125,8 +125,8 @@ class Survivor {
     const writes = this.#write();
     // Half of the restarts interrupt writes; the others happen after all replies.
     if (random.below(2) === 0) await writes;
-    // If held, the client stays cut off while other clients change nodes. Otherwise it tries to connect to a stopped
-    // server.
+    // If `isHeld`, the proxy keeps the client cut off while other clients change nodes. Otherwise the client keeps
+    // trying to connect to the stopped server.
     const isHeld = random.below(4) > 0;
     if (isHeld && random.below(2) === 0) this.#gate.hold();
     if (random.below(2) === 0) await server.kill();

@@ -13,7 +13,7 @@ const READY_MS = 60_000;
 
 /**
  * Runs the steps of the Dockerfile and the services of docker-compose.yml as plain processes: with the same commands,
- * each on its own host if possible. Then runs the servers as the official image is started.
+ * each on its own host if possible. Then starts the servers the way that ZooKeeper's official Docker image is started.
  */
 export const containersSuite: Suite = { name: 'containers', run: compose };
 

@@ -8,10 +8,10 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { statusModes } from './observing-tree.ts';
 
 const CHROMIUM = [process.env.VIVARIUM_CHROMIUM, '/usr/bin/chromium'];
-/** A version that changes its members while it runs. */
+/** An Apache ZooKeeper version that supports dynamic reconfiguration. */
 const DYNAMIC = '3.9.6';
 const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
-/** Long, because the dashboard, the browser and three JVMs share the CPU. */
+/** Timeout for waits. It is long because the dashboard, the browser and three JVMs share the CPU. */
 const PATIENCE_MS = 60_000;
 
 /** Tests the dashboard in a real Chromium with three Apache members that offer only the client port and `srvr`. */

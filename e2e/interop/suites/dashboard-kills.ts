@@ -31,7 +31,7 @@ const GUARD = { reviewed: true };
 
 type Work = 'import' | 'delete' | 'copy' | 'save';
 const WORKS: readonly Work[] = ['import', 'delete', 'copy', 'save'];
-/** The counter in a job's result for each changed node. */
+/** For each kind of job, the counter in its result that holds the number of changed nodes. */
 const COUNTED = { import: 'created', delete: 'deleted', copy: 'copied' } as const;
 
 /** Kills the dashboard while it writes, restarts it, and checks that its records match what was written. */

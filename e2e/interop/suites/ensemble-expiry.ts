@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Ensemble, RawSession } from '../../harness/index.ts';
 
 const timeoutMs = 4_000;
-/** An expiry may take longer on a busy machine, but not forever. */
+/** Extra time allowed for an expiry beyond the session timeout, because the machine may be busy. */
 const slackMs = 60_000;
 
 /**

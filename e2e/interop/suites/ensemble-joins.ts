@@ -104,7 +104,7 @@ async function beAhead(ensemble: Ensemble, leader: EnsembleMember, client: Conve
   const root = `/ahead-${serial}`;
   const session = await RawSession.open(leader.server.port);
   const followers = ensemble.voters.filter((member) => member !== leader);
-  // Without a closed connection the leader does not notice at once that it has lost its quorum.
+  // Pause the followers: their connections stay open, so the leader does not notice at once that it has no quorum.
   for (const member of followers) member.server.pause();
   const replies = Array.from({ length: 20 }, (_, index) =>
     session.create(`${root}-${index}`, 'unacknowledged'),

@@ -2,8 +2,8 @@
 const numbers = /0x[0-9a-f]+|\b\d+\b/gi;
 
 /**
- * Counts the complaints in a log of Apache's, by kind: lines of level ERROR, exceptions by class and place, and lines
- * about digests that do not match.
+ * Counts the errors ("complaints") in an Apache server's log by kind: lines of level ERROR, exceptions by class and
+ * code location, and digest mismatches.
  */
 export function tallyComplaints(log: string, into: Map<string, number>): void {
   const lines = log.split('\n');
@@ -13,17 +13,13 @@ export function tallyComplaints(log: string, into: Map<string, number>): void {
   }
 }
 
-/**
- * Exceptions that any killed process causes in the logs of its peers. Their place depends on the moment of the kill.
- */
+/** Exceptions that any killed process causes in its peers' logs. Where they are thrown depends on the timing. */
 const ofKills =
   /^(java\.net\.\w+|java\.nio\.channels\.\w+|java\.io\.(IO|EOF)Exception|java\.lang\.Interrupted\w+|EndOfStream\w+|javax\.management\.\w+)$/;
 
-/**
- * Complaints that occasionally appear even with Apache 3.8.0 alone; they come from its own races around a new leader.
- */
+/** Log errors that sometimes appear even with only Apache 3.8.0 members, caused by its races at a leader change. */
 const knownOfApache: readonly RegExp[] = [
-  // Threads of a role that ends still use its leader, follower or socket, which are null by then.
+  // While a member leaves a role, that role's threads still use the leader, follower or socket, which are null by then.
   /NullPointerException in org\.apache\.zookeeper\.server\.quorum\./,
   /ERROR .*ZooKeeperCriticalThread - Severe unrecoverable error, from thread : (Sync|FollowerRequestProcessor)/,
   /ERROR .*LearnerHandler - (Unexpected exception in LearnerHandler|Exception while sending packets)/,
@@ -54,7 +50,7 @@ export function partings(log: string): string[] {
   return log.split('\n').filter((line) => parting.test(line));
 }
 
-/** Returns the kinds of complaints that do not occur in the usual run. */
+/** Returns the kinds of logged errors that do not occur in `usual`, the run with only Apache's members. */
 export function newComplaints(
   usual: ReadonlyMap<string, number>,
   found: ReadonlyMap<string, number>,

@@ -25,7 +25,7 @@ interface Scenario {
 const theirs: ServerKind = 'apache';
 const ours: ServerKind = subject;
 
-/** Apache's members alone. Complaints in their logs do not count as differences in the mixed ensembles. */
+/** Baseline with only Apache's members. Errors that they log do not count against the mixed ensembles. */
 const reference: Scenario = { name: '3 theirs', voters: [theirs, theirs, theirs], observers: [theirs] };
 
 const scenarios: readonly Scenario[] = [
@@ -50,7 +50,8 @@ async function mixAll(report: SuiteReport): Promise<void> {
     const complaints = async () => newComplaints(usual, await new Mix(program, report, scenario).run());
     let fresh = await complaints();
     if (fresh.length > 0) {
-      // Apache's members have rare races when their leader changes. A mistake of ours shows each time.
+      // Rerun and keep only complaints that recur: Apache has rare races at a leader change, while a bug of ours shows
+      // every time.
       report.note(`${scenario.name}: again, because Apache's logs complain of\n${fresh.join('\n')}`);
       const again = await complaints();
       fresh = fresh.filter((kind) => again.includes(kind));
@@ -61,7 +62,7 @@ async function mixAll(report: SuiteReport): Promise<void> {
   }
 }
 
-/** Runs the whole script on one ensemble. */
+/** Runs all checks of this suite on one ensemble. */
 class Mix {
   readonly #program: readonly string[];
   readonly #report: SuiteReport;
@@ -73,7 +74,7 @@ class Mix {
     this.#scenario = scenario;
   }
 
-  /** Runs the script and resolves with the complaints in the logs of Apache's members. */
+  /** Runs the checks and resolves with the errors that Apache's members logged, counted by kind. */
   async run(): Promise<Map<string, number>> {
     const { name, voters, observers } = this.#scenario;
     const started = performance.now();
@@ -125,7 +126,7 @@ class Mix {
       if (left.length > 0) throw new Error(left.join('\n'));
     });
     await rejoin(this.#report, name, ensemble, client);
-    // After a failure members may be down, and what follows would wait for them.
+    // Fail here if an earlier check left members down; otherwise each later check would wait for them.
     await ensemble.untilServing();
     await check('equal trees after rejoining', () =>
       compareTrees(this.#report, `${name}, rejoined`, ensemble, client),

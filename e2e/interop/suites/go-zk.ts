@@ -13,7 +13,7 @@ import { type Side, sides } from '../subject.ts';
 const MODULE = 'github.com/go-zookeeper/zk@v1.0.4';
 const APACHE = '3.9.6';
 const SUITE_MS = 900_000;
-/** Failures of tests that depend on time differ between runs, so a test that failed runs again. */
+/** Number of retries of a failed test, because timing-dependent tests are flaky. */
 const RERUNS = 3;
 
 /** Runs the tests of the Go client on Apache's servers and on ours; a test that passes there must pass here. */
@@ -47,8 +47,8 @@ export const goZkSuite: Suite = {
 };
 
 /**
- * Returns a folder with the client's source. Its tests wait until `srvr` names the date of a build as servers before
- * 3.6 did; the copy expects today's form.
+ * Returns a folder with a copy of the client's source, patched to parse the build date in `srvr` as 3.6 and later print
+ * it. Its tests wait until they can parse that reply.
  */
 async function fetchSource(): Promise<string> {
   const dir = freshDirectory('go-zk');

@@ -13,7 +13,7 @@ const theirs: ServerKind = 'apache-3.9.6';
 const WRITES = 50;
 const HAND_OVERS = 5;
 
-/** Leaders of ours hand over under load, in ensembles of ours alone and with followers of Apache's. */
+/** Tests leader hand-overs under load, in ensembles of only our members and with Apache followers. */
 export const handOversSuite: Suite = {
   name: 'hand-overs',
   run: async (report) => {
@@ -39,7 +39,7 @@ async function handOver(report: SuiteReport, members: readonly ServerKind[]): Pr
     await load.begin();
     for (let round = 1; round <= HAND_OVERS; round += 1) {
       const leader = await ensemble.untilLed();
-      // Apache's leaders cannot hand over. One leads after the last member of ours has handed over.
+      // Stop once an Apache member has become the leader, because it cannot hand over.
       if (leader.kind !== subject) break;
       await report.check(`${name}: member ${leader.sid} hands over, round ${round}`, async () => {
         await load.acknowledge(WRITES);

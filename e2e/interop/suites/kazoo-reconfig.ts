@@ -3,7 +3,7 @@ import { installApacheVersion, prepareEnsemble, serverCommand } from '../../harn
 import type { Suite } from '../report.ts';
 import { compareKazoo, type KazooRun } from './kazoo.ts';
 
-/** Runs kazoo's tests for changes of the members on three members of Apache's 3.9.6 and of ours. */
+/** Runs kazoo's `reconfig` tests on three Apache 3.9.6 members and on three of ours. */
 export const kazooReconfigSuite: Suite = {
   name: 'kazoo reconfig',
   run: async (report) => {

@@ -18,9 +18,9 @@ const AFTER_PAUSE_MAX_MS = 300;
 const WAYS = [[], ['--probe'], ['--probe', '--tap']] as const;
 
 /**
- * Kills the leaders of three Apache members, half of them right after a member was paused and resumed. For each kill,
- * the dashboard must keep one record that names the killed leader, with the outage. The release check compares it with
- * the one that polling `srvr` measures.
+ * Repeatedly kills the leader of three Apache members, half of the time right after a member was paused and resumed.
+ * For each kill, the dashboard must keep one record with the killed leader and the outage. The release check compares
+ * that outage with the one measured by polling `srvr`.
  */
 export const leaderKillsSuite: Suite = {
   name: 'leader kills',
@@ -40,12 +40,12 @@ async function killLeaders(report: SuiteReport, flags: readonly string[]): Promi
   const vivarium = await Vivarium.start('--connect', ensemble.address, ...flags);
   const random = new Random(SEED);
   const errors: number[] = [];
-  /** The newest record so far. A kill must add exactly one newer record. */
+  /** Id of the newest failover record so far. Each kill must add exactly one newer record. */
   const known = { id: 0 };
   try {
     const dashboard = await DashboardClient.enter(vivarium);
     await dashboard.until('all data sources', isSettled);
-    // Wait until the server ids are known.
+    // Give the dashboard time to learn the members' server ids.
     if (flags.length > 0) await delay(3_000);
     for (let kill = 1; kill <= KILLS; kill += 1) {
       await report.check(`${way}: kill ${kill} of ${KILLS}`, async () => {
@@ -117,9 +117,9 @@ async function pause({ server }: EnsembleMember, ms: number): Promise<void> {
 }
 
 /**
- * Returns how much longer the recorded outage is than the measured one, ms; null when the record is wrong. `atMostMs` is
- * the time since a leader was seen. Other load lengthens both outages by different times, so only the release check
- * compares them.
+ * Returns how much longer the recorded outage is than the measured one, ms; null when the record is wrong. `atMostMs`
+ * is the time since a leader was seen. Only the release check requires the two outages to match, because load on the
+ * machine lengthens them unequally.
  */
 function judge(
   { cause, fromLeader, toLeader, gapMs, gapResolutionMs }: FailoverSummary,

@@ -2,8 +2,8 @@ import { type Ensemble, RawSession } from '../../harness/index.ts';
 import type { SuiteReport } from '../report.ts';
 
 /**
- * Kills the leader as often as the ensemble has members. After each kill, writes through every member and reads all
- * earlier writes back, so every member joins again at a new leader.
+ * Kills the leader as often as the ensemble has members, so that every member has to join a new leader. After each
+ * kill, writes through every member and reads all earlier writes back.
  */
 export async function leadInTurn(report: SuiteReport, name: string, ensemble: Ensemble): Promise<void> {
   const written: string[] = [];

@@ -23,7 +23,7 @@ export async function checkManifests(): Promise<void> {
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
   await must('npm', ['install', '--no-audit', '--no-fund', ...TYPES], folder);
   const compose = parse(readFileSync(join(root, 'docker-compose.yml'), 'utf8'), { merge: true });
-  // The types do not know extensions, which any program may add.
+  // Remove `x-` extension fields, which Compose allows but the types do not.
   for (const name of Object.keys(compose)) if (name.startsWith('x-')) delete compose[name];
   // The schema allows volumes without options; its types do not.
   for (const name of Object.keys(compose.volumes)) compose.volumes[name] ??= {};

@@ -86,7 +86,7 @@ async function changeMembers(report: SuiteReport, members: readonly ServerKind[]
   }
 }
 
-/** Asks for a change until it is in force: the connection may end with it, because the leader changes. */
+/** Retries a `reconfig` until it has taken effect. It may change the leader, in which case the reply can be lost. */
 async function reconfigure(ensemble: Ensemble, request: RawReconfig): Promise<void> {
   const started = performance.now();
   const before = await versionAt(ensemble);

@@ -7,7 +7,7 @@ import { leadInTurn } from './leader-rounds.ts';
 
 const theirs: ServerKind = 'apache-3.9.6';
 
-/** Members of Apache's and ours log in at each other with SASL DIGEST-MD5, whichever of them leads. */
+/** Tests that Apache's members and ours authenticate each other with SASL DIGEST-MD5, whichever of them leads. */
 export const memberLoginsSuite: Suite = {
   name: 'member logins',
   async run(report) {

@@ -21,7 +21,7 @@ const PATIENCE_MS = 60_000;
  */
 export const membersWithTlsSuite: Suite = { name: 'members with TLS', run: changeToTls };
 
-/** The member to restart and its additional line. Each time the leader is killed, the other kind leads. */
+/** Server id to restart, and the line to add to its zoo.cfg. Leadership alternates between Apache's and ours. */
 const STEPS = [
   [3, 'sslQuorum=true'],
   [2, 'sslQuorum=true'],

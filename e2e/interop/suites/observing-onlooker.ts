@@ -42,7 +42,7 @@ export class Onlooker {
     return this.view.members.find(({ id }) => id === sid);
   }
 
-  /** Resolves when the probe and the tap work and the tap follows the leader. */
+  /** Resolves when the election probe and the observer tap work, and the tap follows the leader. */
   async untilSeen(): Promise<void> {
     const { view } = this;
     await this.until('probe and tap', () => {

@@ -6,7 +6,7 @@ import { type Ensemble, fourLetterWord, run, vivariumScript } from '../../harnes
 import type { Onlooker } from './observing-onlooker.ts';
 
 const apacheScripts = '/usr/share/zookeeper/bin';
-/** Members keep a digest for every zxid that is a multiple of this. */
+/** Members record a tree digest at every zxid that is a multiple of this number. */
 const DIGESTED_EVERY = 128;
 const HASH_TRIES = 100;
 const HASH_PAUSE_MS = 50;

@@ -6,8 +6,8 @@ import { Onlooker } from './observing-onlooker.ts';
 import { compareReplica, makeTree, statusModes } from './observing-tree.ts';
 
 /**
- * Connects the dashboard's probe and tap to an ensemble that was started separately: three Apache members, then three
- * of ours.
+ * Connects the dashboard's election probe and observer tap to an ensemble that was started separately: three Apache
+ * members, then three of ours.
  */
 export const observingSuite: Suite = {
   name: 'observing',
@@ -96,7 +96,7 @@ async function killLeader(report: SuiteReport, ensemble: Ensemble, onlooker: Onl
     throw new Error(`${next.sid} leads; recorded ${JSON.stringify(record, null, 1)}`);
   const kinds = new Set(record.marks.map(({ kind, means }) => `${kind} ${means ?? ''}`.trim()));
   const wanted = ['voteSeen election-probe', 'elected election-probe', 'gapClosed'];
-  // Our members may finish an election between two probes, so expect this mark only from Apache's.
+  // Expect the probe to see LOOKING only with Apache's members: ours may finish an election between two probes.
   if (leader.kind === 'apache') wanted.push('looking election-probe');
   const missing = wanted.filter((kind) => !kinds.has(kind));
   const isMeasured = record.gapBy === 'tap' || record.gapBy === 'probe';

@@ -174,7 +174,7 @@ async function claimedQueue({ ours, theirs, heard }: Both): Promise<void> {
   const claim = await queue.claim();
   same(new TextDecoder().decode(claim.data), 'from-them');
   same(await theirs('q3 consume /claimed-queue /claims'), 'consuming');
-  // When Curator receives the next item, it has already seen the claimed one and skipped it.
+  // Add a second item: once Curator consumes it, Curator must have seen and skipped the item that we claimed.
   await queue.put('from-us');
   const printed = await heard(/^q3: consumed from-us$/m);
   if (printed.includes('consumed from-them')) throw new Error('it was given an item that we had claimed');

@@ -15,7 +15,7 @@ import { subject } from '../subject.ts';
 const reference: ServerKind = 'apache-3.9.6';
 const silenceMs = 10_000;
 
-/** Sends the same changes of the members to Apache's ensemble and to ours; all answers must be equal. */
+/** Sends the same `reconfig` requests to Apache's ensemble and to ours; all replies must be equal. */
 export const reconfigRequestsSuite: Suite = { name: 'reconfig requests', run: compareAnswers };
 
 /** `<2>` stands for the address of server 2 in the requests: host, quorum port and election port. */
@@ -92,7 +92,7 @@ async function answersOf(kind: ServerKind): Promise<string[]> {
   }
 }
 
-/** Returns host, quorum port and election port of each server by its id, as in the file of the first one. */
+/** Returns host, quorum port and election port of each server by its id, from the configuration of server 1. */
 function addressesOf(ensemble: Ensemble): Map<string, string> {
   const { dir } = ensemble.member(1).server;
   const main = readFileSync(join(dir, 'zoo.cfg'), 'utf8');

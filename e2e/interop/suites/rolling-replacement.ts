@@ -12,7 +12,7 @@ import { subject } from '../subject.ts';
 
 /** Writes between two steps, so that every step happens under load. */
 const WRITES = 100;
-/** Clients would lose their sessions in a longer outage. */
+/** Session timeout, and thus the longest acceptable outage: in a longer one, clients would lose their sessions. */
 const SESSION_TIMEOUT_MS = 10_000;
 const rounds = process.argv.includes('--release') ? 5 : 1;
 
@@ -22,11 +22,11 @@ interface Host {
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Every member has to know the version of the configuration, or its leader rejects the others. */
+/** Apache with dynamic reconfiguration, whose leader rejects members that do not know the configuration version. */
 const DYNAMIC: Host = { version: '3.9.6', config: { reconfigEnabled: 'true', standaloneEnabled: 'false' } };
 /**
- * These members greet a leader without a version of the configuration. Their first log has no snapshot, which later
- * releases accept only with this setting.
+ * Apache 3.4, whose members send no configuration version when they connect to a leader. Their first log has no
+ * snapshot, which later releases accept only with `snapshot.trust.empty`.
  */
 const OLD: Host = { version: '3.4.14', config: { 'snapshot.trust.empty': 'true' } };
 
@@ -48,10 +48,10 @@ async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   await installApacheVersion(host.version);
   const usualMs = await replaceAndReturn(report, host, `apache-${host.version}`);
   const oursMs = await replaceAndReturn(report, host, subject);
-  // Apache's members alone are not judged. On a busy machine, elections of version 3.4 can take longer than this.
+  // Only the run with our members must meet this limit: on a busy machine, Apache 3.4 alone can exceed it.
   if (oursMs < SESSION_TIMEOUT_MS) report.pass();
   else report.fail(`${subject}: no outage ends sessions`, `no write was acknowledged for ${oursMs} ms`);
-  // Only a note: an election's random waits decide which of two outages is longer. The benchmark compares failovers.
+  // Only report both outages: random election waits decide which is longer. The benchmark compares failovers.
   report.note(
     `longest time without an acknowledged write: ${oursMs} ms, Apache's members alone: ${usualMs} ms`,
   );

@@ -39,7 +39,7 @@ export const saslLoginsSuite: Suite = {
   },
 };
 
-/** Returns variables that name the users to both servers. */
+/** Writes a JAAS file with the users and returns the environment variables that point both kinds of server to it. */
 function environment(): Readonly<Record<string, string>> {
   const file = join(freshDirectory('sasl-logins'), 'jaas.conf');
   const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';
@@ -60,7 +60,7 @@ function configOf(kind: ServerKind): Readonly<Record<string, string>> {
   return {
     maxClientCnxns: '0',
     'authProvider.sasl': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
-    // Apache's server excludes DIGEST-MD5 without this.
+    // Apache's server disables DIGEST-MD5 unless FIPS mode is off.
     ...(kind === reference ? { 'fips-mode': 'false' } : {}),
   };
 }
@@ -99,7 +99,7 @@ async function answersOf(kind: ServerKind, env: Readonly<Record<string, string>>
   }
 }
 
-/** Returns the answers to a login, one on each line, without what differs each time. */
+/** Returns the replies to a login, one per line, without the parts that differ between runs. */
 async function answersTo(port: number, [user, password, edit]: Login): Promise<string> {
   const md5 = (bytes: Uint8Array): Uint8Array => createHash('md5').update(bytes).digest();
   const client = new DigestMd5Client(user, password, { md5, nonce: 'client' });
@@ -115,7 +115,7 @@ async function answersTo(port: number, [user, password, edit]: Login): Promise<s
     const text = response === null ? null : Buffer.from(response).toString('latin1');
     token = text === null ? null : Buffer.from(edit?.(text) ?? text, 'latin1');
   }
-  // A refused client is disconnected, others may go on.
+  // Test whether the connection is still open: the server disconnects a client whose login it refused.
   const next = await session.getData('/').then(
     () => 'connected',
     () => 'disconnected',

@@ -12,16 +12,16 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { bulk, creation, edit, listsSessions } from './dashboard-edits.ts';
 import { killLeader } from './killed-leader.ts';
 
-/** The latest release of each line on Maven Central. */
+/** The latest patch release of each minor version of Apache ZooKeeper on Maven Central. */
 export const APACHE_VERSIONS = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '3.9.6'] as const;
 
 const IDLE_MS = 30_000;
-/** Allows twelve new connections per minute. */
+/** Most connections that an idle dashboard may open during `IDLE_MS`: twelve per minute. */
 const NEW_CONNECTIONS_MAX = (12 * IDLE_MS) / 60_000;
-/** On a busy machine, members close idle sessions, which are opened again. One period without that is enough. */
+/** Number of idle periods to try, of which one must pass: on a busy machine, sessions get closed and reopened. */
 const PERIODS_MAX = 5;
 
-/** Connects the dashboard to three members of each line of Apache's releases. */
+/** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
 export const serverVersionsSuite: Suite = {
   name: 'server versions',
   async run(report) {

@@ -6,7 +6,7 @@ import { TreeStore } from '../shared/stores/tree-store.ts';
 import { isHome } from '../shared/wire/address.ts';
 import { router } from './router.tsx';
 
-/** The whole page with its one query cache, one socket and one tree. */
+/** Root component. Owns the query cache, the WebSocket and the znode tree store. */
 export function App() {
   const [queries] = useState(
     // Queries never go stale by themselves; changes that arrive over the socket invalidate them.

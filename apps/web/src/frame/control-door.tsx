@@ -3,7 +3,7 @@ import { ControlDialog } from '../shared/control/control-dialog.tsx';
 import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
 
-/** Shows the confirmation dialog for controls that any part of the page has requested. */
+/** Shows the confirmation dialog for member and link controls (kill, pause, cut) requested with `askControl`. */
 export function ControlDoor() {
   const controls = useStore(askedControls, (now) => now);
   const ensemble = useStore(live, (now) => now.ensemble);

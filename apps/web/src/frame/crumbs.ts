@@ -1,12 +1,12 @@
 import { nameOf, visible } from '../shared/path.ts';
 
-/** Widths in the top bar, px: a letter, and the padding of a name with the slash before it. */
+/** Estimated widths in the breadcrumbs, px: one character, and a segment's padding plus its slash. */
 const LETTER_PX = 7.3;
 const AROUND_PX = 16;
-/** A name takes at least this much, so that it is easy to click. */
+/** Minimum width of a segment, px, so that it is easy to click. */
 const NAME_PX = 24 + 8;
 
-/** Returns the last steps of a path whose names fit into a width, at least the node itself. */
+/** Returns the trailing entries of `lineage` whose names fit into `widthPx`; always at least the last one. */
 export function lastSteps(lineage: readonly string[], widthPx: number): readonly string[] {
   let left = widthPx;
   const from = lineage.findLastIndex((step) => {

@@ -13,8 +13,8 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { faultOf } from '../shared/wire/call.ts';
 
 /**
- * Asks whether this is a new ensemble when the known tree was replaced by another. Writes are blocked until
- * then.
+ * Banner shown when the known znode tree was replaced by a different one. Asks whether this is a new ensemble; writes
+ * are blocked until the user answers.
  */
 export function DoubtBanner() {
   const doubt = useStore(live, (now) => now.guard?.doubt ?? null);

@@ -4,12 +4,12 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { notify } from './notifications.ts';
 
-/** Time for which the title names a new leader after the tab is seen, ms. */
+/** How long the tab title keeps announcing a new leader once the tab is visible, ms. */
 const SEEN_MS = 15_000;
 
 /**
- * Names a new leader in the title of the tab until the tab was seen, and shows notifications about new leaders and a
- * lost quorum. The first leader after loading the page is no news.
+ * Announces a new leader in the tab title until the user has seen the tab, and shows a notification for a new leader or
+ * a lost quorum. The first leader after a page load is not announced.
  */
 export function useLeaderNews(verdict: VerdictView | undefined): void {
   const t = useTranslate();

@@ -10,7 +10,7 @@ import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { signInAgain } from './sign-in-again.ts';
 
-/** Says that the data below is not live, since when, and when the next retry is. */
+/** Banner for a lost connection to the Vivarium server: shows the time of the last update and the next retry. */
 export function LinkBanner() {
   const t = useTranslate();
   const language = useLanguage();

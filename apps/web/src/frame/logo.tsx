@@ -1,4 +1,4 @@
-/** Logo: a case with a ground line and a point of light, which goes out when the quorum is lost. */
+/** Logo: a terrarium with a ground line and a lamp, which goes out when the quorum is lost. */
 export function Logo({ isDark = false }: { readonly isDark?: boolean }) {
   return (
     <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">

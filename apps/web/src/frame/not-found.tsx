@@ -7,7 +7,7 @@ import { Pane } from '../shared/ui/pane.tsx';
 import { here, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
-/** Shown for addresses without a page; links to the main pages. */
+/** Shown for URLs without a page; links to the main pages. */
 export function NotFound() {
   const t = useTranslate();
   const { pathname } = useLocation();

@@ -6,7 +6,7 @@ const STORED = 'vivarium.notifications';
 /** Whether the browser shows a notification when the leader changes or the quorum is lost. */
 const wanted = createStore(isStored() && isAllowed());
 
-/** Whether this browser has notifications. Those of phones do not accept them from a page. */
+/** Whether the browser has the Notification API. Mobile browsers may still refuse to let a page use it. */
 export const canNotify = typeof Notification !== 'undefined';
 
 export function useNotifications(): boolean {

@@ -13,7 +13,7 @@ const GROUPS: readonly { readonly group: PageGroup; readonly name: Key | null }[
   { group: 'tools', name: 'rail.tools' },
 ];
 
-/** Style sheet with the classes group, title, entry, name and count. */
+/** CSS module with the classes `group`, `title`, `entry`, `name` and `count`. */
 type Look = Readonly<Record<string, string>>;
 
 /** Links to all pages in groups. */
@@ -41,7 +41,7 @@ interface EntryProps {
   readonly look: Look;
 }
 
-/** One page. Counts arrive with every change of a member, so render only the entries whose count is new. */
+/** Link to one page. Memoised, because the counts are recomputed on every member update. */
 const Entry = memo(function Entry({ page, count, look }: EntryProps) {
   const t = useTranslate();
   const language = useLanguage();
@@ -51,7 +51,7 @@ const Entry = memo(function Entry({ page, count, look }: EntryProps) {
       to={to}
       params={paramsOf(page)}
       className={look.entry}
-      // Match exactly, because every other address starts with that of the Overview.
+      // Match exactly, because every other URL starts with that of the Overview.
       activeOptions={{ includeSearch: false, exact: to === '/c/$conn' }}
       title={letter === null ? t(name) : `${t(name)} (G ${letter})`}
     >

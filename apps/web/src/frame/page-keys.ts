@@ -5,14 +5,14 @@ import { takesLetters } from '../shared/ui/letter-keys.ts';
 import { here } from '../shared/wire/address.ts';
 import { PAGES, paramsOf } from './pages.ts';
 
-/** Time to press the letter of a page after G, ms. */
+/** Timeout for the second key of a "G, then a letter" navigation shortcut, ms. */
 const WAIT_MS = 1_500;
-/** WebKit sends the key that ends a composition after its end event; ignore keys for this long, ms. */
+/** Ignore keys for this long after an IME composition, ms: WebKit sends the last key after `compositionend`. */
 const AFTER_COMPOSITION_MS = 100;
 
 /**
- * Handles G plus a letter (open a page) and the full stop (pause motion), except while typing and in the
- * tree, where letters find names.
+ * Handles the shortcuts G plus a letter (open a page) and `.` (pause motion). They are off in text fields and in the
+ * tree, which uses letters for type-ahead.
  */
 export function usePageKeys(): void {
   const navigate = useNavigate();

@@ -29,7 +29,7 @@ import { here } from '../shared/wire/address.ts';
 /** Groups in the list of pages: main pages, recipes, history and tools. */
 export type PageGroup = 'main' | 'wild' | 'record' | 'tools';
 
-/** An entry in the list of pages, and the letter that opens it after G. */
+/** An entry in the navigation menu, with the letter of its "G, then a letter" shortcut. */
 export interface PageEntry {
   readonly group: PageGroup;
   readonly to: NonNullable<LinkProps['to']>;

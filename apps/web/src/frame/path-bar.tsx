@@ -9,10 +9,13 @@ import { usePlace } from '../shared/url/use-place.ts';
 import { lastSteps } from './crumbs.ts';
 import css from './top-bar.module.css';
 
-/** Width of the two buttons and of the sign for parents that do not fit, px. */
+/** Width reserved for the two buttons and the marker for omitted ancestors, px. */
 const BESIDE_PX = 84;
 
-/** Shows the path of the current node as links, the last names if there is not enough space for all. The pencil opens a text field to paste another path. */
+/**
+ * Breadcrumbs for the selected znode; leading segments are dropped if space is short. The pencil button opens a text
+ * field for pasting another path.
+ */
 export function PathBar() {
   const t = useTranslate();
   const { path, go } = usePlace();
@@ -88,7 +91,7 @@ function PathInput({ path, onDone }: { path: string; onDone: (next: string | nul
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
   const onKeyDown = (event: KeyboardEvent) => {
-    // Ignore the Enter that ends a composition.
+    // Ignore the Enter that ends an IME composition.
     if (event.nativeEvent.isComposing) return;
     if (event.key === 'Enter') onDone(text.startsWith('/') ? trimmed(text) : null);
     if (event.key === 'Escape') onDone(null);

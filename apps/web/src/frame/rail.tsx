@@ -9,7 +9,7 @@ const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 const railWidth = keptChoice('vivarium.rail', ['wide', 'narrow']);
 
-/** List of pages in groups. The narrow form shows only icons; the choice is remembered. */
+/** Navigation sidebar. It can be collapsed to icons; the browser remembers that choice. */
 export function Rail() {
   const t = useTranslate();
   const width = useStore(railWidth, (now) => now);

@@ -34,7 +34,7 @@ const HomeFrame = lazyRouteComponent(() => fetched(() => import('./home/home-fra
 
 const root = createRootRoute({
   component: isHome ? HomeFrame : Frame,
-  // The stores belong to one ensemble, so another one is another load of the page.
+  // Reload the document when the ensemble changes, because the stores hold the state of only one ensemble.
   beforeLoad: ({ location }) => {
     const name = ensembleIn(location.pathname);
     if (name !== (isHome ? null : here))

@@ -23,7 +23,7 @@ function readable(value: string): string {
   return encodeURIComponent(value).replace(/%(2F|3A|2C|40)/g, (escaped) => decodeURIComponent(escaped));
 }
 
-/** Keeps a typed `%` that does not start an escape sequence. */
+/** Percent-decodes a part of the query; returns it unchanged if it contains an invalid escape, such as a lone `%`. */
 function decode(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -2,8 +2,8 @@ import { isTextAtStake } from '../shared/stores/version.ts';
 import { base } from '../shared/wire/address.ts';
 
 /**
- * Opens the page for signing in, which leads back here. If leaving would lose text, it opens in another tab: its session is
- * valid for this one too.
+ * Opens the sign-in page, which redirects back here. Uses a new tab if leaving would lose unsaved text; the new session
+ * is valid for this tab too.
  */
 export function signInAgain(): void {
   const { pathname, search } = location;

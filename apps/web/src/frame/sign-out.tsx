@@ -65,7 +65,7 @@ function sinceOf({ how, since }: Me, t: ReturnType<typeof useGuardTexts>): strin
   return t('person.since', { time: formatStamp(Date.parse(since)), way: t(`person.${way}`) });
 }
 
-/** Returns up to two letters: those of the first and the last word, or the first one of a Chinese name. */
+/** Returns the initials of a name's first and last word; one character for a single word, such as a Chinese name. */
 function initialsOf(name: string): string {
   const words = name.split(/[\s._@-]+/).filter((word) => word !== '');
   const letters = [words[0], words.length > 1 ? words.at(-1) : undefined].map(

@@ -12,12 +12,12 @@ import { base, here } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import { useLeaderNews } from './leader-news.ts';
 
-/** How long the message with the length of an outage stays, ms. */
+/** How long the note about the duration of an outage is shown, ms. */
 const TOLD_MS = 12_000;
 
 /**
- * Switches the favicon when the quorum is lost or regained, and reports new leaders. Returns the verdict as a
- * sentence for screen readers.
+ * Switches the favicon when the quorum is lost or regained, and announces new leaders. Returns the ensemble's health as
+ * a sentence for screen readers.
  */
 export function useStandingSigns(): string {
   const t = useTranslate();
@@ -36,7 +36,7 @@ export function useIcon(isLost: boolean): void {
   }, [isLost]);
 }
 
-/** Says how long writes were unavailable, with a link to the record, once they work again. */
+/** After an outage, shows how long writes were unavailable and links to the failover recording. */
 export function GapNote() {
   const t = useTranslate();
   const last = useStore(live, (now) => now.ensemble?.failovers.at(-1));

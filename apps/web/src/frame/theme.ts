@@ -5,7 +5,7 @@ export type Theme = 'system' | 'light' | 'dark';
 const chosen = document.documentElement.dataset.theme;
 const theme = createStore<Theme>(chosen === 'light' || chosen === 'dark' ? chosen : 'system');
 
-/** Follows the system until the user chooses a theme. */
+/** Returns the theme that the user chose, falling back to the system theme. */
 export function useTheme(): Theme {
   return useStore(theme, (now) => now);
 }

@@ -8,9 +8,9 @@ import { Settings } from './settings.tsx';
 import { Switcher } from './switcher/switcher.tsx';
 import css from './top-bar.module.css';
 
-/** Connection, safe mode, path and search. On a phone the rest is in the list of pages. */
+/** Shows the ensemble switcher, safe mode, path and search. On phones the other controls move to the page list. */
 export function TopBar() {
-  // Use the matched route, not the address: the address may already name the next page.
+  // Use the matched route, not the URL: the URL may already name the next page.
   const isTree = useMatch({ from: '/c/$conn/tree', shouldThrow: false }) !== undefined;
   const isPhone = useIsPhone();
   useDemo();

@@ -1,4 +1,4 @@
-/** Maximum number of rows of each answer. */
+/** Maximum number of names that `most` returns. */
 const ROWS = 6;
 
 export interface Counted {

@@ -20,7 +20,7 @@ const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 const MENU_PX = 352;
 const MARGIN_PX = 8;
 
-/** Follows the demo and adds its commands to the palette. */
+/** Subscribes to the state of the demo and adds its commands to the command palette. */
 export function useDemo(): void {
   useDemoFeed();
   useDemoCommands();

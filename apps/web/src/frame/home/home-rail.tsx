@@ -7,7 +7,7 @@ import { pageAddress } from '../../shared/wire/address.ts';
 import css from '../rail.module.css';
 import { HomePages } from './home-pages.tsx';
 
-/** Pages that belong to no ensemble, and the ensembles that this browser opened last. */
+/** Sidebar with links to the pages that belong to no ensemble, and to recently opened ensembles. */
 export function HomeRail() {
   const t = useTranslate();
   const et = useEnsemblesTexts();

@@ -9,7 +9,7 @@ import { Settings } from '../settings.tsx';
 import ownCss from './home-frame.module.css';
 import { HomePages } from './home-pages.tsx';
 
-/** The same pages at the bottom edge of a phone, with the settings behind the last tab. */
+/** Bottom tab bar on phones for the pages that belong to no ensemble. The last tab opens the settings. */
 export function HomeTabs() {
   const t = useTranslate();
   const [isOpen, setOpen] = useState(false);

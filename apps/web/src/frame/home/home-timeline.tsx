@@ -12,7 +12,7 @@ import css from './home-timeline.module.css';
 const HOUR_MS = 3_600_000;
 const MINUTES = 60;
 const HEIGHT = 52;
-/** Labels that are nearer to each other would overlap; share of the width. */
+/** Minimum distance between two labels, as a fraction of the width, so that they do not overlap. */
 const LABEL_SHARE = 0.22;
 
 interface Mark {
@@ -22,7 +22,7 @@ interface Mark {
   readonly isNamed: boolean;
 }
 
-/** The writes of all ensembles in the last hour, and when each present problem began. */
+/** Chart of the last hour's writes across all ensembles, with a marker where each current problem began. */
 export function HomeTimeline() {
   const t = useTranslate();
   const et = useEnsemblesTexts();
@@ -78,7 +78,7 @@ export function HomeTimeline() {
   );
 }
 
-/** Returns the problems that began in the last hour. Names that would overlap are left out, those of older ones first. */
+/** Returns the problems that began in the last hour. If two labels would overlap, only the newer one is shown. */
 function marksOf(cards: readonly EnsembleCard[], nowMs: number): Mark[] {
   const marks: Mark[] = [];
   const recent = cards

@@ -5,9 +5,9 @@ import { createStore } from '../../shared/store.ts';
 export interface Command {
   readonly id: string;
   readonly text: string;
-  /** Its effect or its subject. */
+  /** Secondary text: what the command does or what it acts on. */
   readonly note?: string | undefined;
-  /** Keyboard shortcut that does the same. */
+  /** Keyboard shortcut for this command. */
   readonly keys?: string | undefined;
   /** Reason why the command is disabled now; it is listed anyway. */
   readonly block?: string | null | undefined;

@@ -30,7 +30,7 @@ export function PaletteDoor() {
     setEarly(text);
     setShown('palette');
   }, []);
-  // Also a layout effect: between the recorder of early keys and this one, no key may be lost.
+  // Also a layout effect, so that no key is lost between stopping `early-keys.js` and adding this listener.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.isComposing) return;

@@ -61,7 +61,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     event.preventDefault();
   };
   return (
-    // Esc is a cancel event, and a close event follows later. It must not close a palette that was opened meanwhile.
+    // Esc fires `cancel` at once and `close` later. That late event must not close a palette that has been reopened.
     <dialog
       ref={dialog}
       className={css.palette}
@@ -105,7 +105,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   );
 }
 
-/** Lists the found znodes and sessions behind the commands whose words match, and before those with similar letters. */
+/** Orders the results: commands that match closely, then znodes and sessions, then fuzzy matches of commands. */
 function withFound(all: readonly Command[], found: readonly Command[], typed: string): readonly Command[] {
   const commands = ranked(all, typed, recentCommands.get()).slice(0, SHOWN_MAX);
   const close = commands.filter(({ text }) => isCloseFit(text, typed));

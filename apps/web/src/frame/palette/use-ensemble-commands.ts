@@ -6,7 +6,7 @@ import { openThere, samePage } from '../switcher/same-page.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
-/** Returns a command for each other ensemble, which opens the same page there, and one for the list of all. */
+/** Returns palette commands that open the current page in each other ensemble, and one that lists all ensembles. */
 export function useEnsembleCommands(): readonly Command[] {
   const pt = usePaletteTexts();
   const t = useTranslate();

@@ -2,7 +2,10 @@ import { pageAddress } from '../../shared/wire/address.ts';
 import { ApiFault, get } from '../../shared/wire/call.ts';
 import { parseSearchText, searchText } from '../search-text.ts';
 
-/** Parts of an address that mean the same in every ensemble. Ids of members, sessions and jobs, and moments in the past, do not. */
+/**
+ * Query parameters that are kept when switching ensembles. Member, session and job ids and past moments are dropped,
+ * because they are specific to one ensemble.
+ */
 const KEPT = new Set([
   'path',
   'tab',
@@ -19,14 +22,14 @@ const KEPT = new Set([
   'word',
 ]);
 
-/** Returns the address at which another ensemble shows the page that is open here. */
+/** Returns the URL at which another ensemble shows the page that is open here. */
 export function samePage(name: string, { pathname, search }: { pathname: string; search: object }): string {
   const page = /^\/c\/[^/]+(\/recipes\/[^/]+|\/[^/]+)?/.exec(pathname)?.[1] ?? '';
   const kept = Object.entries(search).filter(([key, value]) => KEPT.has(key) && typeof value === 'string');
   return pageAddress(`/c/${encodeURIComponent(name)}${page}${searchText(Object.fromEntries(kept))}`);
 }
 
-/** Opens an address of another ensemble, without its path if that znode is missing there. */
+/** Navigates to a URL of another ensemble. Drops the `path` parameter if that znode does not exist there. */
 export async function openThere(name: string, address: string): Promise<void> {
   const [pathname = '', query = ''] = address.split('?');
   const { path, ...rest } = parseSearchText(query);

@@ -23,7 +23,7 @@ interface Row {
   readonly card: EnsembleCard | null;
 }
 
-/** All ensembles, worst first. Each opens the page that is open here. */
+/** Lists all ensembles, least healthy first. Each entry opens the current page in that ensemble. */
 export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
   const et = useEnsemblesTexts();
@@ -33,7 +33,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const [at, setAt] = useState(0);
   const list = useId();
   const all = worstFirst(data?.ensembles ?? []);
-  // Addresses of earlier releases call the first one `local`.
+  // Fall back to the first ensemble, which URLs from earlier releases call `local`.
   const current = all.find(({ name }) => name === here) ?? data?.ensembles[0];
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const found = all.filter(({ name, title, tag, members }) => {
@@ -67,7 +67,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
     event.stopPropagation();
   };
   const onClick = (row: Row) => (event: MouseEvent) => {
-    // The browser itself opens new tabs and windows.
+    // Leave clicks with a modifier key to the browser, which opens a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     open(row, false);
@@ -163,7 +163,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Returns the path of a page as the router has it. */
+/** Returns the route path of a page with its parameters filled in. */
 function pathOf(page: (typeof PAGES)[number]): string {
   const { conn, kind = '' } = paramsOf(page);
   return page.to.replace('$conn', encodeURIComponent(conn)).replace('$kind', kind);

@@ -10,7 +10,7 @@ import css from './timeline-field.module.css';
 import { type Bars, barAt, barOf, barOfMoment, barsWithin, type Pick, pickOf } from './timeline-pick.ts';
 import { BAR_PX } from './timeline-shape.ts';
 
-/** Maximum width of the text about a bar with its link, px. It must not leave the field. */
+/** Maximum width of a bar's description and link, px. Used to keep them inside the timeline. */
 const WORDS_PX = 480;
 /** Number of bars that Page Up and Page Down move. */
 const PAGE_BARS = 20;
@@ -25,7 +25,7 @@ export interface TimelineFieldProps {
   /** Ref of the element whose width is measured. */
   readonly box: Ref<HTMLDivElement>;
   readonly strata: readonly Stratum[];
-  /** The drawing. */
+  /** The chart of the timeline. */
   readonly children: ReactNode;
   /** Links to the records of outages. */
   readonly faults: ReactNode;
@@ -130,7 +130,7 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
   );
 }
 
-/** Returns the bars of the time that the page shows, such as the range of Activity; null if it is live. */
+/** Returns the bars for the moment (`at`) or time range (`from`, `to`) in the URL; null for a live page. */
 function useBarsOfPage(strata: readonly Stratum[]): Bars | null {
   const { from, to, at } = useSearch({ strict: false });
   if (at !== undefined) return barOfMoment(strata, at);
@@ -147,7 +147,7 @@ function barsOf(strata: readonly Stratum[], { anchorMs, headMs }: Range) {
   return { first: Math.min(anchor, head), last: Math.max(anchor, head), head };
 }
 
-/** Places the text beside the bar, but not beyond the left edge of the field. */
+/** Clamps the right offset of a bar's description, px, so that the text stays inside the timeline. */
 function rightOf(widthPx: number, wantedPx: number): number {
   return Math.max(4, Math.min(wantedPx, widthPx - WORDS_PX));
 }

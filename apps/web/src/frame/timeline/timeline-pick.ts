@@ -27,20 +27,20 @@ export function barOf(strata: readonly Stratum[], atMs: number): number {
   return nearest;
 }
 
-/** First and last bar of a time or of one moment. */
+/** Indexes of the first and last bar that a time range or a moment covers. */
 export interface Bars {
   readonly first: number;
   readonly last: number;
 }
 
-/** Returns the bars that overlap a time; null if the timeline does not show any of it. */
+/** Returns the bars that overlap a time range; null if the range is outside the timeline. */
 export function barsWithin(strata: readonly Stratum[], fromMs: number, toMs: number): Bars | null {
   const first = strata.findIndex(({ atMs }) => atMs >= fromMs);
   const last = strata.findLastIndex(({ atMs, spanMs }) => atMs - spanMs <= toMs);
   return first < 0 || last < first ? null : { first, last };
 }
 
-/** Returns the bar of a moment in the address: a zxid, ms since 1970 or an ISO time; null if it is not shown. */
+/** Returns the bar of a moment in the URL: a zxid, ms since 1970 or an ISO time; null if it is not shown. */
 export function barOfMoment(strata: readonly Stratum[], at: string): Bars | null {
   if (!at.startsWith('0x')) {
     const ms = /^\d+$/.test(at) ? Number(at) : Date.parse(at);

@@ -40,9 +40,7 @@ export interface TimelineShape {
   readonly perSecond: number;
 }
 
-/**
- * Number of transactions that fills at least the full height, so that a single one does not look like a peak.
- */
+/** Lower bound for the top of the scale, in transactions, so that a single one does not look like a peak. */
 const LEAST_PEAK = 12;
 
 /**
@@ -127,7 +125,7 @@ interface Gap {
   toPx: number;
 }
 
-/** Returns the bars that an outage touches. At least two, so that it is visible. */
+/** Returns the px range of the bars that an outage overlaps, at least two bars wide so that it is visible. */
 function layFault(strata: readonly Stratum[], { fromMs, toMs }: Fault): Gap | null {
   const first = strata.findIndex((stratum) => stratum.atMs >= fromMs);
   if (first < 0 || (toMs !== null && toMs < (strata[0]?.atMs ?? 0) - (strata[0]?.spanMs ?? 0))) return null;
@@ -152,7 +150,7 @@ function extend(gaps: Gap[], x: number): void {
   else gaps.push({ fromPx: x, toPx: x + BAR_PX });
 }
 
-/** Average over the last five seconds with data. */
+/** Returns transactions per second, averaged over the last five seconds or since the last gap in the data. */
 function rateOf(strata: readonly Stratum[]): number {
   let txns = 0;
   let spanMs = 0;

@@ -12,7 +12,7 @@ import { useAccessTexts } from './en.ts';
 import { LastActions, Lines, Who } from './facts.tsx';
 import { RightsTable } from './rights-table.tsx';
 
-/** Answers whether somebody may do something, and why. The question is in the address. */
+/** Page that explains whether a user may perform an action, and why. The query is stored in the URL. */
 export function AccessPage() {
   const t = useAccessTexts();
   const search = validateAccessSearch(useSearch({ strict: false }));

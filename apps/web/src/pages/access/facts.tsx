@@ -6,7 +6,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import css from './access.module.css';
 import { useAccessTexts } from './en.ts';
 
-/** Name and groups of a person for the configuration file. */
+/** Shows a user's name, id and groups, as needed to write access rules in the configuration file. */
 export function Who({ who }: Pick<AccessPage, 'who'>) {
   const t = useAccessTexts();
   if (who === null) return null;

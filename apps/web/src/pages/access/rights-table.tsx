@@ -13,7 +13,7 @@ const COLUMNS = ['view', 'export', 'edit', 'operate', 'unlock', 'reveal'] as con
 
 export interface RightsTableProps {
   readonly rows: readonly AccessRow[];
-  /** The question, whose cell is marked. */
+  /** The current access check; its cell in the table is highlighted. */
   readonly asked: AccessSearch;
 }
 
@@ -68,7 +68,7 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
   );
 }
 
-/** Names of the ensembles of a row. Several are one line that opens. */
+/** Names of the ensembles in a row. Several names are collapsed into one expandable line. */
 function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
   const t = useAccessTexts();
   const tags = [...new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [tag])))];

@@ -10,7 +10,7 @@ import type {
 } from '@vivarium/contract';
 import { get, post } from '../../shared/wire/call.ts';
 
-/** Routes of the record. They reject with `ApiFault`. */
+/** API client for the Activity page. Calls reject with `ApiFault`. */
 export const activityApi = {
   page: (query: ActivityQuery, signal?: AbortSignal) =>
     get<ActivityPage>(`/api/activity${queryText(query)}`, signal),

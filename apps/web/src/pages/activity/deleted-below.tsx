@@ -7,14 +7,14 @@ import { useActivityTexts } from './en.ts';
 
 const SHOWN_MAX = 20;
 
-/** Lists the znodes that were deleted together with the one above them. */
+/** Lists the descendants that were deleted together with the znode of `write`. */
 export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
   const at = useActivityTexts();
   const { path, position, removed, client } = write;
   const { data } = useQuery({
     queryKey: ['activity-below', position],
     queryFn: ({ signal }) => {
-      // Each one is a row before this one, with rows of other clients between them.
+      // The deletes precede this row but may be interleaved with other clients' writes, so search further back.
       const from = String(Math.max(0, Number(position) - removed - 65_536));
       const to = String(Math.max(0, Number(position) - 1));
       const rows = { from, to, session: client.alias, newest: 'true', joined: 'true' } as const;

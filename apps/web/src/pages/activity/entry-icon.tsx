@@ -26,7 +26,7 @@ const OPS: Readonly<Record<string, LucideIcon>> = {
   closeSession: Unplug,
 };
 
-/** The sign of an entry. Losses are red and returns green, but the words say it too. */
+/** Icon of an entry: red for a failure, green for a recovery. Decorative, because the text says the same. */
 export function EntryIcon({ entry }: { readonly entry: Single }) {
   if (entry.kind === 'event' && entry.facts.what === 'elected') return <Glyph kind="leader" />;
   const [Icon, tone] = signOf(entry);

@@ -13,7 +13,7 @@ type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
 const QUOTA = /^\/zookeeper\/quota(\/.*)\/zookeeper_limits$/;
 
-/** An entry that is listed by itself. */
+/** An activity entry for one write, event or alert, as opposed to a collapsed group of writes. */
 export type Single = Extract<ActivityEntry, { kind: 'write' | 'event' | 'alert' }>;
 
 /** Texts and formats of the page's language. */
@@ -26,7 +26,7 @@ export interface Speech {
   readonly language: Language;
 }
 
-/** An entry in words. */
+/** Display texts of an entry. */
 export interface EntryLine {
   /** `\0` marks the place of `name`. */
   readonly text: string;
@@ -34,7 +34,7 @@ export interface EntryLine {
   readonly look: 'path' | 'leader' | 'plain';
   readonly detail: string;
   readonly doer: string;
-  /** Address and session, or where it was done. */
+  /** Origin: the client's address and session, or a label for alerts and for actions taken in Vivarium. */
   readonly from: string;
 }
 
@@ -77,7 +77,7 @@ function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslat
   return op === 'closeSession' && unasked ? at('op.expired') : at(`op.${op}`);
 }
 
-/** Returns what a client is in its application, else its host. */
+/** Returns a client's role in its application, falling back to its host and then its alias. */
 export function clientName({ role, own, address, alias }: ActivityClient, { at, roles }: Speech): string {
   if (own) return at('vivarium');
   if (role !== null) return capital(roleText(role as Parameters<typeof roleText>[0], roles));
@@ -89,7 +89,7 @@ export function clientFrom({ address, alias }: ActivityClient, at: ActivityTrans
   return `${address ?? at('noAddress')} · ${alias}`;
 }
 
-/** Describes any entry that is listed by itself. */
+/** Returns the display texts for one write, event or alert. */
 export function entryLine(entry: Single, speech: Speech): EntryLine {
   if (entry.kind === 'alert') return alertLine(entry, speech);
   return entry.kind === 'write' ? writeLine(entry, speech) : eventLine(entry, speech);

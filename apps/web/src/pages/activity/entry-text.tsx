@@ -1,7 +1,7 @@
 import type { EntryLine } from './entry-line.ts';
 import css from './story.module.css';
 
-/** A sentence with its path in the font of paths, or its leader in amber. */
+/** Renders the sentence of an activity entry, with a znode path in monospace or a leader's name in amber. */
 export function EntryText({ line: { text, name, look } }: { readonly line: EntryLine }) {
   const [before, after] = text.split('\0');
   if (after === undefined) return text;

@@ -6,10 +6,10 @@ import css from './filters.module.css';
 
 export interface FilterBoxProps {
   readonly name: string;
-  /** The choice, for the face of the button. */
+  /** Current value, shown on the button. */
   readonly value: string;
   readonly isSet: boolean;
-  /** Returns false to stay open, because the input is wrong. */
+  /** Applies the filter. Returns false if the input is invalid, which keeps the form open. */
   readonly onUse: (form: FormData) => boolean | Promise<boolean>;
   readonly onClear: () => void;
   readonly children: ReactNode;

@@ -27,7 +27,10 @@ export interface FoldRowProps {
   readonly onToggle: () => void;
 }
 
-/** Ordinary writes between two entries. It opens into groups by path and operation, and a group into writes. */
+/**
+ * Collapsed row for the routine writes between two entries. Expands into groups by path and operation, and each group
+ * into its writes.
+ */
 export function FoldRow({ fold, isOpen, onToggle }: FoldRowProps) {
   const speech = useSpeech();
   const { at } = speech;

@@ -1,16 +1,16 @@
 import type { ActivityEntry } from '@vivarium/contract';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 
-/** Returns the address of the tree as it was just before an entry; null if the entry has no single time. */
+/** Returns the URL of the tree as it was just before an entry; null if the entry has no single time. */
 export function treeBefore(
   entry: ActivityEntry,
 ): { readonly atMs: number; readonly search: TreeSearch & { at: string } } | null {
   if (entry.kind === 'fold' || entry.kind === 'unseen' || entry.kind === 'alert') return null;
-  // Without the tap, the end of a session has no transaction.
+  // Without the observer tap (the feed of transactions), the end of a session has no known zxid.
   const isWrite = entry.kind === 'write';
   if (isWrite && entry.write.zxid === '0x0') return null;
   const atMs = (isWrite ? entry.write.atMs : entry.atMs) - 1;
-  // The last transaction before this one is exact; several can share a millisecond.
+  // For a write, use the previous zxid instead of a time: several transactions can share a millisecond.
   const at = isWrite ? `0x${(BigInt(entry.write.zxid) - 1n).toString(16)}` : String(Math.floor(atMs));
   const path = isWrite ? entry.write.path : 'path' in entry.facts ? entry.facts.path : null;
   return { atMs, search: { at, ...(path === null ? {} : { path }) } };

@@ -5,15 +5,15 @@ import { useMotion } from '../../shared/stores/motion.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { activityApi } from './activity-api.ts';
 
-/** The time that is shown while following live, ms. */
+/** Length of the time range in the live view, ms. */
 const LIVE_MS = 900_000;
-/** Intervals of reading it again, ms. */
+/** Polling intervals, ms: normally, and while motion is paused. */
 const FOLLOW_MS = 2_000;
 const PAUSED_MS = 5_000;
-/** Longest time until the server has recorded what happened, ms. */
+/** Keep polling for this long after the range ends, because the server records events with a delay, ms. */
 const LATE_MS = 10_000;
 
-/** Reads the entries of the chosen time, again and again while it is not over. */
+/** Fetches the entries of the selected time range, and polls until the range has ended. */
 export function useActivity({ sel: _selected, from, to, ...filters }: ActivitySearch) {
   const { isPaused } = useMotion();
   const isLive = from === undefined || to === undefined;
@@ -35,7 +35,7 @@ export function useActivity({ sel: _selected, from, to, ...filters }: ActivitySe
   });
 }
 
-/** Returns a key that an entry keeps while new ones arrive; it is also its name in the address. */
+/** Returns a stable key for an entry, which also identifies it in the URL. */
 export function keyOfEntry(entry: ActivityEntry): string {
   switch (entry.kind) {
     case 'write':

@@ -2,10 +2,7 @@ import type { ActivityEntry } from '@vivarium/contract';
 import { type RefObject, useEffect, useState } from 'react';
 import { keyOfEntry, timeOf } from './use-activity.ts';
 
-/**
- * Keeps a live list still while it is scrolled or focused, and counts what is new. Nothing moves under the reader's eyes
- * or hands.
- */
+/** Freezes a live list while it is scrolled down or focused, so that rows do not shift, and counts new entries. */
 export function useHeld(
   entries: readonly ActivityEntry[],
   isLive: boolean,
@@ -17,7 +14,7 @@ export function useHeld(
     const box = list.current;
     if (!isLive || box === null) return;
     const look = () => setBusy(box.scrollTop > 0 || box.contains(document.activeElement));
-    // The focus moves after the event.
+    // Defer the check: `document.activeElement` is updated only after `focusout`.
     const later = () => setTimeout(look, 0);
     box.addEventListener('scroll', look, { passive: true });
     box.addEventListener('focusin', look);

@@ -44,7 +44,7 @@ function visibleText(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }
 
-/** Returns both texts; undefined if the data are not known, null if they are no text. */
+/** Returns the data before and after a write as text; each is undefined if unknown, null if binary. */
 function textsOf(versions: readonly Version[], { zxid, op }: ActivityWrite): (string | null | undefined)[] {
   const index = versions.findIndex((each) => each.txn.zxid === zxid);
   if (index === -1) return [undefined, undefined];

@@ -18,7 +18,7 @@ export interface AuditAnswersProps {
   readonly onChoose: (seq: string) => void;
 }
 
-/** Shows who did most and what failed last while no record is chosen. */
+/** Summary shown while no record is selected: the most active users and the latest failures. */
 export function AuditAnswers({ records, onActor, onChoose }: AuditAnswersProps) {
   const at = useAuditTexts();
   const language = useLanguage();

@@ -1,7 +1,7 @@
 import type { AuditCheck, AuditPage, AuditQuery, NodeHistory } from '@vivarium/contract';
 import { get } from '../../shared/wire/call.ts';
 
-/** Routes of the audit log. They reject with `ApiFault`. */
+/** API client for the audit log. Calls reject with `ApiFault`. */
 export const auditApi = {
   search: (query: AuditQuery, signal?: AbortSignal) =>
     get<AuditPage>(`/api/audit${queryText(query)}`, signal),

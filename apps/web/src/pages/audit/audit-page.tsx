@@ -46,7 +46,7 @@ export function AuditPage() {
     getNextPageParam: ({ next }) => next ?? null,
     staleTime: 0,
   });
-  // Guard changes and job writes also create records.
+  // Refetch when the write protection or a job changes, because both add audit records.
   useEffect(() => {
     const reread = unhurried(() => queries.invalidateQueries({ queryKey: [KEY] }));
     const stops = [changes.on('guard', reread), changes.on('job', reread), changes.onMissed(reread)];
@@ -56,8 +56,8 @@ export function AuditPage() {
   }, [queries]);
   const records = pages.data?.pages.flatMap((page) => page.records);
   const readTo = pages.data?.pages.at(-1)?.readTo;
-  // The server searches part by part. Continue until a page is full, so that rare records in a long log are
-  // found.
+  // Each request searches only part of the log. Keep fetching until a page is full, so that rare records in a long log
+  // are found.
   const isShort = records !== undefined && records.length < AUDIT_PAGE;
   const { hasNextPage, isFetching, isError, fetchNextPage } = pages;
   useEffect(() => {

@@ -8,7 +8,7 @@ export interface KeptData {
   readonly after: Uint8Array | null;
 }
 
-/** Looks up both in the history of the node by their digests, because the audit log stores no data. */
+/** Finds the data before and after a write in the znode's history, by SHA-256: the audit log stores only digests. */
 export async function findKept(record: AuditRecord, signal: AbortSignal): Promise<KeptData> {
   if (record.path === null) return { before: null, after: null };
   const history = await auditApi.history(record.path, signal);

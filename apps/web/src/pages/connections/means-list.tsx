@@ -68,7 +68,7 @@ function Means({ means }: { readonly means: MeansView }) {
 
 type ConnectionTranslate = ReturnType<typeof useConnectionTexts>;
 
-/** Reasons for which this page has a sentence of its own. */
+/** Reason codes for which this page overrides the default explanation. */
 const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>> = {
   membersElsewhere: 'off.member-feed',
   probeNotStarted: 'off.election-probe',

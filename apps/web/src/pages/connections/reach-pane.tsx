@@ -87,5 +87,5 @@ function ownServers({ ensemble }: Live): string {
   return ensemble.members.map(({ address }) => address).join(',');
 }
 
-/** Only servers of this connection are tested with a login. */
+/** Whether the tested server belongs to this connection; only those tests have a login step. */
 const isOwn = (steps: readonly ReachStep[]): boolean => steps.some(({ step }) => step === 'login');

@@ -10,7 +10,7 @@ type AnswerTimes = ReadonlyMap<number, readonly (number | null)[]>;
 const times = createStore<AnswerTimes>(new Map());
 const polledAt = new Map<number, number | null>();
 
-// Member updates have many causes. Only add a point when there is a new answer, or none.
+// Member updates have many causes. Add a point only after a new poll or if the member is down.
 changes.on('member', ({ member: { id, state, answerMs, polledAtMs } }) => {
   const isDown = state === 'down';
   if (!isDown && polledAt.get(id) === polledAtMs) return;
@@ -25,7 +25,7 @@ export function useAnswerTimes(): AnswerTimes {
 }
 
 export interface Sparkline {
-  /** One path for each period without gaps. */
+  /** SVG path data, with one subpath for each unbroken run of responses. */
   readonly d: string;
   /** Position of the newest answer; null if the member does not answer. */
   readonly tip: { readonly x: number; readonly y: number } | null;

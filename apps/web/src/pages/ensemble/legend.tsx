@@ -1,7 +1,7 @@
 import { useTranslate } from '../../shared/i18n/language.ts';
 import css from './ensemble.module.css';
 
-/** Explains the shapes of the messages. */
+/** Legend for the symbols of the messages that travel between members in the ring diagram. */
 export function Legend() {
   const t = useTranslate();
   return (

@@ -15,7 +15,10 @@ interface Action {
   readonly control: ControlBody;
 }
 
-/** Buttons of a member. Shows the effect of the hovered or focused one. A connected member can only hand over. */
+/**
+ * Action buttons of a member, with the effect of the hovered or focused one. The only action for an external member is
+ * handing over leadership.
+ */
 export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
   const ct = useControlTexts();
   const et = useEnsembleTexts();
@@ -61,7 +64,7 @@ function hasSuccessor({ members, standing }: EnsembleView): boolean {
   return members.some((each) => isInStep(each, standing) && !leads(each, standing));
 }
 
-/** Members of Vivarium name it in their version. Only they can hand over. */
+/** Whether the member is a Vivarium server, judging by its version. Only those can hand over leadership. */
 function isVivariums({ version }: MemberView): boolean {
   return version?.includes('-vivarium-') === true;
 }

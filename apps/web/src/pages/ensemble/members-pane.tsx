@@ -181,7 +181,8 @@ function Lag({ member }: { readonly member: MemberView }) {
 }
 
 /**
- * Bar for the lag. All members share one scale: full is in sync, empty is as far behind as the last member.
+ * Replication lag bar. All members share one scale: full is in sync, empty is the largest lag of any member (at least
+ * 10 transactions).
  */
 function LagBar({ ensemble, member, kind }: { ensemble: EnsembleView; member: MemberView; kind: string }) {
   const share = lagShare(member, ensemble.members);

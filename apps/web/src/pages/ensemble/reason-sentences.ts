@@ -3,7 +3,7 @@ import type { Explain } from '../../shared/i18n/language.ts';
 import { nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
 
-/** Number of transactions from which a voter's lag is reported. */
+/** Minimum lag at which a voter is reported as behind, in transactions. */
 const FAR_TXNS = 10;
 
 /** Explains problems and risks, the most severe first; empty if there are none. */

@@ -16,7 +16,7 @@ import { AddedList } from './added-list.tsx';
 
 const TAGS = ['', 'PROD', 'STAGING', 'DEV'] as const;
 
-/** Adds an ensemble after each of its servers was tested, and removes those that were added. */
+/** Page for adding an ensemble, after a connection test of each server, and for removing added ensembles. */
 export function AddPage() {
   const at = useAddTexts();
   const { data } = useEnsembles();

@@ -14,13 +14,13 @@ import { MemberMarks } from './member-marks.tsx';
 
 export interface EnsembleRowProps {
   readonly card: EnsembleCard;
-  /** By the server's clock. */
+  /** Current time by the server's clock. */
   readonly nowMs: number;
   readonly hour: readonly (number | null)[] | undefined;
   readonly hourToMs: number;
 }
 
-/** One ensemble. Only one that needs attention has a second line: since when, why, and what it means. */
+/** Row of the ensemble list. If the ensemble has a problem, a second line gives its start, cause and impact. */
 export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
   const lt = useListTexts();
   const et = useEnsemblesTexts();

@@ -15,7 +15,7 @@ import { filtered } from './list-filter.ts';
 import { ListHeading } from './list-heading.tsx';
 import { ServerLost } from './server-lost.tsx';
 
-/** From this number on, rows of ensembles that are well are lower. */
+/** With at least this many ensembles, healthy ones get compact rows. */
 const MANY = 21;
 
 /** All ensembles in one grid, worst first. */
@@ -30,7 +30,7 @@ export function EnsemblesPage() {
   const input = useRef<HTMLInputElement>(null);
   useListKeys(input, scroll);
   const { data: list, dataUpdatedAt, isError } = query;
-  // Without the server nothing is known about now, so all durations stop.
+  // Freeze all durations while the list cannot be fetched, because the current state is unknown.
   const nowMs = (list?.nowMs ?? 0) + Math.max(0, isError ? 0 : clockMs - dataUpdatedAt);
   const order = useHeldOrder(list?.ensembles ?? []);
   const nameOf = (use: string) => ut(`kind.${use}` as 'kind.kafka');

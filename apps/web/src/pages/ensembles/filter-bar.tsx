@@ -16,7 +16,7 @@ export interface FilterBarProps {
   readonly input: RefObject<HTMLInputElement | null>;
 }
 
-/** Filters by tag, use and text. All three are in the address. */
+/** Filters the ensembles by tag, application and search text. All three are stored in the URL. */
 export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
   const lt = useListTexts();
   const navigate = useNavigate();

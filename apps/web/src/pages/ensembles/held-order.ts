@@ -9,13 +9,13 @@ interface Held {
 
 export interface HeldOrder {
   readonly cards: readonly EnsembleCard[];
-  /** Number of ensembles that began to need attention since then, and would be higher up. */
+  /** Number of ensembles that began to need attention after the order was frozen. */
   readonly newAbove: number;
   hold(): void;
   release(): void;
 }
 
-/** Sorts the worst first. While the order is held, each row keeps its place, so that nobody clicks on the wrong one. */
+/** Sorts ensembles worst first. `hold` freezes the order, so that rows do not move just before a click. */
 export function useHeldOrder(all: readonly EnsembleCard[]): HeldOrder {
   const [held, setHeld] = useState<Held | null>(null);
   const latest = useRef<Held>({ names: [], bad: new Set() });
@@ -30,7 +30,7 @@ export function useHeldOrder(all: readonly EnsembleCard[]): HeldOrder {
   };
 }
 
-/** Sorts by an earlier order; ensembles that are new come last. */
+/** Sorts ensembles in the order of `names`; those not in `names` come last. */
 export function inOrder(cards: readonly EnsembleCard[], names: readonly string[]): EnsembleCard[] {
   const place = ({ name }: EnsembleCard): number => {
     const at = names.indexOf(name);

@@ -8,7 +8,7 @@ export interface HourChartProps {
   /** Writes per second in each minute, oldest first; null where they are unknown. */
   readonly values: readonly (number | null)[];
   readonly toMs: number;
-  /** Begin of the time without a quorum; null if there is one. */
+  /** When the quorum was lost; null while there is a quorum. */
   readonly lostSinceMs: number | null;
 }
 

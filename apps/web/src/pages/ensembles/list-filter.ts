@@ -1,10 +1,10 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import type { EnsemblesSearch } from '../../shared/url/page-search.ts';
 
-/** Value of the tag in the address for ensembles without one. */
+/** Value of the tag in the URL for ensembles without one. */
 export const NO_TAG = 'none';
 
-/** Returns the ensembles that the address asks for. `nameOf` returns the name of an application. */
+/** Returns the ensembles that match the URL's filters. `nameOf` returns the display name of an application. */
 export function filtered(
   cards: readonly EnsembleCard[],
   { tag, use, q = '' }: EnsemblesSearch,

@@ -6,7 +6,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
 
-/** Says what is worst and for how long. It counts all ensembles, whatever is filtered. */
+/** Page heading with the most severe problem and its duration. It covers all ensembles, ignoring the filters. */
 export function ListHeading({
   list,
   nowMs,

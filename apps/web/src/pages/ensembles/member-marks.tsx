@@ -5,7 +5,7 @@ import css from './ensembles.module.css';
 
 type Member = EnsembleCard['members'][number];
 
-/** Shows each member by the sign of its role. */
+/** Shows each member by the icon of its role. */
 export function MemberMarks({ card, lt }: { readonly card: EnsembleCard; readonly lt: ListTranslate }) {
   const isUnknown = card.state === 'unknown';
   const text = card.members.map((member) => nameOf(member, isUnknown, lt)).join(', ');

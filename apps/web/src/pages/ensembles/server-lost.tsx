@@ -11,7 +11,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { faultOf } from '../../shared/wire/call.ts';
 import { useListTexts } from './en.ts';
 
-/** Says since when the list is old, and when it is read again. */
+/** Banner for a failed refresh: says when the list was last updated and when the next retry is. */
 export function ServerLost({ query }: { readonly query: UseQueryResult<EnsembleList> }) {
   const lt = useListTexts();
   const t = useTranslate();

@@ -139,7 +139,7 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
   );
 }
 
-/** Plays a record. The position is part of the URL. */
+/** Plays back a recorded failover. The playback position is stored in the URL. */
 function Played({ view, ensemble }: { readonly view: FailoverView; readonly ensemble: EnsembleView }) {
   const search = useSearch({ strict: false });
   const navigate = useNavigate();

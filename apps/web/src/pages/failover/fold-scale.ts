@@ -1,19 +1,20 @@
 /**
- * Shorten a period without events if it is longer than this, ms, and longer than this share of the record.
+ * The time axis compresses a period without events if it is longer than both `IDLE_MS` and `IDLE_SHARE` of the
+ * recording.
  */
 const IDLE_MS = 120;
 const IDLE_SHARE = 0.12;
-/** Width of a shortened period, px. */
+/** Width of an idle period after it is compressed on the time axis, px. */
 const BREAK_PX = 34;
-/** Largest share of the width that shortened periods take. */
+/** Maximum fraction of the axis width for all compressed idle periods together. */
 const BREAKS_SHARE = 0.3;
-/** Longest time beside an event that is not shortened, ms. */
+/** Maximum margin around an event that is still drawn to scale, ms. */
 const AIR_MS = 20;
 /** Least distance between two labelled times, px. */
 const TICK_PX = 72;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** Steps between labelled times from ten seconds on, ms. Shorter ones are decimal. */
+/** Tick intervals of ten seconds and more, ms. Shorter intervals are based on powers of ten. */
 const CLOCK_STEPS = [
   ...[10_000, 20_000, 30_000],
   ...[1, 2, 5, 10, 20, 30].map((minutes) => minutes * MINUTE_MS),
@@ -23,7 +24,7 @@ const CLOCK_STEPS = [
 export interface Break {
   readonly fromTMs: number;
   readonly toTMs: number;
-  /** Position of its sign. */
+  /** Position of the break marker, px. */
   readonly x: number;
 }
 
@@ -31,7 +32,7 @@ export interface FoldScale {
   (tMs: number): number;
   readonly invert: (x: number) => number;
   readonly breaks: readonly Break[];
-  /** Returns round times with enough distance from each other and from shortened periods. */
+  /** Returns round times for the axis ticks, spaced away from each other and from compressed periods. */
   readonly ticks: (most: number) => number[];
 }
 
@@ -76,7 +77,7 @@ export function foldScale(
       const last = Math.floor(piece.to / step);
       return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => (first + index) * step);
     });
-    // On both sides of a shortened period two times may be close to each other.
+    // Drop ticks that are too close together, which can happen across a shortened period.
     let lastX = Number.NEGATIVE_INFINITY;
     return round.filter((tMs) => {
       const x = at(tMs);
@@ -100,7 +101,7 @@ function idleOf(
   const idle: { from: number; to: number }[] = [];
   for (let at = 0; at + 1 < sorted.length; at += 1) {
     const [before, after] = [sorted[at] as number, sorted[at + 1] as number];
-    // Keep a short margin on both sides, so that events do not cover the sign.
+    // Keep a short margin on both sides, so that events do not cover the marker.
     const air = Math.min((after - before) * 0.06, AIR_MS);
     if (after - before > least) idle.push({ from: before + air, to: after - air });
   }

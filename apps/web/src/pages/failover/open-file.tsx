@@ -14,7 +14,7 @@ import { type OpenedRecording, openedRecording } from './opened-file.ts';
 import { RecordPlayer } from './record-player.tsx';
 import { RecordingError, readRecording } from './recording-file.ts';
 
-/** Opens an exported record. */
+/** Lets the user open an exported failover recording. */
 export function OpenFile() {
   const ft = useFailoverTexts();
   const input = useRef<HTMLInputElement>(null);
@@ -47,7 +47,7 @@ export function OpenFile() {
   );
 }
 
-/** A record from a file, shown beside the records of this ensemble. */
+/** A failover recording opened from a file, shown beside the recordings of this ensemble. */
 export function OpenedFile({
   opened,
   ensemble,

@@ -48,7 +48,7 @@ export function readRecording(text: string): FailoverView {
   return { ...record, marks: marks.map(withReason) } as unknown as FailoverView;
 }
 
-/** Adds reasons to the events of the first release, which contain only their English texts. */
+/** Derives `reason` from the English `cause` for events exported by the first release, which lack it. */
 function withReason(mark: Record<string, unknown>): Record<string, unknown> {
   return typeof mark.cause === 'string' && !isObject(mark.reason)
     ? { ...mark, reason: readReason(mark.cause) }

@@ -53,7 +53,7 @@ export interface TheatreShape {
 
 export interface ShapedSessions {
   readonly y: number;
-  /** One step for each reconnected session, up to `back`. */
+  /** SVG path of a step chart that rises with each reconnected session; `back` is their total. */
   readonly path: string;
   readonly back: number;
   readonly lastTMs: number | null;
@@ -131,7 +131,7 @@ function newsTimes(marks: readonly FailoverMark[]): number[] {
 
 /** Arrows between the same lanes that are closer than this would merge, px. */
 const ARROW_PX = 4;
-/** Signs of one kind on a lane that are closer than this would overlap, px. */
+/** Markers of one kind on a lane that are closer than this would overlap, px. */
 const SIGN_PX = 8;
 
 /**
@@ -155,7 +155,7 @@ function thinnedMarks(marks: readonly ShapedMark[], view: FailoverView): ShapedM
   );
 }
 
-/** Returns the event whose sign is nearest to a point, at most `reachPx` away. */
+/** Returns the event whose marker is nearest to a point, at most `reachPx` away. */
 export function markAt(
   marks: readonly ShapedMark[],
   point: { readonly x: number; readonly y: number },
@@ -207,7 +207,7 @@ function sessionsOf(marks: readonly FailoverMark[], scale: FoldScale, y: number)
   };
 }
 
-/** Longest margin of the time range, ms: after a long outage only its end is drawn to scale. */
+/** Maximum padding of the time axis, ms. It is capped because only the end of a long outage is drawn to scale. */
 const AIR_MS = 200;
 
 /** Returns the time range from the cause to the last event, with margins, in whole ms. */

@@ -13,8 +13,8 @@ export interface Player {
 }
 
 /**
- * Controls playback. Playing starts at the current position, or from the start if it is at the end. At the
- * end it stays there while the record grows. A `startTMs` of null means the end. `onPause` gets the position.
+ * Playback state of a failover recording. Play resumes at the current position, or restarts if that is the end. A
+ * position at the end follows a growing recording. A null `startTMs` means the end; `onPause` receives the position.
  */
 export function usePlayer(
   [from, to]: readonly [number, number],

@@ -43,7 +43,7 @@ export function KafkaPage() {
     .flatMap(({ root: at, facts }) => (facts.kind === 'kafka' ? [{ at, brokers: facts.brokers ?? 0 }] : []))
     .sort((a, b) => b.brokers - a.brokers)
     .map(({ at }) => at);
-  // Do not assume the usual root before the tree was searched.
+  // Fall back to the default root path only after the search for Kafka in the tree has finished.
   const root = search.root ?? candidates[0] ?? (applications === undefined ? null : '/');
   const { data: registry, error, group, versions } = useRegistry(root);
   const isSimulated = demo?.actors.some(

@@ -14,7 +14,7 @@ export interface Assignment {
 }
 
 export interface PartitionState {
-  /** -1 means none. */
+  /** Broker id of the partition leader; -1 if there is none. */
   readonly leader: number;
   readonly isr: readonly number[];
   readonly leaderEpoch: number;
@@ -23,7 +23,7 @@ export interface PartitionState {
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** `/brokers/ids/<id>`: versions 1 to 5. */
+/** Parses the JSON in `/brokers/ids/<id>`, format versions 1 to 5. */
 export function readBroker(text: string): Read<Broker> {
   return read(text, 5, ({ endpoints, host, port, rack }) => {
     const listed = Array.isArray(endpoints) ? endpoints.filter((each) => typeof each === 'string') : [];
@@ -33,12 +33,12 @@ export function readBroker(text: string): Read<Broker> {
   });
 }
 
-/** `/controller`: versions 1 and 2; the id of the broker. */
+/** Parses the JSON in `/controller`, format versions 1 and 2, and returns the controller's broker id. */
 export function readController(text: string): Read<number> {
   return read(text, 2, ({ brokerid }) => (isId(brokerid) ? brokerid : null));
 }
 
-/** `/brokers/topics/<topic>`: versions 1 to 3. */
+/** Parses the JSON in `/brokers/topics/<topic>`, format versions 1 to 3. */
 export function readAssignment(text: string): Read<Assignment> {
   return read(text, 3, ({ partitions }) => {
     if (!isJson(partitions)) return null;
@@ -51,7 +51,7 @@ export function readAssignment(text: string): Read<Assignment> {
   });
 }
 
-/** `/brokers/topics/<topic>/partitions/<n>/state`: version 1. */
+/** Parses the JSON in `/brokers/topics/<topic>/partitions/<n>/state`, format version 1. */
 export function readState(text: string): Read<PartitionState> {
   return read(text, 1, ({ leader, isr, leader_epoch, controller_epoch }) => {
     if (!isId(leader) || !areIds(isr) || !isId(leader_epoch) || !isId(controller_epoch)) return null;

@@ -30,7 +30,7 @@ export interface PartitionNode {
   readonly partition: number;
   readonly path: string;
   readonly replicas: readonly number[];
-  /** Null if its state does not exist yet. */
+  /** Null if the partition's `state` znode does not exist yet. */
   readonly state: Read<PartitionState> | null;
 }
 
@@ -44,7 +44,7 @@ export interface TopicNode {
 export interface PendingNode {
   readonly what: string;
   readonly path: string;
-  /** Its data, or the names of its children. */
+  /** The znode's data, or the names of its children. */
   readonly text: string;
   readonly names: readonly string[];
 }
@@ -57,7 +57,7 @@ export interface Registry {
     readonly broker: Read<number>;
     readonly sinceMs: number;
   } | null;
-  /** Null if it is missing or not a number. */
+  /** Value of the `controller_epoch` znode; null if it is missing or not a number. */
   readonly controllerEpoch: number | null;
   readonly topics: readonly TopicNode[];
   readonly topicsTotal: number;
@@ -189,7 +189,7 @@ async function namesAt(path: string, at: string | null): Promise<{ names: string
   }
 }
 
-/** Returns all names, read page by page. */
+/** Returns the names of all children of a znode, fetched page by page. */
 async function allNamesAt(path: string, at: string | null): Promise<string[]> {
   const { names, total } = await namesAt(path, at);
   while (names.length < total) {

@@ -9,14 +9,14 @@ import { type Registry, readRegistry } from './registry.ts';
 
 /** Interval between two reads while the page is open, ms. */
 const AGAIN_MS = { moving: 5_000, paused: 15_000 };
-/** Time that each partition adds to the interval, ms. */
+/** Polling interval per partition, ms, so that large Kafka clusters are polled less often. */
 const PARTITION_MS = 5;
 /** The controller continues to write for about this long after brokers joined or left, ms. */
 const SETTLED_MS = 800;
 
 /**
- * Returns the registry of the moment that the page shows. The live one is read at intervals, and when brokers join or
- * leave or the controller changes.
+ * Returns Kafka's metadata in ZooKeeper, live or at the past time that the page shows. Live data is polled, and
+ * refetched when brokers join or leave or the controller changes.
  */
 export function useRegistry(root: string | null) {
   const queries = useQueryClient();
@@ -27,7 +27,7 @@ export function useRegistry(root: string | null) {
     queryKey: ['kafka', root, at],
     queryFn: () => readRegistry(root ?? '/', at),
     enabled: root !== null,
-    // Reading a large registry again costs the members a request for each partition.
+    // Poll large clusters less often: each poll costs ZooKeeper one request per partition.
     refetchInterval: ({ state }) =>
       at === null &&
       Math.max(AGAIN_MS[isMotionPaused() ? 'paused' : 'moving'], partitionsIn(state.data) * PARTITION_MS),

@@ -19,7 +19,7 @@ interface ChangeFormProps {
   readonly onGo: (next: MembersSearch) => void;
 }
 
-/** Asks which member leaves and which one joins. The answers are in the address. */
+/** Asks which member leaves and which one joins. The answers are in the URL. */
 export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
   const mt = useMembersTexts();
   const { change, old = '', id = '', server = '', client = '' } = search;
@@ -41,7 +41,7 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
             <span className="label">{mt('old')}</span>
             <select value={old} onChange={(event) => onGo({ old: event.target.value })}>
               <option value="">{mt('choose')}</option>
-              {/* A member that has left stays chosen. */}
+              {/* Keep the selected member as an option after it has left the ensemble. */}
               {old === '' || servers.some((each) => old === `${each.id}`) ? null : (
                 <option value={old}>{old}</option>
               )}
@@ -82,7 +82,7 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
   );
 }
 
-/** A text field whose value is in the address, which changes slightly later than the typed text. */
+/** A text field backed by the URL. It keeps its own copy of the text, because the URL lags behind typing. */
 function Typed({ value, onText, ...rest }: FieldProps) {
   const [typed, setTyped] = useState(value);
   const type = (text: string) => {
@@ -92,12 +92,12 @@ function Typed({ value, onText, ...rest }: FieldProps) {
   return <Field className={dialogCss.field} value={typed} onText={type} {...rest} />;
 }
 
-/** Whether the members read a change only when they restart. */
+/** Whether membership changes need manual restarts, because `reconfigEnabled` is off. */
 export function isByHand({ version }: Configuration): boolean {
   return version === '0';
 }
 
-/** Returns null until all fields that the change needs are filled in correctly. */
+/** Returns the membership change that the form describes; null while a required field is missing or invalid. */
 export function changeOf(search: MembersSearch, configuration: Configuration): Change | null {
   const { change, server: at = '', client = '' } = search;
   const { servers } = configuration;
@@ -109,7 +109,7 @@ export function changeOf(search: MembersSearch, configuration: Configuration): C
   const id = takesId ? old : Number(search.id ?? Number.NaN);
   const known = takesId ? undefined : servers.find((each) => each.id === id);
   if (known !== undefined) {
-    // A voter can take over nobody's vote.
+    // A server that is already a voter cannot replace a member that is still configured.
     const isFree = !known.isVoter || !servers.some((each) => each.id === old);
     return isFree ? { old, next: known } : null;
   }

@@ -1,6 +1,6 @@
 import { type Change, type Configuration, type Margins, marginOf, type Server, votersOf } from './plan.ts';
 
-/** A step that the user does at a machine. */
+/** A manual step of a membership change: the user stops, starts or restarts a server. */
 export interface HandStep extends Margins {
   readonly kind: 'stop' | 'start' | 'restart';
   readonly id: number;
@@ -13,9 +13,9 @@ export interface HandPlan {
 }
 
 /**
- * Returns the order of restarts that changes the members of an ensemble without `reconfigEnabled`. A new server takes
- * the id of the old one, so that the others accept it before they restart. Until all have restarted, some have the old
- * configuration and some the new one: the margin is that of the worse one.
+ * Plans the rolling restart that changes the members of an ensemble without `reconfigEnabled`. A new server reuses the
+ * old one's id, so that the others accept it before they restart. Until all have restarted, both configurations are in
+ * use, so the number of voters that may fail is the lower of the two.
  */
 export function handPlanOf(
   { servers }: Configuration,
@@ -42,7 +42,7 @@ export function handPlanOf(
   const last = staying.filter(({ id }) => id === leader);
   for (const { id } of [...staying.filter(({ id }) => id !== leader), ...last])
     steps.push(step('restart', id));
-  // A member that only leaves helps the others to keep the quorum until they have restarted.
+  // Stop a member without a replacement last: it helps to keep the quorum while the others restart.
   if (old !== null && next === null) {
     up.delete(old);
     const margin = marginOf(after, up);

@@ -5,9 +5,9 @@ import { type Configuration, readConfiguration, votersOf } from './plan.ts';
 /** The configured members with their observed state, by server id. */
 export interface MemberStates {
   readonly configuration: Configuration;
-  /** Without those that are not observed. */
+  /** Live state by server id; members that Vivarium does not monitor are missing. */
   readonly views: ReadonlyMap<number, MemberView>;
-  /** False if it is unknown which server some voter is, so that no failure margin can be computed. */
+  /** Whether every configured voter matches an observed member. Failure margins can be computed only then. */
   readonly seesAllVoters: boolean;
   /** The members that serve clients and follow the leader, or lead. */
   readonly inSync: ReadonlySet<number>;

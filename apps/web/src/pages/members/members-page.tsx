@@ -33,7 +33,7 @@ export function MembersPage() {
   const queries = useQueryClient();
   const { data, error, refetch } = useQuery({ queryKey: KEY, queryFn: ({ signal }) => api.members(signal) });
   useEffect(() => everyWhileSeen(READ_EVERY_MS, () => void refetch()), [refetch]);
-  // Another kind of change starts with empty fields.
+  // Clear the form when the user picks another kind of change (add, remove, replace).
   const go = (next: MembersSearch) =>
     void navigate({
       search: (now: MembersSearch) => (next.change === undefined ? { ...now, ...next } : next),

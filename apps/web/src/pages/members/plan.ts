@@ -11,9 +11,9 @@ export interface Server {
 }
 
 export interface Configuration {
-  /** In hexadecimal; `0` without `reconfigEnabled`. */
+  /** Configuration version in hexadecimal; `0` without `reconfigEnabled`. */
   readonly version: string;
-  /** Whether it has groups or weights, for which a count of voters says nothing. */
+  /** Whether it uses groups or weights, in which case counting voters does not determine the quorum. */
   readonly isWeighted: boolean;
   readonly servers: readonly Server[];
 }
@@ -41,7 +41,7 @@ export interface Margins {
 export interface Step extends Margins {
   readonly kind: 'start' | 'join' | 'vote' | 'leave' | 'stop';
   readonly isDone: boolean;
-  /** Arguments of `reconfig`; both null for what the user does. */
+  /** Arguments of `reconfig`; both are null for manual steps. */
   readonly joining: string | null;
   readonly leaving: string | null;
 }
@@ -71,14 +71,14 @@ export function votersAfter(servers: readonly Server[], { old, next }: Change): 
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
   const rest = votersOf(servers).filter((id) => id !== old && id !== next?.id);
-  // Once the old member has left, the new one has the role that it keeps.
+  // If the old member has already left, the new one keeps its current role.
   const getsVote = next !== null && (leaver?.isVoter ?? (old === null || joined?.isVoter !== false));
   return getsVote ? [...rest, next.id] : rest;
 }
 
 /**
- * Returns the steps of a change by `reconfig`. Which are done follows from the configuration, so a plan survives a
- * reload. The margins assume that the new server is in sync, for which each step waits.
+ * Returns the steps of a change by `reconfig`. Progress is derived from the configuration, so a plan survives a reload.
+ * The margins assume that the new server is in sync, because each step waits for that.
  */
 export function planOf(
   { servers }: Configuration,

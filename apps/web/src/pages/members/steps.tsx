@@ -15,14 +15,14 @@ interface StepsProps {
   readonly onDone: (members: MembersView) => void;
 }
 
-/** The steps of a change by `reconfig`. The next one opens when all members are in sync. */
+/** Lists the steps of a change by `reconfig`. The next step is enabled once all members are in sync. */
 export function Steps({ states, change, onDone }: StepsProps) {
   const mt = useMembersTexts();
   const [asked, setAsked] = useState<Step['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
   const steps = planOf(configuration, change, inSync);
-  // Nothing shows whether a server that is not a member yet has started, so the step after that is open too.
+  // Do not wait for the `start` step: there is no way to detect that a server has started before it is a member.
   const next = steps.find(({ kind, isDone }) => !isDone && kind !== 'start');
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (
@@ -63,7 +63,7 @@ interface GateProps {
   readonly onOpen: () => void;
 }
 
-/** The button of the next step. It says why it is closed. */
+/** Button that starts the next step, with the reason if it is disabled. */
 function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, old, onOpen }: GateProps) {
   const mt = useMembersTexts();
   const missing = configuration.servers.map(({ id }) => id).filter((id) => !inSync.has(id) && id !== old);
@@ -81,7 +81,7 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   );
 }
 
-/** Lines with which a new server finds the ensemble: the server lines of all members, and its own as an observer. */
+/** Returns the zoo.cfg lines for a new server: all current members, plus the server itself as an observer. */
 function startLines({ configuration }: MemberStates, { next }: Change): string[] {
   const own = next === null ? [] : [{ ...next, isVoter: false }];
   return [...configuration.servers, ...own].map(lineOf).concat('reconfigEnabled=true');

@@ -7,12 +7,12 @@ import { momentText } from './time-ticks.ts';
 import type { TimeWindow } from './time-window.ts';
 import { valueText } from './value-text.ts';
 
-/** An answer in words: the short one, which is set off, and why. */
+/** Conclusion shown with a group of charts: a short, highlighted verdict and its explanation. */
 export interface AnswerText {
   readonly tone: 'good' | 'bad' | 'plain';
   readonly short: string;
   readonly more: string;
-  /** A path that stands before the rest. */
+  /** Znode path to show before the text. */
   readonly path?: string;
 }
 

@@ -3,16 +3,16 @@ import type { SeriesName } from '@vivarium/contract';
 export type Question = 'pace' | 'slow' | 'growth' | 'limits';
 export type Unit = 'count' | 'perSecond' | 'ms' | 'bytes';
 
-/** Content of a chart, and the way in which the members' values make one for the ensemble. */
+/** Definition of a chart: its metric, and how the members' values are aggregated for the ensemble. */
 export interface ChartKind {
   readonly name: ChartName;
   readonly unit: Unit;
   readonly join: 'highest' | 'sum' | 'average';
   /** Shows the highest value of each step, because a short peak matters. Default: the average. */
   readonly isPeak?: true;
-  /** The figure belongs to the whole tree, so there is never a line for each member. */
+  /** The metric describes the whole tree, so the chart has one line instead of one per member. */
   readonly isShared?: true;
-  /** Starts the scale at the lowest value, where only the change matters. */
+  /** Starts the y-axis at the lowest value instead of zero, for metrics where only the change matters. */
   readonly isRelative?: true;
   readonly limit?: SeriesName | number;
 }
@@ -29,10 +29,10 @@ export type ChartName = Exclude<
   | 'uptimeMs'
 >;
 
-/** ZooKeeper's default for the size of a znode, `jute.maxbuffer`, is one byte less. */
+/** Size limit of a znode, rounded to 1 MiB. ZooKeeper's default `jute.maxbuffer` is one byte less. */
 export const ZNODE_MAX_BYTES = 1_048_576;
 
-/** Each question shows the first three charts that have data. */
+/** Candidate charts for each section of the Metrics page. A section shows the first three that have data. */
 export const CHARTS: Readonly<Record<Question, readonly ChartKind[]>> = {
   pace: [
     { name: 'writesPerSecond', unit: 'perSecond', join: 'highest', isShared: true },
@@ -66,5 +66,5 @@ export const CHARTS: Readonly<Record<Question, readonly ChartKind[]>> = {
     { name: 'connections', unit: 'count', join: 'sum', isPeak: true },
   ],
 };
-/** Number of charts below a question. */
+/** Maximum number of charts in a section of the Metrics page. */
 export const CHARTS_SHOWN = 3;

@@ -13,11 +13,11 @@ import { scaleOf } from './scale.ts';
 import type { TimeHand } from './use-time-hand.ts';
 import { valueText } from './value-text.ts';
 
-/** Left of each plot, px: room for its scale. */
+/** Width reserved for the y-axis labels at the left of each plot, px. */
 export const SCALE_PX = 62;
 const TOP_PX = 27;
 const FOOT_PX = 8;
-/** A line is named at the cursor if its value is this many times that of the next. */
+/** The highest line is labelled at the cursor if it exceeds the second highest by this factor. */
 const STANDS_OUT = 3;
 
 export interface ChartRowProps {
@@ -28,7 +28,7 @@ export interface ChartRowProps {
   readonly count: number;
   readonly marks: readonly Mark[];
   readonly hand: TimeHand;
-  /** The step whose values are shown. */
+  /** Index of the time step whose values are shown beside the chart. */
   readonly step: number;
   readonly leader: number | null;
   readonly onZoomOut: () => void;
@@ -133,7 +133,7 @@ export function ChartRow(props: ChartRowProps) {
   );
 }
 
-/** A joined line has a gap only where no member answered. */
+/** Returns the steps in which any member did not answer; for an aggregated line, those in which none answered. */
 function silentSteps(lines: readonly Line[], members: readonly MemberSeries[]): readonly number[] {
   if (lines.length === 1) {
     const [first, ...others] = members;
@@ -163,7 +163,7 @@ interface TagProps {
   readonly yOfValue: (value: number) => number;
 }
 
-/** Names the line that stands out at the cursor. */
+/** Labels the highest line at the cursor if it is far above the others. */
 function Tag({ lines, step, x, yOfValue }: TagProps) {
   const values = lines
     .map(({ name, values: all }) => ({ name, value: all[step] ?? 0 }))
@@ -171,7 +171,7 @@ function Tag({ lines, step, x, yOfValue }: TagProps) {
   const [highest, next] = values;
   if (highest === undefined || next === undefined || highest.value <= STANDS_OUT * next.value) return null;
   const y = yOfValue(highest.value);
-  // Near the foot of the plot the name would cover the other lines.
+  // Omit the label near the bottom of the plot, where it would cover the other lines.
   if (yOfValue(0) - y < 14) return null;
   const isLeft = x > SCALE_PX + 60;
   return (

@@ -8,7 +8,7 @@ export interface Line {
   readonly id: number | null;
   readonly name: string;
   readonly values: Values;
-  /** Not null in each step in which the member answered, even if it did not report this figure. */
+  /** Non-null for each time step in which the member responded, even if it did not report this metric. */
   readonly answered: Values;
 }
 
@@ -18,7 +18,7 @@ export interface Chart {
   readonly limit: number | null;
 }
 
-/** Returns the charts below a question. Those without any value are left out. */
+/** Returns the charts for one section of the Metrics page, omitting those without data. */
 export function chartsOf(page: SeriesPage, question: Question, isJoined: boolean): readonly Chart[] {
   return CHARTS[question]
     .filter(({ name }) => page.members.some(({ averages }) => averages[name] !== undefined))
@@ -40,12 +40,12 @@ function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): r
   return [{ id: null, name: '', values, answered }];
 }
 
-/** Peaks are missing where they equal the averages. */
+/** Returns a member's averages or peaks for a metric. The server omits the peaks if they equal the averages. */
 function valuesOf({ averages, peaks }: MemberSeries, name: SeriesName, isPeak = false): Values | undefined {
   return isPeak ? (peaks[name] ?? averages[name]) : averages[name];
 }
 
-/** Makes one value of those of all members; null where no member has any. */
+/** Aggregates the members' values for each step; null for steps in which no member has a value. */
 export function joinedValues(
   members: readonly MemberSeries[],
   name: SeriesName,

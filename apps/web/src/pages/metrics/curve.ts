@@ -14,14 +14,14 @@ export function yOf(value: number, { low, high }: Scale, { top, bottom }: Area):
   return bottom - Math.min(1, Math.max(0, share)) * (bottom - top);
 }
 
-/** Returns the middle of a step. */
+/** Returns the x coordinate of the middle of a time step, px. */
 export function xOf(step: number, count: number, { left, right }: Area): number {
   return left + ((step + 0.5) / Math.max(1, count)) * (right - left);
 }
 
 /**
- * Returns the parts of a line as steps with values. A line ends where the member did not answer; a figure that it did
- * not report, because nothing happened, is no gap.
+ * Splits a line into segments, each a list of step indexes. The line breaks only where the member did not answer, not
+ * where it omitted a metric because nothing happened.
  */
 export function partsOf({ values, answered }: Pick<Line, 'values' | 'answered'>): readonly number[][] {
   const parts: number[][] = [];
@@ -48,7 +48,7 @@ export function curveOf(line: Line, scale: Scale, area: Area): string {
     .join('');
 }
 
-/** Returns the area below a line. */
+/** Returns the SVG path of the filled area below a chart line. */
 export function groundOf(line: Line, scale: Scale, area: Area): string {
   const count = line.values.length;
   const point = (step: number) =>
@@ -62,7 +62,7 @@ export function groundOf(line: Line, scale: Scale, area: Area): string {
     .join('');
 }
 
-/** Joins steps that follow each other: `[from, until]`. */
+/** Merges consecutive indexes into `[from, until]` ranges; `until` is exclusive. */
 export function runsOf(steps: readonly number[]): readonly (readonly [number, number])[] {
   const runs: [number, number][] = [];
   for (const step of steps) {

@@ -2,7 +2,7 @@ import type { FailoverSummary, SeriesPage } from '@vivarium/contract';
 import { shortNames } from '../../shared/member/short-names.ts';
 import type { Values } from './charts.ts';
 
-/** Uptimes between two polls are estimated, and may fall by less than this. */
+/** Uptime must drop by more than this to count as a restart, because it is estimated between polls. */
 const POLL_SKEW_MS = 1_000;
 
 /** An election or a restart on the time axis. */
@@ -10,13 +10,13 @@ export type Mark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
   | { readonly kind: 'restart'; readonly atMs: number; readonly member: string };
 
-/** Finds elections and restarts: recorded ones, and older ones by their traces in the figures. */
+/** Returns the elections and restarts to mark on the time axis: recorded, or else inferred from the metrics. */
 export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly Mark[] {
   const { fromMs, stepMs, count, members } = page;
   const toMs = fromMs + stepMs * count;
   const recorded = failovers
     .filter(({ startedAtMs }) => startedAtMs >= fromMs && startedAtMs < toMs)
-    // A leader that only stopped answering for a while is recorded too.
+    // Skip records without an election, in which the leader only stopped answering for a while.
     .filter(({ fromLeader, toLeader, toEpoch }) => toEpoch !== null || fromLeader !== toLeader)
     .map(({ startedAtMs: atMs, id }): Mark => ({ kind: 'election', atMs, failover: id }));
   const isRecorded = (atMs: number) => recorded.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);
@@ -41,7 +41,7 @@ export function leaderAt({ members }: SeriesPage, step: number): number | null {
   return members.find(({ averages }) => (averages.leads?.[step] ?? 0) > 0.5)?.id ?? null;
 }
 
-/** A member's uptime only falls when it restarts. */
+/** Returns the time steps in which a member's uptime dropped, which means that it restarted. */
 function fallsIn(uptimes: Values): number[] {
   const falls: number[] = [];
   let before: number | null = null;

@@ -2,7 +2,7 @@ import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { get } from '../../shared/wire/call.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** Routes of the recorded figures. They reject with `ApiFault`. */
+/** API client for recorded metrics. Calls reject with `ApiFault`. */
 export const metricsApi = {
   series: ({ fromMs, toMs }: TimeWindow, signal?: AbortSignal) =>
     get<SeriesPage>(`/api/series?from=${Math.round(fromMs)}&to=${Math.round(toMs)}`, signal),

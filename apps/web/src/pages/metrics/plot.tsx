@@ -20,7 +20,7 @@ export interface PlotProps {
   readonly count: number;
 }
 
-/** Lines look alike in every chart: neutral colours, because blue and amber are roles. More members get dashes. */
+/** Line colours for all charts; neutral, because blue and amber denote roles. Further lines are dashed. */
 const COLOURS = ['var(--line-strong)', 'var(--ink)', 'var(--edge)'];
 const DASHES = [undefined, '5 2', '1.5 2'];
 

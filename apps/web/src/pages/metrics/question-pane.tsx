@@ -17,7 +17,7 @@ export interface QuestionPaneProps extends Omit<ChartRowProps, 'chart' | 'member
   readonly isJoined: boolean;
 }
 
-/** A question, its answer in words, and the charts that show why. */
+/** Section of the Metrics page: a question about the ensemble, its answer, and the supporting charts. */
 export function QuestionPane({ question, answer, page, isJoined, ...rest }: QuestionPaneProps) {
   const mt = useMetricsTexts();
   const charts = useMemo(() => chartsOf(page, question, isJoined), [page, question, isJoined]);

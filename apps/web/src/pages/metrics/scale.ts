@@ -8,7 +8,7 @@ export interface Scale {
 
 /** Steps between two ticks, in tenths of a power of ten. */
 const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
-/** A limit further away than this would flatten the curve; then only its value is written. */
+/** A limit above this multiple of the highest value is shown only as text, because it would flatten the curve. */
 const LIMIT_IN_SIGHT = 6;
 /** Smallest distance of two ticks, as a share of the height. */
 const TICKS_APART = 0.2;
@@ -18,7 +18,7 @@ const KIB = 1_024;
 export function scaleOf({ kind, lines, limit }: Chart): Scale {
   const values = lines.flatMap((line) => known(line.values));
   const high = Math.max(0, ...values);
-  // Sizes are written in powers of 1024, so their ticks are round in those.
+  // Sizes are shown in KiB, MiB and so on, so pick ticks that are round in that unit.
   const unit = kind.unit === 'bytes' ? unitOf(high) : 1;
   const isWhole = kind.unit === 'count' || kind.unit === 'bytes';
   const least = isWhole ? unit : unit / 10;

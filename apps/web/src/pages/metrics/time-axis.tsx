@@ -11,7 +11,7 @@ import { momentText, timeTicks } from './time-ticks.ts';
 import type { TimeWindow } from './time-window.ts';
 
 const FONT = '600 11px "Instrument Sans Variable"';
-/** Space between two texts, and for each tick, px. */
+/** Minimum gap between two labels, and width reserved for each tick, px. */
 const SPACE_PX = 4;
 const TICK_PX = 74;
 /** Below this width elections and restarts are named without time and member. */
@@ -32,7 +32,7 @@ export interface TimeAxisProps {
   readonly atMs: number;
 }
 
-/** Names the times, elections and restarts below the charts. What has no room is left out, times first. */
+/** Labels times, elections and restarts below the charts. Overlapping labels are dropped, times first. */
 export function TimeAxis({ window, marks, atMs }: TimeAxisProps) {
   const mt = useMetricsTexts();
   const pen = usePen();

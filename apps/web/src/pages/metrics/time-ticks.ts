@@ -9,7 +9,7 @@ export interface Tick {
   readonly text: string;
 }
 
-/** Returns round local times in a window, at most `most`. From two days on they are dates. */
+/** Returns up to `most` axis ticks at round local times. Windows longer than two days get dates as labels. */
 export function timeTicks({ fromMs, toMs }: TimeWindow, most: number): readonly Tick[] {
   const minutes = (toMs - fromMs) / MINUTE_MS;
   const step = (STEPS_MIN.find((each) => minutes / each <= most) ?? 20_160) * MINUTE_MS;
@@ -34,7 +34,7 @@ export function dayText(ms: number): string {
   return `${two(at.getMonth() + 1)}-${two(at.getDate())}`;
 }
 
-/** Returns a moment as exactly as its window needs. */
+/** Formats a time with a precision that suits the length of the window. */
 export function momentText(ms: number, { fromMs, toMs }: TimeWindow): string {
   const minutes = (toMs - fromMs) / MINUTE_MS;
   if (minutes > 1.5 * DAY_MIN) return `${dayText(ms)} ${clockText(ms)}`;

@@ -8,7 +8,7 @@ const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '7d': 168 * HOUR_MS,
   '90d': 2_160 * HOUR_MS,
 };
-/** The longest range that is chosen for the user. */
+/** Longest range that is selected by default. */
 const USUAL: MetricRange = '24h';
 
 /** A part of the time axis, ms since 1970. */
@@ -17,7 +17,7 @@ export interface TimeWindow {
   readonly toMs: number;
 }
 
-/** Returns the ranges that hold more data than the shorter ones. */
+/** Returns the time ranges to offer: each one only if the recorded data goes back beyond the next shorter range. */
 export function rangesWithData(sinceMs: number | null, nowMs: number): readonly MetricRange[] {
   const ageMs = sinceMs === null ? 0 : nowMs - sinceMs;
   return METRIC_RANGES.filter((_, at) => {
@@ -32,7 +32,7 @@ export function rangeOf({ range }: MetricsSearch, offered: readonly MetricRange[
   return offered.findLast((each) => RANGE_MS[each] <= RANGE_MS[USUAL]) ?? '1h';
 }
 
-/** Returns what is shown: a zoomed part, or a range that ends now. */
+/** Returns the time window to display: the zoomed interval in the URL, or else `range` up to now. */
 export function windowOf({ from, to }: MetricsSearch, range: MetricRange, nowMs: number): TimeWindow {
   if (from !== undefined && to !== undefined) return { fromMs: Number(from), toMs: Number(to) };
   return { fromMs: nowMs - RANGE_MS[range], toMs: nowMs };

@@ -7,12 +7,12 @@ import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { metricsApi } from './metrics-api.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 
-/** Samples are taken every ten seconds. While motion is paused, charts change less often. */
+/** Minimum polling intervals, ms: the server's sampling interval, and a longer one while motion is paused. */
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
 const GROWTH_MS = 600_000;
 
-/** Reads the figures of the chosen time, and again at the pace at which they change. */
+/** Fetches the metrics of the selected time range, and polls as often as they change. */
 export function useSeries(search: MetricsSearch) {
   const skewMs = useStore(live, (now) => now.skewMs);
   const { range, from, to } = search;
@@ -27,7 +27,7 @@ export function useSeries(search: MetricsSearch) {
       const page = await metricsApi.series(windowOf(search, shown, nowMs), signal);
       const offered = rangesWithData(page.sinceMs, nowMs);
       since.current = page.sinceMs;
-      // The start of the recording decides which range is shown first.
+      // The default range depends on when recording began, which the response reveals. Refetch if it differs.
       const better = rangeOf(search, offered);
       if (better === shown || from !== undefined) return { page, shown, offered };
       return {

@@ -4,11 +4,11 @@ import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import type { TimeWindow } from './time-window.ts';
 
-/** The address follows the cursor when it rests, because browsers limit how often it may change. */
+/** Debounce delay for writing the cursor to the URL, ms, because browsers rate-limit history updates. */
 const REST_MS = 400;
-/** Shortest time that can be zoomed to: below it there are only a few samples. */
+/** Shortest window to zoom to, ms. A shorter one would contain too few samples. */
 const SHORTEST_MS = 60_000;
-/** Steps that Left and Right move with Shift. */
+/** Number of time steps by which Shift+Left and Shift+Right move the cursor. */
 const LEAP = 10;
 /** Factor by which `+` zooms around the cursor. */
 const ZOOM = 3;
@@ -19,12 +19,12 @@ export interface Steps {
   readonly count: number;
 }
 
-/** The cursor that all charts share, and the time that is being selected. */
+/** The time cursor that all charts share, and the range being selected by dragging. */
 export interface TimeHand {
-  /** Null shows the newest values. */
+  /** Time at the cursor; null shows the newest values. */
   readonly atMs: number | null;
   readonly selected: TimeWindow | null;
-  /** The pointer is at this moment; `isPressed` selects from where it was pressed. */
+  /** Moves the cursor to `ms`. With `isPressed`, also extends the selection that `press` started. */
   point(ms: number, isPressed: boolean): void;
   press(ms: number): void;
   release(): void;
@@ -32,7 +32,7 @@ export interface TimeHand {
 
 export type Go = (next: MetricsSearch, replace?: boolean) => void;
 
-/** Without a value, a key is removed from the address. */
+/** Clears the zoom: parameters set to undefined are removed from the URL. */
 const without = { from: undefined, to: undefined } as unknown as MetricsSearch;
 const nowhere = { cursor: undefined } as unknown as MetricsSearch;
 

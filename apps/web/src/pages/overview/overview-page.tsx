@@ -20,7 +20,10 @@ import css from './overview.module.css';
 import { useOutline, usePastOutline } from './use-outline.ts';
 import { useTroubles } from './use-troubles.ts';
 
-/** First page: what is wrong, what is stored, who serves it, and what happened. In the past only what was stored. */
+/**
+ * Overview page: problems, applications, members and recent events. For a past time, it shows only the applications and
+ * the leader.
+ */
 export function OverviewPage() {
   const t = useTranslate();
   usePageTitle(t('nav.overview'));

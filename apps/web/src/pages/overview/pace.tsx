@@ -11,7 +11,7 @@ import css from './pace.module.css';
 const IDLE_MS = 15_000;
 /** Ages change in steps of this length, ms, so that the page is not drawn each second. */
 const STEP_MS = 5_000;
-/** Fewer writes per minute than this would round to 0.0 a second. */
+/** Below this many writes per minute (0.1/s), the rate is shown per minute instead of per second. */
 const RARE = 6;
 const BAR = 3;
 const HEIGHT = 14;
@@ -56,7 +56,7 @@ export function PaceBars({ pace, isBusy }: { readonly pace: readonly number[]; r
   );
 }
 
-/** The same in the little room beside a flower: exact only below one write per second. */
+/** Compact form of `perSecondText` for flower labels: rounds to a whole number from 1 write/s on. */
 export function shortPerSecondText(writes: number): string {
   return writes < 60 ? perSecondText(writes) : String(Math.round(writes / 60));
 }

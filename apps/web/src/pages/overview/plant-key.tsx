@@ -8,7 +8,7 @@ import css from './overview.module.css';
 
 const LEAF = 'M8 15C16 9 14 1 8 -3C2 1 0 9 8 15Z';
 
-/** Explains the signs of the drawing. */
+/** Explains the icons of the drawing. */
 export function PlantKey({
   outline,
   hasTrouble,
@@ -87,7 +87,7 @@ export function PlantKey({
   );
 }
 
-/** Names the selected znode or part instead, with a link to it. */
+/** Replaces the legend while a znode or part is selected, and links to it. */
 export function SelectedMark({ path, name }: { readonly path: string; readonly name: string }) {
   const ct = useOverviewTexts();
   return (

@@ -9,7 +9,7 @@ const CENTRE = 62;
 const RADIUS = 40;
 const OBSERVER_RADIUS = 60;
 
-/** A small ring that changes only with the roles. Messages between members are shown on the Ensemble page. */
+/** Small static ring diagram of the members and their roles. The Ensemble page has the animated one. */
 export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const { members, standing } = ensemble;
@@ -18,7 +18,7 @@ export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isHeld = standing.verdict.kind === 'led';
   const places = [
     ...voters.map((member, at) => ({ member, ...onCircle(RADIUS, at / voters.length) })),
-    // Observers stand outside, between the first voters.
+    // Place observers outside the ring, between the first voters.
     ...observers.map((member, at) => ({
       member,
       ...onCircle(OBSERVER_RADIUS, (at + 0.5) / Math.max(4, voters.length)),

@@ -1,13 +1,13 @@
-/** Something below an application that needs attention, as the plants show it. */
+/** A problem in an application's subtree, prepared for the Overview's plant drawing. */
 export interface Trouble {
   readonly path: string;
-  /** Short name for its flower. */
+  /** Short label for the affected subtree in the drawing. */
   readonly name: string;
   readonly tone: 'bad' | 'warn';
-  /** Number of znodes there. */
+  /** Number of znodes in the affected subtree. */
   readonly znodes: number;
   /** Short clause for the label of the application. */
   readonly text: string;
-  /** The figure that is wrong. */
+  /** The problematic value, formatted for display. */
   readonly figure: string;
 }

@@ -9,7 +9,7 @@ import { get } from '../../shared/wire/call.ts';
 
 const outline = createStore<OutlineView | null>(null);
 
-/** Returns the outline at a moment in the past; null for the live view, and until it is read. */
+/** Returns the tree summary for the past time that the page shows; null in the live view and while loading. */
 export function usePastOutline(): OutlineView | null {
   const at = usePastMoment()?.zxid ?? null;
   const { data } = useQuery({
@@ -20,7 +20,7 @@ export function usePastOutline(): OutlineView | null {
   return data ?? null;
 }
 
-/** Returns the current outline of the tree. The server makes it only while a visible page requests it. */
+/** Returns the live summary of the tree by application. The server computes it only while a visible page subscribes. */
 export function useOutline(): OutlineView | null {
   const { session } = useTree();
   useEffect(() => {

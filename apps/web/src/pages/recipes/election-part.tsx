@@ -44,7 +44,7 @@ export function ElectionPart({ facts, moment, hosts, rt }: PartProps<ElectionFac
   );
 }
 
-/** Distance from the right end that still counts as there, px. */
+/** Within this distance of the right end, the row counts as scrolled to the end, px. */
 const END_PX = 24;
 const RIBBON = `${css.ribbon} ${edges.scroller}`;
 

@@ -2,7 +2,7 @@ import type { DemoFact } from '@vivarium/contract';
 import type { DemoTranslate } from '../../shared/demo/en.ts';
 import { nameOf, visible } from '../../shared/path.ts';
 
-/** Describes an event of an example in one sentence. */
+/** Describes an event of a demo scenario in one sentence. */
 export function factSentence({ client, what, path, about }: DemoFact, dt: DemoTranslate): string {
   return dt(`fact.${what}`, { client, node: nodeText(path), about: nodeText(about) });
 }

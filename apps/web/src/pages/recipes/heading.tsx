@@ -9,7 +9,7 @@ export interface HeadingProps {
   readonly rt: RecipeTranslate;
 }
 
-/** Says what is held, led or waiting in all recipes of a kind. */
+/** Summarises all recipes of a kind, such as how many locks are held and how many clients wait. */
 export function Heading({ kind, recipes, rt }: HeadingProps) {
   const summaries = recipes.flatMap(({ summary }) => (summary === undefined ? [] : [summary]));
   if (kind === 'configuration' || recipes.length === 0 || summaries.length < recipes.length)

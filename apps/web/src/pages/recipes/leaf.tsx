@@ -2,10 +2,7 @@ import css from './line.module.css';
 
 const LEAF = 'M0 7C8 1 6 -7 0 -11C-6 -7 -8 1 0 7Z';
 
-/**
- * An ephemeral node as on the plant: filled while it holds the lock or leads, an outline if that cannot be
- * confirmed.
- */
+/** Leaf icon of an ephemeral node: filled while it holds the lock or leads, outlined if that is unconfirmed. */
 export function Leaf({ x, y, look }: { readonly x: number; readonly y: number; readonly look: LeafLook }) {
   return <path d={LEAF} transform={`translate(${x} ${y + 2})`} className={css.leaf} data-look={look} />;
 }

@@ -1,7 +1,7 @@
 /** Height of a row, px. Arrows are drawn beside the rows, so both use it. */
 export const ROW_PX = 54;
 export const GUTTER_PX = 64;
-/** Horizontal centre of the leaves, px. */
+/** X coordinate of the centre of each row's leaf icon, px. */
 export const LEAF_PX = 42;
 const ROOM_PX = 15;
 

@@ -101,7 +101,7 @@ function stateOf(row: RecipeParticipant, kind: LineProps['kind'], moment: Moment
   const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, rt);
   const isLock = kind === 'lock';
   if (row.watches !== null) return rt(isLock ? 'state.waits' : 'state.standsBy', { age: age(row.sinceMs) });
-  // The time for which it was held is only known for what is observed now.
+  // How long a client has held the lock or led is known only in the live view.
   if (moment.isPast) return '';
   if (moment.isUnconfirmed) return rt(`state.unconfirmed.${kind}`);
   const key = isLock ? 'state.holds' : 'state.leads';

@@ -21,9 +21,9 @@ export interface PresenceStrip {
   readonly rows: readonly Presence[];
 }
 
-/** Maximum length of the strip, ms. */
+/** Longest time span that the chart of group membership shows, ms. */
 const STRIP_MS = 600_000;
-/** Minimum length, ms, so that the first minute is not one thick bar. */
+/** Shortest time span of the chart, ms, so that the first minute is not one thick bar. */
 const STRIP_LEAST_MS = 60_000;
 
 /** Computes when each member was present: current members first, then those who left, latest first. */
@@ -47,7 +47,7 @@ export function presenceStrip({ members, moves, observedSinceMs }: GroupFacts, n
     }
     const member = here.get(id);
     if (member !== undefined) {
-      // The node knows its creation time, also if it is older than the observation.
+      // If the join was not observed, use the creation time of the znode.
       const beganMs = isBeginSeen && sinceMs !== null ? sinceMs : member.sinceMs;
       stays.push({ fromMs: beganMs, toMs: nowMs, isBeginSeen: true, isHere: true });
     }

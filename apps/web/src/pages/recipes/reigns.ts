@@ -3,14 +3,14 @@ import type { RecipeReign } from '@vivarium/contract';
 export interface ReignBand {
   readonly reign: RecipeReign;
   readonly forMs: number;
-  /** Time without a leader before it, ms; 0 if it followed at once. */
+  /** Time without a leader before this term, ms; 0 if the handover was immediate. */
   readonly emptyMs: number;
   readonly widthPx: number;
 }
 
 const NARROW_PX = 116;
 const WIDE_PX = 320;
-/** Shorter gaps come from the server's polling interval, ms. */
+/** Gaps between leaders shorter than this are ignored as an artefact of the server's polling, ms. */
 const AT_ONCE_MS = 400;
 
 /**

@@ -1,7 +1,7 @@
 import type { DemoFact, ScenarioView } from '@vivarium/contract';
 import { parentOf } from '../../shared/path.ts';
 
-/** Returns the path of the example's recipe; null until an event names a node. */
+/** Returns the path of the recipe that a demo scenario uses; null until one of its events names a znode. */
 export function stageOf({ facts }: ScenarioView): string | null {
   for (const fact of facts) {
     const path = nodeOf(fact);

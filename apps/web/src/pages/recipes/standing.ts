@@ -4,7 +4,7 @@ import { useNowMs } from '../../shared/stores/clock.ts';
 import { live } from '../../shared/stores/live.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
-/** Without a leader or a quorum nobody can confirm that a lock is still held. */
+/** Whether the ensemble has no leader or quorum, so that nobody can confirm that a lock is still held. */
 export function isUnconfirmed(ensemble: EnsembleView | null): boolean {
   const kind = ensemble?.standing.verdict.kind;
   return kind === 'noQuorum' || kind === 'unreachable' || kind === 'electing';

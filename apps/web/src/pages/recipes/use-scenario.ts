@@ -8,13 +8,13 @@ const run = createStore<ScenarioView | null>(null);
 
 function take(next: ScenarioView | null): void {
   const before = run.get();
-  // This answer may be older than the state from the stream.
+  // Ignore an HTTP response that is older than the state already received over the WebSocket.
   const isOlder =
     next !== null && before !== null && before.id === next.id && next.facts.length < before.facts.length;
   if (!isOlder) run.set(next);
 }
 
-/** Returns the current or last example; null if none was run. */
+/** Returns the running or most recent demo scenario; null if none was run. */
 export function useScenario(): ScenarioView | null {
   useEffect(() => {
     const read = () =>

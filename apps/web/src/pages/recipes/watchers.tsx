@@ -12,7 +12,7 @@ import css from './parts.module.css';
 
 export interface WatchersProps {
   readonly path: string;
-  /** One-time watches are set again after each version, so ask again when it changes. */
+  /** Data version of the znode. A change triggers a refetch, because clients then set their watches again. */
   readonly version: number;
   readonly rt: RecipeTranslate;
 }

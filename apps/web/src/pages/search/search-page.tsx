@@ -96,7 +96,7 @@ function begin(asked: SearchSearch): Promise<JobView> {
   });
 }
 
-/** Runs the search of an opened link, once, unless its result still exists. */
+/** Runs the search in the URL once when the page is opened, unless its result still exists. */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => Promise<void>): void {
   const isKnown = useStore(live, (now) => now.ensemble !== null);
   const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));

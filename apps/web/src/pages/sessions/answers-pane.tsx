@@ -19,12 +19,12 @@ export interface AnswersProps {
   readonly onSearch: (text: string) => void;
 }
 
-/** Shows what people come for while no session is chosen: who expires next, who holds and connects most. */
+/** Summary while no session is selected: next to expire, most ephemeral nodes, and hosts with most connections. */
 export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
   const language = useLanguage();
   const isLeaderless = useLeaderless();
-  /** Aliases in the order that stays while the pointer is over them. */
+  /** Row order by alias, frozen while the pointer is over the list; otherwise null. */
   const [order, setOrder] = useState<readonly string[] | null>(null);
   const { sessions, readAtMs } = list;
   const first = isLeaderless ? [] : expiringFirst(sessions);
@@ -33,7 +33,7 @@ export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
   const holders = mostEphemerals(sessions);
   const { limits = [], ended } = list;
   const hosts = busiestHosts(sessions, limits);
-  // The host stands beside it.
+  // Do not fall back to the host as the name, because the row already shows it.
   const nameOf = (session: SessionView) =>
     clientName({ ...session, address: null }, roles.get(session.alias));
   const most = holders[0]?.ephemeralCount ?? 1;

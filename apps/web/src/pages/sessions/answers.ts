@@ -1,17 +1,17 @@
 import type { ConnectionLimit, SessionView } from '@vivarium/contract';
 import { hostOf } from '@vivarium/contract';
 
-/** Maximum number of rows of each answer. */
+/** Maximum number of rows in each summary list. */
 const ROWS = 5;
 
 export interface HostCount {
   readonly host: string;
   readonly count: number;
-  /** Used part of `maxClientCnxns` at the member where it is largest; null if no member reports a limit. */
+  /** Highest fraction of `maxClientCnxns` that the host uses on any member; null if no member reports a limit. */
   readonly used: number | null;
 }
 
-/** Part of the limit from which a host is a problem: the member refuses its connections above the limit. */
+/** Warn when a host uses more than this fraction of `maxClientCnxns`; members refuse connections over the limit. */
 const NEAR_LIMIT = 0.8;
 
 /**

@@ -4,7 +4,7 @@ import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { parentOf, shortPath, visible } from '../../shared/path.ts';
 
 const PATH_CHARS = 30;
-/** Locks, elections and queues number their nodes, so the parent says more. */
+/** Matches sequential nodes, as in locks, elections and queues. Their parent's path makes a better name. */
 const NUMBERED = /\d{10}$/;
 
 export interface ClientName {
@@ -15,7 +15,7 @@ export interface ClientName {
   readonly isCode: boolean;
 }
 
-/** Names a client by its role, else by what it holds, else by its host; null if nothing is known. */
+/** Returns a client's display name: its role, else the path of a znode it owns, else its host; null if unknown. */
 export function clientName(
   { holds, address }: Pick<SessionView, 'holds' | 'address'>,
   role: SessionRole | undefined,
@@ -28,7 +28,7 @@ export function clientName(
   return address === null ? null : { text: hostOf(address), whole: address, isCode: true };
 }
 
-/** Returns the id as client logs print it for users who may see it, else the alias. */
+/** Returns the session id as client logs print it, or the session's alias if the user may not see ids. */
 export function shownId({ id, alias }: Pick<SessionView, 'id' | 'alias'>): string {
   return id ?? alias;
 }

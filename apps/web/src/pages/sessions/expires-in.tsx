@@ -11,7 +11,7 @@ export interface ExpiresInProps {
   readonly readAtMs: number;
 }
 
-/** Shows the seconds until a session expires; a dash if unknown or if nobody counts timeouts. */
+/** Shows the seconds until a session expires; a dash if that is unknown or there is no leader to expire it. */
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
   const st = useSessionTexts();
   const skewMs = useStore(live, (now) => now.skewMs);

@@ -10,7 +10,7 @@ import css from './session-table.module.css';
 
 export interface GroupRowsProps {
   readonly group: SessionGroup;
-  /** Number of sessions shown while it is folded. */
+  /** Number of sessions shown while the group is collapsed. */
   readonly shown: number;
   readonly readAtMs: number;
   readonly isOpen: boolean;
@@ -18,7 +18,7 @@ export interface GroupRowsProps {
   readonly row: (session: SessionView) => ReactNode;
 }
 
-/** The sessions of a group: the most important ones, and the number of the others until it is unfolded. */
+/** Rows of a group. While it is collapsed, shows only the most important sessions and a count of the rest. */
 export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: GroupRowsProps) {
   const st = useSessionTexts();
   const { key, title, sessions } = group;
@@ -82,7 +82,7 @@ function Title({ title }: { readonly title: GroupTitle }) {
   );
 }
 
-/** Returns the seconds within which all these clients were heard; null if unknown for one of them. */
+/** Returns the longest time since any of these clients was last heard from, s; null if unknown for one of them. */
 function heardWithinS(sessions: readonly SessionView[], readAtMs: number): number | null {
   const agesMs = sessions.map(({ lastSeenMs }) => (lastSeenMs === null ? Number.NaN : readAtMs - lastSeenMs));
   const longestMs = Math.max(...agesMs);

@@ -3,7 +3,7 @@ import type { ApplicationTranslate } from '../../shared/applications/en.ts';
 import { roleText, type SessionRole } from '../../shared/applications/session-roles.ts';
 import type { SessionTranslate } from './en.ts';
 
-/** Says in the words of its application what happens if a session ends: "Broker 3 leaves the cluster…" */
+/** Describes the effect of ending a session in its application's terms: "Broker 3 leaves the cluster…" */
 export function impactOf(
   { role, name, application }: SessionRole,
   vanishing: BlastRadius['vanishing'],
@@ -12,7 +12,7 @@ export function impactOf(
 ): string {
   const { facts, certainty } = application;
   const who = roleText({ role, name, certainty: 'certain' }, at);
-  // ClickHouse marks each table of a live server.
+  // A running ClickHouse server holds one `is_active` node for each replicated table.
   const tables = vanishing.filter(({ path }) => path.endsWith('/is_active')).length;
   const isPulsar = role === 'broker' && facts.kind === 'pulsar';
   const text = [st(isPulsar ? 'impact.pulsar' : `impact.${role}`, { who, n: tables })];

@@ -95,7 +95,7 @@ function sorted(
   );
 }
 
-/** Whether a line counts the sessions that are not shown. The heading does so if none is shown. */
+/** Whether a group needs a row that counts its hidden sessions. If all are hidden, its heading has the count. */
 export function hasRest(shown: number, all: number): boolean {
   return shown > 0 && shown < all;
 }
@@ -114,7 +114,7 @@ export function shownOf(groups: readonly SessionGroup[], lines: number): readonl
     for (const [at, { sessions }] of groups.entries()) {
       const count = shown[at] ?? 0;
       if (count === sessions.length) continue;
-      // The last session takes the place of the line that would count it.
+      // If only one session would stay hidden, show it instead of a row that says "1 more".
       const next = count + 2 >= sessions.length ? sessions.length : count + 1;
       const more = needed(at, next) - needed(at, count);
       if (more > left) continue;

@@ -24,13 +24,13 @@ export interface SessionPaneProps {
   readonly alias: string;
   /** Name of the client; null if nothing is known about it. */
   readonly name: string | null;
-  /** Its role in a recognised application. */
+  /** The client's role in a recognised application, such as "broker 3". */
   readonly role: SessionRole | undefined;
   readonly blast: BlastRadius | undefined;
   readonly fault: Fault | null;
   readonly onClose: () => void;
   readonly onAgain: () => void;
-  /** Returns to the answers. */
+  /** Closes the details and returns to the summary. */
   readonly onBack: () => void;
 }
 
@@ -135,7 +135,7 @@ function CopyId({ id }: { readonly id: string }) {
   );
 }
 
-/** Only sessions of embedded members can be closed. */
+/** Button that closes a session. For an external ensemble, where that is impossible, shows a note instead. */
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const st = useSessionTexts();
   const isOurs = useStore(live, (now) => now.ensemble?.embedded);

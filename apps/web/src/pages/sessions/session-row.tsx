@@ -28,7 +28,7 @@ export function SessionRow({ session, role, member, readAtMs, isChosen, onChoose
   const late = !own && isLate(session, readAtMs);
   const dash = <span className={table.faint}>—</span>;
   const choose = (): void => {
-    // Ids and addresses can be selected to copy them.
+    // Ignore a click that selects text, so that ids and addresses can be copied.
     if (getSelection()?.isCollapsed !== false) onChoose(alias);
   };
   return (

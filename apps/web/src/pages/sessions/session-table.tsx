@@ -17,7 +17,7 @@ import page from './sessions.module.css';
 
 /** Maximum number of rows that a search shows. */
 const ROWS_MAX = 500;
-/** On phones the page scrolls as a whole, so each group shows two sessions: with its heading and the rest, four lines. */
+/** Rows per group on phones, where the whole page scrolls: the heading, two sessions and a count of the rest. */
 const PHONE_LINES = 4;
 /** Heights of the table's heading and of a line, px, as in the style sheet. */
 const HEAD_PX = 25;
@@ -32,7 +32,7 @@ export interface SessionTableProps {
   /** True if all members listed their sessions. */
   readonly isWhole: boolean;
   readonly roles: ReadonlyMap<string, SessionRole>;
-  /** Says why no session is listed. */
+  /** Message to show when the list is empty. */
   readonly none: string;
   readonly chosen: string | null;
   readonly onChoose: (alias: string) => void;

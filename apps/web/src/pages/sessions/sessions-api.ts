@@ -10,7 +10,7 @@ import type {
 } from '@vivarium/contract';
 import { get, post } from '../../shared/wire/call.ts';
 
-/** Routes of the sessions. They reject with `ApiFault`. */
+/** API client for ZooKeeper sessions. Calls reject with `ApiFault`. */
 export const sessionsApi = {
   list: (signal?: AbortSignal) => get<SessionList>('/api/sessions', signal),
   blast: (alias: string, signal?: AbortSignal) =>

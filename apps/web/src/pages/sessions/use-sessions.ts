@@ -10,7 +10,7 @@ import { sessionsApi } from './sessions-api.ts';
 const REREAD_MS = 5_000;
 /** Maximum number of recipes that are read for a session. */
 const RECIPES_MAX = 8;
-/** Interval at which recipes are searched while a session is shown that may be in one, ms. */
+/** Interval between scans for recipes while the selected session may take part in one, ms. */
 const RECIPES_MS = 30_000;
 
 export const SESSIONS_KEY = ['sessions'];
@@ -42,7 +42,7 @@ export function shownOf(list: SessionList): { readonly list: SessionList; readon
   return isTold(list) || lastTold === null ? { list, isOld: false } : { list: lastTold, isOld: true };
 }
 
-/** Reads the sessions again and again, unless `isWanted` is false. */
+/** Polls the session list while `isWanted` is true. */
 export function useSessions(isWanted = true) {
   return useQuery({
     enabled: isWanted,

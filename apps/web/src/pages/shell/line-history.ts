@@ -1,14 +1,14 @@
 const LINES_KEPT = 200;
 
 /**
- * Executed lines and the position of the arrow keys in them. Below the newest line is the text that was being
- * typed.
+ * Command history of the shell and the position reached with the arrow keys. Moving past the newest line restores the
+ * unfinished input.
  */
 export interface LineHistory {
   readonly lines: readonly string[];
-  /** Counted from the end; 0 is the line being typed. */
+  /** Position in the history, counted from the end; 0 is the line being typed. */
   readonly back: number;
-  /** The text that was being typed when the arrow keys left it. */
+  /** Unfinished input, saved when the user started to browse the history. */
   readonly draft: string;
 }
 
@@ -30,5 +30,5 @@ export function walk(history: LineHistory, by: 1 | -1, typed: string): readonly 
   return [{ lines, back, draft }, back === 0 ? draft : (lines.at(-back) ?? draft)];
 }
 
-/** Credentials must not be stored in the browser. */
+/** Whether a line may be saved in browser storage. `addauth` lines may not, because they contain credentials. */
 export const isKeepable = (line: string): boolean => !/^\s*addauth\b/.test(line);

@@ -8,7 +8,7 @@ import type {
 } from '@vivarium/contract';
 import { post } from '../../shared/wire/call.ts';
 
-/** Routes of the shell. They reject with `ApiFault`. */
+/** API client for the shell. Calls reject with `ApiFault`. */
 export const shellApi = {
   run: (body: ShellBody) => post<ShellResult>('/api/shell/', body),
   complete: (body: ShellCompleteBody) => post<ShellCompletions>('/api/shell/complete', body),

@@ -5,17 +5,17 @@ import { faultOf } from '../../shared/wire/call.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
 import { shellApi } from './shell-api.ts';
 
-/** A command with its output; without a command, the output of a watch. */
+/** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
 export interface Entry {
   readonly id: number;
   readonly line: string | null;
-  /** The confirmation that was sent with it. */
+  /** Write confirmation (such as reason and ticket) that was sent with the command. */
   readonly guard?: WriteGuard;
-  /** Null while it runs. */
+  /** Null while the command is running. */
   readonly result: Omit<ShellResult, 'session'> | null;
   /** Set if the server refused to run the line. */
   readonly fault: Fault | null;
-  /** The previous session of the page had ended. */
+  /** Whether the command ran in a new session because the previous one had ended. */
   readonly isAnew: boolean;
   /** Later lines of the same block, which were not run because this one failed. */
   readonly notRun: readonly string[];
@@ -94,7 +94,7 @@ async function send(id: number, line: string, guard: WriteGuard | undefined): Pr
   }
 }
 
-/** Adds the latest output of watches. */
+/** Appends watch notifications to the transcript. */
 export function addEvents(lines: readonly ShellLine[]): void {
   if (lines.length === 0) return;
   const now = shell.get();

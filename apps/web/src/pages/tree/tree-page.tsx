@@ -79,7 +79,7 @@ function LiveTreePage() {
   };
   const made = (created: string): void => {
     setAsked(null);
-    // The page may have opened this path before the node existed.
+    // Reveal the znode explicitly: its path may already have been selected before it existed.
     void tree.reveal(created);
     void go({ path: created });
   };
@@ -130,7 +130,7 @@ interface AskingProps {
   readonly onGone: (path: string) => void;
 }
 
-/** The open dialog. */
+/** Renders the dialog for the requested action on a znode. */
 function Asking({ asked, onClose, onMade, onGone }: AskingProps) {
   switch (asked.what) {
     case 'create':

@@ -170,7 +170,7 @@ function useStillTop(
   }, [list, rows, rowPx, isScrolled]);
 }
 
-/** Counts nodes that were created above the top edge since it was last visible. */
+/** Counts new znodes above the viewport that the user has not yet scrolled to. */
 function useUnseen(rows: readonly Row[], scrollPx: number, viewPx: number, rowPx: number): number {
   const unseen = useRef({ rows, at: new Map<string, number>() });
   const { at } = unseen.current;

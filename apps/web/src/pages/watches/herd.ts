@@ -1,4 +1,4 @@
-/** Number of sessions on one path from which to warn about a thundering herd. */
+/** Warn about a thundering herd when at least this many sessions watch one path. */
 export const HERD_SESSIONS = 10;
 
 export interface WatchedPath {
@@ -12,8 +12,8 @@ export function byCrowd(rows: readonly WatchedPath[]): WatchedPath[] {
 }
 
 /**
- * Returns paths whose change would wake a herd. `isExpected` tells for a session that its application watches this way by
- * design, such as Kafka's brokers their controller.
+ * Returns the paths whose change would cause a thundering herd. A path is skipped if `isExpected` is true for all its
+ * sessions, meaning that they watch it by design, as Kafka's brokers watch the controller.
  */
 export function herdsOf(
   rows: readonly WatchedPath[],

@@ -2,7 +2,7 @@ import type { WatchList } from '@vivarium/contract';
 import { get } from '../../shared/wire/call.ts';
 
 export interface WatchAsk {
-  /** Null for the totals only. */
+  /** How to group the listed watches; null fetches only the totals. */
   readonly by: 'path' | 'session' | null;
   readonly path: string | null;
 }

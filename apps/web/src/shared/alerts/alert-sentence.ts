@@ -3,13 +3,13 @@ import type { useAlertTexts } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
-/** Returns what is wrong, or that it is over. */
+/** Describes an alert in one sentence, which also says if it is resolved. */
 export function alertSentence({ rule, about, value, endedMs }: AlertView, at: AlertTranslate): string {
   const text = at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 });
   return endedMs === null ? text : at('over', { text });
 }
 
-/** Returns a rule with its limits. */
+/** Describes an alert rule and its thresholds in one sentence. */
 export function ruleSentence(
   { rule, forMs, limit }: AlertsView['rules'][number],
   at: AlertTranslate,

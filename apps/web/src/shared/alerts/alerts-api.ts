@@ -1,7 +1,7 @@
 import type { AlertsView, AlertTestResult } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
-/** Routes of the alerts. They reject with `ApiFault`. */
+/** API client for alerts. Calls reject with `ApiFault`. */
 export const alertsApi = {
   read: (signal?: AbortSignal) => get<AlertsView>('/api/alerts', signal),
   test: (to: number) => post<AlertTestResult>('/api/alerts/test', { to }),

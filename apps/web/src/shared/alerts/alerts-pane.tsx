@@ -15,7 +15,7 @@ import { Messages } from './messages.tsx';
 const AGAIN_MS = 10_000;
 const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
-/** Shows the rules of the alerts, which of them have found a problem, and the messages about them. */
+/** Shows the alert rules, which of them are firing, and the notifications sent. */
 export function AlertsPane() {
   const at = useAlertTexts();
   const { data, error } = useQuery({

@@ -1,7 +1,7 @@
 import type { ConnectionView, ReachResult, StorageView } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
-/** Routes of the connection. They reject with `ApiFault`. */
+/** API client for the connection to the ensemble. Calls reject with `ApiFault`. */
 export const connectionsApi = {
   read: (signal?: AbortSignal) => get<ConnectionView>('/api/connections', signal),
   storage: (signal?: AbortSignal) => get<StorageView>('/api/connections/storage', signal),

@@ -36,7 +36,7 @@ export function MeansChips() {
   );
 }
 
-/** Filled: on. Hollow: off. Crossed: failed. */
+/** Status icon of a data source: filled if on, hollow if off, crossed out if failed. */
 export function MeansMark({ state }: { readonly state: MeansView['state'] }) {
   return (
     <svg

@@ -28,7 +28,7 @@ export function ProblemNote() {
   );
 }
 
-/** The problem, then its solution. */
+/** Describes a connection problem and how to fix it. */
 export function ProblemText({
   server,
   problem: { kind, about, asked = '' },

@@ -9,7 +9,7 @@ export interface ReachStepsProps {
   readonly steps: readonly ReachStep[];
 }
 
-/** The tests of a server, up to the first one that failed, with its solution. */
+/** Lists the steps of a server's connection test up to the first failure, and how to fix that failure. */
 export function ReachSteps({ host, steps }: ReachStepsProps) {
   return (
     <ol className={css.steps}>

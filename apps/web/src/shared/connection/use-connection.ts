@@ -6,7 +6,7 @@ import { connectionsApi } from './connections-api.ts';
 
 const KEY = ['connection'];
 
-/** Returns how the ensemble is observed; the socket keeps it current. */
+/** Returns the ensemble's connection details and data sources, kept up to date over the WebSocket. */
 export function useConnection() {
   const queries = useQueryClient();
   useEffect(() => {

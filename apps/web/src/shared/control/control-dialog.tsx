@@ -15,7 +15,7 @@ export interface ControlDialogProps {
   readonly onClose: () => void;
 }
 
-/** Names the target and the effect. The effect is updated while the dialog is open. */
+/** Confirmation dialog for actions on members or links. The predicted effect is updated while it is open. */
 export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProps) {
   const ct = useControlTexts();
   const [fault, setFault] = useState<Fault | null>(null);

@@ -24,7 +24,7 @@ const GRAVITY: readonly Outcome[] = [
   'quorumLost',
 ];
 
-/** Predicts the effect of controls that are sent one after the other, if nothing else changes. */
+/** Predicts the effect of a sequence of actions on members or links, assuming that nothing else changes. */
 export function effectOf(
   ensemble: EnsembleView,
   controls: readonly ControlBody[],
@@ -89,7 +89,7 @@ export function controlText(
   return ct(`${tense}.${wordOf(ensemble, first)}`, { ...fillOf(ensemble, controls), ms });
 }
 
-/** A stopped member is started, not restarted. */
+/** Returns the verb to display for an action: `start` instead of `restart` if the member is stopped. */
 function wordOf(ensemble: EnsembleView, control: ControlBody): ControlBody['action'] | 'start' {
   return control.action === 'restart' && !isRunning(ensemble, control.member) ? 'start' : control.action;
 }

@@ -14,15 +14,15 @@ export function needsIntent(ensemble: EnsembleView, control: ControlBody): boole
 }
 
 /**
- * Sends controls one after the other and reports what was done. Returns the fault of the one that was
- * refused.
+ * Sends actions on members or links one by one and reports what was done. Returns the error if one is rejected,
+ * otherwise null.
  */
 export async function sendControls(
   ensemble: EnsembleView,
   controls: readonly ControlBody[],
   ct: ControlTranslate,
 ): Promise<Fault | null> {
-  // The texts name the members as they were before.
+  // Build the success message from the state that the members had before the actions.
   const did = (ms: number): string => controlText('did', ensemble, controls, ct, ms);
   let gapMs = 0;
   try {
@@ -34,7 +34,7 @@ export async function sendControls(
   return null;
 }
 
-/** Sends controls that restore something at once, and asks before the others. */
+/** Provides `act`, which sends harmless controls immediately and asks for confirmation of disruptive ones. */
 export function useControl(ensemble: EnsembleView) {
   const ct = useControlTexts();
   const [fault, setFault] = useState<Fault | null>(null);

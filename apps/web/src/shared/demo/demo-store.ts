@@ -46,7 +46,7 @@ export function useIsDemoAbsent(): boolean {
   return useStore(demo, ({ view, wasSeen }) => view?.isAvailable === true && !wasSeen);
 }
 
-/** Sends a request and shows its fault as a message. Returns whether it succeeded. */
+/** Sends a demo request and shows any error as a toast. Returns whether it succeeded. */
 export async function order(what: () => Promise<DemoView>): Promise<boolean> {
   try {
     take(await what());

@@ -5,7 +5,7 @@ import type { EnsemblesTranslate } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
-/** Returns how long something has lasted, with seconds only while they matter, or never if it is `isRough`. */
+/** Formats a duration. Seconds are shown below ten minutes, or with `isRough` only below one minute. */
 export function lasted(ms: number, et: EnsemblesTranslate, isRough = false): string {
   const s = Math.max(0, Math.floor(ms / 1_000));
   const min = Math.floor(s / 60);
@@ -79,7 +79,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
-  // The state already names the silent members, or the first problem.
+  // Do not repeat what `stateText` says: the members that do not answer, or else the first alert.
   const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
   if (first !== undefined) {
     if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));

@@ -17,6 +17,6 @@ export function noteOpened(name: string): void {
     const names = [name, ...lastOpened().filter((each) => each !== name)].slice(0, KEPT);
     localStorage.setItem(STORED, JSON.stringify(names));
   } catch {
-    // Without storage there is no such list.
+    // If storage is unavailable, recently opened ensembles are not remembered.
   }
 }

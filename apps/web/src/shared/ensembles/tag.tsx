@@ -1,6 +1,6 @@
 import css from './tag.module.css';
 
-/** A tag such as PROD. It is a plate, or a plain word where all is well. */
+/** Shows a tag such as PROD as a badge, or with `isPlain` (for healthy ensembles) as plain text. */
 export function Tag({ tag, isPlain = false }: { readonly tag: string; readonly isPlain?: boolean }) {
   return (
     <span className={css.tag} data-tag={tag.toUpperCase()} data-plain={isPlain}>

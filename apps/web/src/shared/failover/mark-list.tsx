@@ -13,7 +13,7 @@ export interface MarkListProps {
   readonly onChoose?: (n: number) => void;
 }
 
-/** Lists the events, one a line, with the time since the start. Memoised, because members send figures all the time. */
+/** Lists the events, one a line, with the time since the start. Memoised, because member updates are frequent. */
 export const MarkList = memo(function MarkList({ view, marks, current, onChoose }: MarkListProps) {
   const t = useTranslate();
   const explain = useExplain();

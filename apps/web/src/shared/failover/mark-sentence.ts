@@ -108,7 +108,7 @@ function decisionOf(
   return t(mark.won ? 'decision.won' : 'decision.lost', { own, by: t(`decision.by.${mark.by}`) });
 }
 
-/** Returns the sign for what the member is after the event. */
+/** Returns the icon for the member's role after a failover event. */
 export function markGlyph(mark: FailoverMark, view: FailoverView): GlyphKind {
   switch (mark.kind) {
     case 'looking':

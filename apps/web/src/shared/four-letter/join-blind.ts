@@ -19,7 +19,7 @@ interface BlindWord {
   readonly ids: number[];
 }
 
-/** Groups members that lack the same command, and commands that are missing at the same members. */
+/** Merges reports of unanswered four-letter commands: by command, and then by the set of affected members. */
 export function joinBlind(blind: readonly BlindSpot[]): JoinedBlind[] {
   const byWord = new Map<string, BlindWord>();
   for (const { member, word, cause, reason, line } of blind) {

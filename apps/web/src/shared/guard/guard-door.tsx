@@ -16,7 +16,7 @@ const GuardDialog = lazy(async () => ({
 }));
 const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 
-/** Shows how this connection accepts writes and opens the dialog that changes it. */
+/** Button that shows the ensemble's write protection mode and opens the dialog to change it. */
 export function GuardDoor() {
   const t = useGuardTexts();
   const guard = useStore(live, (now) => now.guard);

@@ -32,8 +32,8 @@ interface Typed {
 }
 
 /**
- * State of the fields that a write to these paths needs. Only use it where the user sees the exact write
- * before sending it.
+ * Form state for confirming a write to these paths: reason, ticket and protected prefix. Use it only where the user
+ * sees the exact write before sending it.
  */
 export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   const block = useWriteBlock();
@@ -41,7 +41,7 @@ export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   const needsReason = useStore(live, (now) => now.guard?.needsReason === true);
   const unlock = useStore(live, (now) => now.guard?.unlock);
   const [changed, setTyped] = useState<Partial<Typed>>({});
-  // The reason for unlocking is usually that of the writes.
+  // Default to the reason and ticket given for unlocking, which usually apply to the writes too.
   const typed: Typed = {
     reason: unlock?.reason ?? '',
     ticket: unlock?.ticket ?? '',

@@ -18,7 +18,7 @@ import { unlockStep } from './unlock-step.ts';
 const UnlockDialog = lazy(async () => ({
   default: (await fetched(() => import('./unlock-dialog.tsx'))).UnlockDialog,
 }));
-/** From this time before the end on, the page offers another 15 minutes, ms. */
+/** Offer a 15-minute extension when the unlock has less than this left, ms. */
 const SOON_MS = 120_000;
 
 export interface OwnLockProps {
@@ -28,8 +28,8 @@ export interface OwnLockProps {
 }
 
 /**
- * The lock of an ensemble where unlocking counts for one person. Locked is the normal state and looks calm; open writes
- * are loud and count down.
+ * Lock control for an ensemble that each user unlocks separately. It is subdued while locked, the normal state, and
+ * highlighted with a countdown while unlocked.
  */
 export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const t = useGuardTexts();

@@ -23,7 +23,7 @@ export interface UnlockDialogProps {
   readonly onClose: () => void;
 }
 
-/** Unlocks an ensemble of a team for one person, who says why. */
+/** Asks for a reason, then unlocks a team's ensemble for the current user only. */
 export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) {
   const t = useGuardTexts();
   const language = useLanguage();

@@ -2,17 +2,17 @@ import { createStore, useStore } from '../store.ts';
 import { type Live, live } from '../stores/live.ts';
 import { writeBlockOf } from '../stores/write-block.ts';
 
-/** The open step for unlocking, and the action that it returns to; null while it is closed. */
+/** Action to run after the unlock dialog succeeds; null while the dialog is closed. */
 export const unlockStep = createStore<{ readonly next: () => void } | null>(null);
 
-/** Whether only the lock holds writes back, and unlocking counts for one person. */
+/** Whether writes are blocked by a per-user lock. */
 function isHeld(now: Live): boolean {
   return now.guard?.unlock !== undefined && writeBlockOf(now) === 'write.locked';
 }
 
 /**
- * Returns a function that unlocks first and then carries out an action; null if nothing is held. Held actions stay
- * visible, so that users see what unlocking gives them.
+ * Returns a function that opens the unlock dialog and then runs an action; null unless a per-user lock blocks writes.
+ * Blocked actions stay visible, so that users see what unlocking allows.
  */
 export function useHold(): ((next: () => void) => void) | null {
   return useStore(live, isHeld) ? (next) => unlockStep.set({ next }) : null;

@@ -9,7 +9,7 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly onWrite: () => void;
 }
 
-/** Starts an action that writes. On a locked ensemble of a team it unlocks first; otherwise it is disabled there. */
+/** Button for a write. A per-user lock makes it open the unlock dialog first; any other write block disables it. */
 export function WriteButton({ icon, onWrite, disabled, look, children, ...rest }: WriteButtonProps) {
   const block = useWriteBlock();
   const hold = useHold();

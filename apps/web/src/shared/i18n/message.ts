@@ -1,5 +1,5 @@
-/** Values that a message uses. */
+/** Values to interpolate into a translated message. */
 export type Fill = Readonly<Record<string, string | number>>;
-/** A text, or a function of its values. */
+/** A translated message: a fixed string, or a function that interpolates values. */
 export type Message = string | ((fill: Fill) => string);
 export type Catalogue = Readonly<Record<string, Message>>;

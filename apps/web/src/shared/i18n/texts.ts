@@ -5,8 +5,8 @@ import type { Catalogue, Fill, Message } from './message.ts';
 export type TranslateArea<C extends Catalogue> = (key: keyof C & string, fill?: Fill) => string;
 
 /**
- * Creates the texts of a page or part, which load with its code instead of with the first screen. Chinese
- * must have the same keys. It is loaded on first use, or together with code that `fetched` loads.
+ * Creates the translations of a page or component, which load with its code instead of in the initial bundle. The
+ * Chinese catalogue must have the same keys; it loads on first use, or with code imported through `fetched`.
  */
 export function createTexts<const C extends Catalogue>(
   en: C,

@@ -43,7 +43,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
         {/* React sets this style by script, which the Content-Security-Policy allows. */}
         <li aria-hidden="true" style={{ height: shown.offsetPx }} />
         {items.slice(shown.from, shown.to).map((item) => (
-          // A path can have several results.
+          // The path alone is not a unique key: one path can have several results.
           <Item key={`${item.what} ${item.path} ${item.detail}`} item={item} mark={mark} />
         ))}
         <li aria-hidden="true" style={{ height: Math.max(0, (items.length - shown.to) * ROW_PX) }} />
@@ -62,7 +62,7 @@ function Item({ item, mark }: { readonly item: JobItem; readonly mark: string })
   const { what, path, detail } = item;
   const transfer = useTransferTexts();
   const told = detail === 'PARENT' ? t('items.parent') : failedLineText(item, transfer);
-  // An unreadable line has no path.
+  // A line of an import file that could not be parsed has no znode path to show.
   const isUnnamed = told !== null && path === '/';
   return (
     <li className={css.item} data-what={what} data-path={path}>

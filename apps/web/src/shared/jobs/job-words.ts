@@ -34,8 +34,8 @@ export function countOf(job: JobView | undefined, name: string): number {
 }
 
 /**
- * Returns the key for the state. A finished plan is "counted" or "compared", and a job with failures is
- * "partly done".
+ * Returns the translation key for a job's state. A finished dry run is "counted" or "compared", and a job with failures
+ * is "partly done".
  */
 export function stateKey(
   job: JobView,
@@ -86,7 +86,7 @@ export function toldCounts(job: JobView): readonly (readonly [string, number])[]
   return job.counts.filter(([name, n]) => name !== 'undoable' && n > 0);
 }
 
-/** Whether a job waits for a second person. */
+/** Whether a job is waiting for a second person's approval. */
 export function isHeld({ state, fault }: JobView): boolean {
   return state === 'waiting' && fault?.code === 'APPROVAL_NEEDED';
 }

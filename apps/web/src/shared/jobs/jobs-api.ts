@@ -20,7 +20,7 @@ import { apiAddress } from '../wire/address.ts';
 import { api } from '../wire/api.ts';
 import { get, post } from '../wire/call.ts';
 
-/** Adds the answer to the page's list of jobs at once, before the socket reports it. */
+/** Posts a job request and adds the returned job to the store at once, before the WebSocket reports it. */
 async function started(path: string, body: unknown): Promise<JobView> {
   const { job } = await post<JobResult>(path, body);
   noteJob(job);
@@ -30,7 +30,7 @@ async function started(path: string, body: unknown): Promise<JobView> {
 export const jobsApi = {
   items: (id: string, from: number, signal?: AbortSignal) =>
     get<JobItems>(`/api/jobs/items?id=${encodeURIComponent(id)}&from=${from}`, signal),
-  /** Downloads the file of a job. A download cannot send our header, so its address contains a ticket. */
+  /** Downloads the file of a job. A download cannot send our header, so its URL contains a ticket. */
   async download(id: string): Promise<void> {
     const { ticket } = await api.ticket();
     saveFrom(

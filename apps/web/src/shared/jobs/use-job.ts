@@ -16,7 +16,7 @@ export function useJobEnd(job: JobView | undefined, onEnd: (job: JobView) => voi
   end.current = onEnd;
   useEffect(() => {
     if (job === undefined || job.endedAtMs === null) return;
-    // A resumed job ends again.
+    // Include the end time in the key, so that `onEnd` fires again when a resumed job ends.
     const key = `${job.id} ${job.endedAtMs}`;
     if (told.current === key) return;
     told.current = key;

@@ -16,7 +16,7 @@ export function isSilent(member: MemberView): boolean {
   return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
 }
 
-/** Returns the sign of a member. Killed, paused and isolated take precedence over the mode. */
+/** Returns the icon of a member. Killed, paused and isolated take precedence over the mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
@@ -51,7 +51,7 @@ export function roleWord(member: MemberView, standing: StandingView, t: Translat
   return member.vote === null ? t('glyph.looking') : t('ring.lookingRound', { round: member.vote.round });
 }
 
-/** A detail about the member for the ring; null if there is none. */
+/** Returns a member's caption in the ring diagram, such as its epoch or vote; null if there is none. */
 export function captionOf(
   member: MemberView,
   ensemble: EnsembleView,
@@ -118,8 +118,8 @@ export function voteText(
 }
 
 /**
- * Returns how close a member is to the leader: 1 is in sync, 0 is as far behind as the last member, or 10
- * transactions if that is more.
+ * Returns the fill of a member's lag bar: 1 is in sync, 0 is the largest lag of any member, or 10 transactions if that
+ * is more.
  */
 export function lagShare(member: MemberView, members: readonly MemberView[]): number | null {
   if (member.lagTxns === null) return null;
@@ -127,7 +127,7 @@ export function lagShare(member: MemberView, members: readonly MemberView[]): nu
   return 1 - member.lagTxns / (farthest * 1.1);
 }
 
-/** Text for "Copy status": for each member the lines of `zkServer.sh status` that differ. */
+/** Text for "Copy status": each member's name, address, mode (as in `zkServer.sh status`) and zxid. */
 export function statusText(ensemble: EnsembleView, t: Translate): string {
   return ensemble.members
     .map(

@@ -7,9 +7,9 @@ import { live } from '../stores/live.ts';
 import css from './member.module.css';
 
 export interface VerdictProps {
-  /** A more important sentence, which comes first, with the space after it. */
+  /** A more urgent sentence to show before the ensemble's health, including its trailing space. */
   readonly first?: string | null;
-  /** Answer to the page's question. It replaces the state of the ensemble unless a voter is missing or behind. */
+  /** Page-specific heading. It replaces the ensemble's health unless a voter is missing or behind. */
   readonly answer?: ReactNode;
   readonly caption?: ReactNode;
 }

@@ -23,12 +23,12 @@ const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
 interface BandProps {
   readonly title: ReactNode;
   readonly caption?: ReactNode;
-  /** Controls before the button that goes live. */
+  /** Controls to render before the button that returns to the live view. */
   readonly children?: ReactNode;
   readonly onLive: () => void;
 }
 
-/** The solid band above a page of the past. */
+/** Banner above a page that shows a past state. */
 function Band({ title, caption, children, onLive }: BandProps) {
   const t = usePastTexts();
   return (
@@ -48,12 +48,12 @@ function Band({ title, caption, children, onLive }: BandProps) {
 
 export interface PastBandProps {
   readonly moment: PastMoment;
-  /** Whether another moment is being read. */
+  /** Whether the user has picked another point in time, which is still loading. */
   readonly isLeaving: boolean;
   readonly onLive: () => void;
 }
 
-/** States the moment, and steps to the changes of the selected subtree around it. */
+/** Banner with the past time being viewed, and buttons for the previous and next change in the selected subtree. */
 export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
   const t = usePastTexts();
   const tt = useTranslate();
@@ -86,7 +86,7 @@ export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
   );
 }
 
-/** `zxid` is null until it is known from where the next step starts. */
+/** Buttons for the previous and next change around `zxid`, which is null while the moment is loading. */
 function Steps({ zxid }: { readonly zxid: string | null }) {
   const t = usePastTexts();
   const search = useSearch({ strict: false });
@@ -107,7 +107,7 @@ function Steps({ zxid }: { readonly zxid: string | null }) {
 
 interface StepProps {
   readonly way: keyof PastSteps;
-  /** Undefined until it is known. */
+  /** Transaction that the button jumps to; undefined while loading. */
   readonly txn: PastSteps['before'] | undefined;
   readonly Icon: typeof ChevronLeft;
   readonly name: string;
@@ -135,7 +135,7 @@ export function WaitingBand({ onLive }: { readonly onLive: () => void }) {
   return <Band title={t('reading')} onLive={onLive} />;
 }
 
-/** Says from when on states are known, and leads there. */
+/** Banner for a moment outside the recorded history. Offers to jump to the oldest readable moment. */
 export function MissingBand({ view, onLive }: { readonly view: MomentView; readonly onLive: () => void }) {
   const t = usePastTexts();
   const language = useLanguage();
@@ -159,7 +159,7 @@ export function MissingBand({ view, onLive }: { readonly view: MomentView; reado
   );
 }
 
-/** Says that the page is live, because there are no earlier states. */
+/** Banner saying that the page shows live data, because past states are not recorded without the observer tap. */
 export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   const t = usePastTexts();
   return (

@@ -12,7 +12,7 @@ import { get, post } from '../wire/call.ts';
 
 const about = (at: string, path: string): string => `path=${encodeURIComponent(path)}${atQuery(at)}`;
 
-/** Routes for moments in the past. They reject with `ApiFault`. */
+/** API client for past states of the tree. Calls reject with `ApiFault`. */
 export const pastApi = {
   moment: (at: string, signal?: AbortSignal) =>
     get<MomentView>(`/api/past/moment?at=${encodeURIComponent(at)}`, signal),
@@ -20,7 +20,7 @@ export const pastApi = {
     get<PastMembers>(`/api/past/members?at=${encodeURIComponent(at)}`, signal),
   steps: (at: string, path: string, signal?: AbortSignal) =>
     get<PastSteps>(`/api/past/steps?${about(at, path)}`, signal),
-  /** Changes until a later moment; until now for null. */
+  /** Fetches the changes between `at` and `later`; a null `later` means now. */
   changes: (at: string, later: string | null, path: string, signal?: AbortSignal) =>
     get<PastChanges>(`/api/past/changes?${about(at, path)}${withQuery(later)}`, signal),
   restorePlan: (at: string, path: string, isWhole: boolean, signal?: AbortSignal) =>

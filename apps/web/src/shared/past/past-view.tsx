@@ -11,15 +11,15 @@ import { pastApi } from './past-api.ts';
 const AGAIN_MS = 5_000;
 
 export interface PastViewProps {
-  /** The moment in the URL. */
+  /** The past point in time from the URL: a zxid or a timestamp. */
   readonly at: string;
   /** The page, which reads the moment from `PastContext`. */
   readonly children: ReactNode;
 }
 
 /**
- * Shows a page at a moment in the past, below a band that says so. Without a tap there are no earlier states, so the page
- * stays live.
+ * Shows a page at a past point in time, below a banner that says so. Past states come from the observer tap (the feed
+ * of transactions); without it the page stays live.
  */
 export function PastView({ at, children }: PastViewProps) {
   const travel = useTravel();
@@ -27,9 +27,9 @@ export function PastView({ at, children }: PastViewProps) {
   const { data, error, isPlaceholderData } = useQuery({
     queryKey: ['moment', at],
     queryFn: ({ signal }) => pastApi.moment(at, signal),
-    // Keep the band while the next moment is read.
+    // Keep showing the banner while another point in time loads.
     placeholderData: keepPreviousData,
-    // The tap may only be starting.
+    // Poll while the observer tap is unavailable, because it may still be starting.
     refetchInterval: ({ state }) => state.data?.state === 'noTap' && AGAIN_MS,
   });
   const txn = data?.txn ?? null;
@@ -63,7 +63,7 @@ export function PastView({ at, children }: PastViewProps) {
   );
 }
 
-/** Gives the whole page another ground colour, so that it cannot be mistaken for the present. */
+/** Gives the whole page a different background colour, so that it cannot be mistaken for the present. */
 function usePastGround(isPast: boolean): void {
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute('data-past', isPast);
@@ -71,7 +71,7 @@ function usePastGround(isPast: boolean): void {
   }, [isPast]);
 }
 
-/** Goes live on Esc, unless a dialog, a menu or a text field needs the key. */
+/** Returns to the live view on Esc, unless a dialog, a menu or a text field needs the key. */
 function useEscape(onLive: () => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

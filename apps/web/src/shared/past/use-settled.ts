@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 
-/** Long enough to hold an arrow key in the tree, ms. */
+/** Debounce delay, ms, so that holding an arrow key in the tree does not send a request for each node. */
 const SETTLE_MS = 400;
 
-/** Returns a value once it has not changed for a moment, for requests that read the whole history. */
+/** Returns `value`, debounced. Used for expensive requests that read the whole history. */
 export function useSettled<T>(value: T): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {

@@ -42,7 +42,7 @@ export async function lookForRecipes(): Promise<void> {
   }
 }
 
-/** Intervals at which parts of the page need a search. The shortest one decides. */
+/** Polling intervals requested by the callers of `searchEvery`. The shortest one is used. */
 const needs = new Set<{ readonly intervalMs: number }>();
 let stopChecking = () => {};
 
@@ -66,7 +66,7 @@ export function searchEvery(intervalMs: number): () => void {
   };
 }
 
-/** Returns the recipes of the moment that the page shows. Searches the live tree again while it is mounted. */
+/** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useFound(): Found {
   const at = usePastMoment()?.zxid ?? null;
   const past = useQuery({

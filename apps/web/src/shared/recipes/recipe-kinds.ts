@@ -1,6 +1,6 @@
 import type { RecipeKind, ScenarioId } from '@vivarium/contract';
 
-/** Names of the recipe pages in their addresses. */
+/** Names of the recipe pages in their URLs. */
 export const RECIPE_PAGES = ['locks', 'elections', 'queues', 'groups', 'config'] as const;
 export type RecipePageName = (typeof RECIPE_PAGES)[number];
 
@@ -20,7 +20,7 @@ export const PAGE_OF: Readonly<Record<RecipeKind, RecipePageName>> = {
   configuration: 'config',
 };
 
-/** The example for each kind of recipe. */
+/** Demo scenario for each kind of recipe. */
 export const SCENARIO_OF: Readonly<Record<RecipeKind, ScenarioId>> = {
   lock: 'competingLock',
   election: 'masterElection',
@@ -29,7 +29,7 @@ export const SCENARIO_OF: Readonly<Record<RecipeKind, ScenarioId>> = {
   configuration: 'configurationBroadcast',
 };
 
-/** Returns the page for a name in the address; the first page if the name is unknown. */
+/** Returns the page for a name in the URL; the first page if the name is unknown. */
 export function recipePageOf(text: string | undefined): RecipePageName {
   return RECIPE_PAGES.find((name) => name === text) ?? 'locks';
 }

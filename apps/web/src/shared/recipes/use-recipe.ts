@@ -14,10 +14,10 @@ export interface Followed {
   readonly isGone: boolean;
 }
 
-/** All recipes that the page follows. The server expects the complete list each time. */
+/** All recipes that the page subscribes to. The server expects the complete list with each update. */
 const followed = new Map<symbol, FollowedRecipe>();
 
-/** Returns a function that stops following. */
+/** Subscribes to live updates of a recipe. Returns a function that unsubscribes. */
 function follow(session: Session, recipe: FollowedRecipe): () => void {
   const own = Symbol(recipe.path);
   const tell = () => session.look({ recipes: [...followed.values()] });
@@ -32,8 +32,8 @@ function follow(session: Session, recipe: FollowedRecipe): () => void {
 const NOTHING: Followed = { view: null, fault: null, isGone: false };
 
 /**
- * Returns the state of the recipe at a path in the moment that the page shows. The live one is followed while the
- * component is mounted.
+ * Returns the state of the recipe at a path, live or at the past time that the page shows. Subscribes to live updates
+ * while the component is mounted.
  */
 export function useRecipe(path: string | null, as: RecipeKind | null): Followed {
   const { session } = useTree();

@@ -14,7 +14,7 @@ import {
 import css from './ring.module.css';
 import { type Body, linkLine } from './ring-layout.ts';
 
-/** Possible positions of a counter on its link, from the sender on, the best first. */
+/** Candidate positions of a rate label, as fractions of the link's length from the sender, best first. */
 const COUNTER_SHARES = [0.36, 0.2, 0.64, 0.8, 0.5];
 /** Possible distances of a counter from its link, px. */
 const ASIDE_PX = [12, 22, 32];
@@ -109,7 +109,7 @@ function useLinkRates(): readonly LinkRate[] {
     const stop = changes.on('links', ({ links }) => {
       clearTimeout(silence);
       setRates(ratesOf(links));
-      // Intervals without messages are not reported.
+      // The server reports nothing while the links are idle, so clear the rates after a timeout.
       silence = setTimeout(() => setRates([]), 2 * links.spanMs + 1_000);
     });
     return () => {

@@ -17,7 +17,7 @@ export interface Particle {
   readonly to: number;
   readonly startMs: number;
   readonly landMs: number;
-  /** Time when it disappears. Votes stay long enough to be read. */
+  /** Time at which the particle disappears. Votes stay long enough for their text to be read. */
   readonly goneMs: number;
   readonly label: string | null;
 }
@@ -26,7 +26,7 @@ export interface Particle {
 export const SHOWN_PER_SECOND_MAX = 120;
 const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, inform: 360, vote: 420 };
 const VOTE_STAYS_MS = 2_400;
-/** Limits the burst after a silence, which could otherwise use the share of a whole second at once. */
+/** Token bucket size. It keeps a link that was idle from spending a whole second's particles in one burst. */
 const BUCKET_MAX = 24;
 /** Time for which a link counts as busy after its last messages, ms. They arrive about once a second. */
 const BUSY_MS = 2_000;
@@ -40,7 +40,8 @@ interface LinkState {
 }
 
 /**
- * Simulates the particles in flight. The caller passes the time. Messages above the limit are only counted.
+ * Animates messages between members as particles. The caller supplies the clock. Messages over the rate limit are
+ * counted but not drawn.
  */
 export class ParticleField {
   /** Called after messages were added. */
@@ -48,7 +49,7 @@ export class ParticleField {
   #flying: Particle[] = [];
   readonly #links = new Map<string, LinkState>();
 
-  /** Adds messages. Those within the limit start evenly over the next `spanMs`. */
+  /** Adds a particle for each message within the rate limit, with start times spread evenly over `spanMs`. */
   add(flow: Flow, nowMs: number, spanMs: number): void {
     const link = this.#link(flow.from, flow.to, nowMs, spanMs);
     link.seen += flow.count;

@@ -1,11 +1,9 @@
 import type { ParticleField } from './particle-field.ts';
 
-/** Shortest time between two frames, ms. A message needs about 300 ms for its way. */
+/** Minimum time between two frames, ms. A particle takes about 300 ms to cross a link. */
 const FRAME_MS = 40;
 
-/**
- * Draws frames while messages are on their way, and none while there are none or all of them start later. Returns a function that stops it.
- */
+/** Runs the animation loop only while particles are visible. Returns a function that stops it. */
 export function drawWhileFlying(field: ParticleField, draw: () => void): () => void {
   let pause: ReturnType<typeof setTimeout> | undefined;
   let frame = 0;

@@ -23,9 +23,7 @@ export interface ParticleLayerProps {
   readonly members: readonly RingMember[];
 }
 
-/**
- * Draws messages in flight. Without motion it shows a counter on each link instead.
- */
+/** Animates the messages between members. With animations off, shows the message rate on each link instead. */
 export function ParticleLayer({ bodies, size, centre, radius, isMoving, members }: ParticleLayerProps) {
   const t = useTranslate();
   const [field] = useState(() => new ParticleField());
@@ -167,7 +165,7 @@ function paletteOf(swatches: HTMLDivElement | null): Palette {
 /** Space around the members for particles and arrows, px. */
 const AIR_PX = 16;
 
-/** Returns the part of the drawing that messages cross. Drawing a frame costs as much as the canvas is large. */
+/** Returns the bounding box of all particle paths. The cost of a frame grows with the area of the canvas. */
 function boxOf(bodies: ReadonlyMap<number, Body>, { width, height }: Size): Box {
   let box: Box = { left: width, top: height, right: 0, bottom: 0 };
   for (const { x, y, radius } of bodies.values()) {

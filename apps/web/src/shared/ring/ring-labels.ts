@@ -40,7 +40,7 @@ export interface Surroundings {
 const LINE_PX: Record<LineKind, number> = { name: 19, role: 18, caption: 19 };
 /** Distance from the top of a line to its baseline, px. */
 const BASE_PX: Record<LineKind, number> = { name: 14, role: 13, caption: 14 };
-/** Cost from which a position hides something. */
+/** Cost added for each overlap. A label position whose total cost is below this overlaps nothing. */
 const COLLISION = 500;
 
 /**

@@ -12,7 +12,7 @@ export interface RingMember {
   readonly inStep: boolean;
   readonly name: string;
   readonly role: string;
-  /** A detail, or null. It is left out first when space is short. */
+  /** Extra line of the member's label, or null. It is dropped first when space is short. */
   readonly caption: string | null;
 }
 
@@ -37,7 +37,7 @@ const RADII = { leader: 30, voter: 26, observer: 22 };
 const SMALL_RADII = { leader: 19, voter: 16, observer: 14 };
 /** Below this height the ring is drawn small and without the epoch, px. */
 const SMALL = 330;
-/** From this height on a small ring has space for a label above it, px. */
+/** Minimum height at which a small ring has space for a label above it, px. */
 const LABEL_ABOVE = 240;
 /** Below this width labels are placed under their discs and observers below the ring, px. */
 const NARROW = 480;
@@ -114,7 +114,7 @@ function smallRingOf(size: Size, observers: number): { centre: Point; radius: nu
   return { centre: { x: size.width / 2 - (observers > 0 ? 30 : 0), y: size.height / 2 + lower }, radius };
 }
 
-/** Measures that the positions depend on. */
+/** Dimensions that the positions depend on. */
 interface Ground {
   readonly centre: Point;
   readonly radius: number;

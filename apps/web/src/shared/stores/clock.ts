@@ -8,7 +8,7 @@ const clock = createStore(Date.now());
 let listeners = 0;
 let stopTicking = () => {};
 
-/** With paused motion the clock is as slow as the figures, except for the countdown to the next connection. */
+/** While motion is paused, ticks only every `FIGURES_MS.paused`, unless the reconnect countdown needs seconds. */
 function tick(): void {
   const nowMs = Date.now();
   const isSlow = isMotionPaused() && live.get().link.state === 'live';
@@ -34,7 +34,7 @@ const ticking = {
   },
 };
 
-/** Returns the browser's time in ms, updated every second, or as often as figures while motion is paused. */
+/** Returns the browser's time in ms, updated every second, or every `FIGURES_MS.paused` while motion is paused. */
 export function useNowMs(): number {
   return useStore(ticking, (now) => now);
 }

@@ -3,11 +3,11 @@ import { nameOf } from '../path.ts';
 
 export type Mark = 'created' | 'changed' | 'deleted';
 
-/** A znode that has been listed. */
+/** A znode that the tree view has loaded. */
 export interface Known {
   readonly path: string;
   stat: StatView | null;
-  /** In a past tree: what differs today. */
+  /** When viewing a past tree: how the znode has changed since. */
   since: ChildRow['since'];
   mark: Mark | null;
   markedAtMs: number;
@@ -21,9 +21,9 @@ export interface Known {
   open: boolean;
   loading: boolean;
   fault: Fault | null;
-  /** The last row of this node. Reused while it does not change. */
+  /** Cached row object of this znode, reused while nothing changes. */
   row: NodeRow | null;
-  /** Index of its last row, which may be outdated. */
+  /** Index of the cached row in the list of rows; may be outdated. */
   at: number;
 }
 

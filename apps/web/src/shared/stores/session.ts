@@ -9,13 +9,12 @@ import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
 
-/** Content of the screen, as the server is told. How often it is needed depends on the whole page. */
+/** The visible content of the page, as reported to the server. The omitted fields are set once for the whole page. */
 type Look = Omit<Extract<PageMessage, { type: 'look' }>, 'type' | 'figuresMs' | 'hidden'>;
 
 /**
- * The page's socket. It gets a ticket, sends the position where it stopped reading, and reconnects with
- * growing pauses. `since` survives a reconnect, so after a short gap the server sends only the missed
- * changes.
+ * The page's WebSocket. It authenticates with a ticket and reconnects with backoff. On a reconnect it sends its
+ * position in the change stream (`since`), so after a short gap the server sends only the missed changes.
  */
 export class Session {
   #socket: WebSocket | null = null;
@@ -26,7 +25,7 @@ export class Session {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
   #closed = false;
-  /** Another tab has signed in. Its session is valid for this tab as well. */
+  /** Channel on which other tabs announce a sign-in, whose session is valid for this tab too. */
   #entered: BroadcastChannel | null = null;
   #stopMotion: () => void = () => undefined;
 

@@ -2,12 +2,12 @@ import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { blank, type Known, type Mark, type NoteRow, type Row, rowOf } from './known.ts';
 
-/** By name; by creation, newest or oldest first; by the last data change, newest first. */
+/** Sort order of children: by name, by creation (newest or oldest first), or by last data change (newest first). */
 export type ChildrenOrder = 'name' | 'newest' | 'oldest' | 'changed';
 
 /**
- * The listed part of the tree as flat rows. It has no network and no clock: callers pass pages, changes and
- * times.
+ * The loaded part of the znode tree as flat rows. It does no I/O and reads no clock: callers supply pages of children,
+ * changes and timestamps.
  */
 export class TreeModel {
   readonly #known = new Map<string, Known>();
@@ -188,16 +188,16 @@ export class TreeModel {
     else this.#redraw(node);
   }
 
-  /** Applies a stat that was received before the last page. Nodes in that page already have a newer one. */
+  /** Applies a stat received while the parent's children were loading, unless the znode has a (newer) stat by now. */
   missedStat(path: string, stat: StatView | null): void {
     if (this.#known.get(path)?.stat === null) this.stat(path, stat);
   }
 
-  /** Removes expired marks. Returns when the next one expires; null if there are none. */
+  /** Clears expired change highlights. Returns when the next one expires; null if none are left. */
   settle(nowMs: number, flashMs: number, strikeMs: number): number | null {
     let next: number | null = null;
     for (const node of [...this.#marked]) {
-      // A node with the same name may have been created since.
+      // Drop a stale entry: a new znode may have been created at the same path.
       if (this.#known.get(node.path) !== node) {
         this.#marked.delete(node);
         continue;

@@ -19,7 +19,7 @@ const ORDERS: Readonly<Record<ChildrenOrder, string>> = {
 };
 const FLASH_MS = 900;
 const STRIKE_MS = 1_200;
-/** Without motion a mark does not fade, so it stays longer, ms. */
+/** How long a changed row stays highlighted with animations off, ms. Longer than usual, as it does not fade. */
 const STILL_MS = 2_000;
 /** Minimum time between two reads of the selected node, ms. */
 const REREAD_MS = 100;
@@ -33,7 +33,7 @@ type Missed =
 export class TreeStore {
   readonly model = new TreeModel();
   readonly session = new Session();
-  /** The server has no replica at the moment, so it can only list by name. */
+  /** True while the server can sort children only by name, because it has no replica of the tree. */
   readonly unsorted = createStore(false);
   /** Time of the last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
@@ -46,12 +46,12 @@ export class TreeStore {
   #rereadAtMs = 0;
   /** Incremented by a reset, so that answers to older requests are ignored. */
   #generation = 0;
-  /** Changes that arrived while a folder was being read, by folder. Its page may be older than they are. */
+  /** Changes received while a znode's children were being fetched, by parent path. The response may predate them. */
   readonly #meanwhile = new Map<string, Missed[]>();
 
   /** The moment in the past that is shown; null for the live tree. */
   #at: string | null;
-  /** The later moment with which it is compared; null for the present. */
+  /** The later point in time that the past tree is compared with; null for the present. */
   #later: string | null = null;
 
   constructor(queries: QueryClient, at: string | null = null) {
@@ -127,7 +127,7 @@ export class TreeStore {
     if (this.#at === null) void this.#readAgain(['node']);
   }
 
-  /** Reads all pages again that were listed before. */
+  /** Refetches all loaded pages of a znode's children. */
   async #reload(path: string): Promise<void> {
     const end = this.model.lastName(path);
     const count = this.model.listed(path);
@@ -140,7 +140,7 @@ export class TreeStore {
     }
   }
 
-  /** Returns a page; null if it could not be read or is outdated. */
+  /** Fetches a page of children; returns null if the request failed or its response is outdated. */
   async #load(path: string, after: string | undefined): Promise<ChildrenPage | null> {
     const generation = this.#generation;
     const meanwhile: Missed[] = [];
@@ -179,7 +179,7 @@ export class TreeStore {
     this.#settleSoon();
   }
 
-  /** Runs once for all changes of one message. */
+  /** Schedules the cleanup of row highlights in a microtask, so that it runs once per WebSocket message. */
   #settleSoon(): void {
     if (this.#isSettlingSoon) return;
     this.#isSettlingSoon = true;
@@ -202,11 +202,11 @@ export class TreeStore {
     if (isFocus && kind !== 'stat') this.#rereadFocus();
   }
 
-  /** Shows the selected node as a change left it. If more than its data may have changed, it is read again instead. */
+  /** Applies a data change to the cached selected node. If more may have changed, the pending refetch runs instead. */
   #show(stat: StatView, data: string): void {
     const queryKey = ['node', this.#focus];
     const now = this.#queries.getQueryData<NodeView>(queryKey);
-    // An answer that is under way may be older than this change and would replace it.
+    // A response still in flight may predate this change and would overwrite it.
     if (now === undefined || this.#queries.isFetching({ queryKey }) > 0) return;
     const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
     if (!isSame || lastChangeOf(stat) < lastChangeOf(now.stat)) return;
@@ -216,7 +216,7 @@ export class TreeStore {
     this.#rereading = undefined;
   }
 
-  /** Reads the selected node at once after a pause, and at most every `REREAD_MS` while it keeps changing. */
+  /** Refetches the selected node, throttled to once every `REREAD_MS`. */
   #rereadFocus(): void {
     if (this.#rereading !== undefined) return;
     const waitMs = Math.max(0, this.#rereadAtMs + REREAD_MS - performance.now());
@@ -227,10 +227,10 @@ export class TreeStore {
     }, waitMs);
   }
 
-  /** Reads again after a first read that is under way, whose answer may be older than the change. */
+  /** Refetches a query. Waits for an initial fetch in flight first, because its result may predate the change. */
   async #readAgain(queryKey: readonly (string | null)[]): Promise<void> {
     const fetching = this.#queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
-    // `fetch` joins a first read. Later reads are restarted by `invalidateQueries`.
+    // `fetch` returns the promise of the initial fetch in flight. `invalidateQueries` restarts only refetches.
     const first = fetching.filter(({ state }) => state.data === undefined).map((query) => query.fetch());
     await Promise.allSettled(first);
     await this.#queries.invalidateQueries({ queryKey });

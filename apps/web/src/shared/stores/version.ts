@@ -13,7 +13,7 @@ export function watchVersion(): void {
   changes.onMissed(() => void isNewerServed());
 }
 
-/** Fetches the server's document, which names the files of its build, and updates `isOutdated`. */
+/** Fetches the page's HTML, whose file names identify the server's build, and updates `isOutdated`. */
 export async function isNewerServed(): Promise<boolean> {
   const own = document.querySelector('script[type=module][src]')?.getAttribute('src');
   if (own === null || own === undefined) return false;

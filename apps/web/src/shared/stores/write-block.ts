@@ -9,7 +9,7 @@ type Block = Extract<Key, `write.${string}`>;
 export function writeBlockOf({ link, ensemble, guard }: Live): Block | null {
   if (link.state !== 'live') return 'write.noServer';
   if (guard?.doubt !== undefined) return 'write.otherTree';
-  // An unlocked connection accepts writes until the server reports the end.
+  // Do not compare `unlockedUntilMs` with the clock: the server reports when the unlock expires.
   if (guard?.mode === 'locked' && guard.unlockedUntilMs === null) return 'write.locked';
   if (ensemble === null) return 'write.noSession';
   return ofStanding(ensemble) ?? (ensemble.client.state === 'connected' ? null : 'write.noSession');
@@ -33,7 +33,7 @@ export function isReadingOff({ link, ensemble }: Live): boolean {
   return link.state === 'live' && (kind === 'noQuorum' || kind === 'unreachable');
 }
 
-/** Returns the reason as text, for disabled controls. */
+/** Returns why writing is blocked, as text for disabled controls; null if it is allowed. */
 export function useWriteBlock(): string | null {
   const t: Translate = useTranslate();
   const block = useStore(live, writeBlockOf);

@@ -5,7 +5,7 @@ import { en } from './en.ts';
 
 type Key = keyof typeof en;
 
-/** Names that are the same in every language. */
+/** Display names of the import formats; they are not translated. */
 const FORMATS: Readonly<Record<ImportFormat, string>> = {
   vivarium: 'Vivarium',
   zkui: 'zkui',
@@ -26,7 +26,7 @@ export function findingText({ code, line, about, times }: ImportFinding, t: Tran
   return say(`finding.${code}`, t, { line, times, about: visible(about ?? '') }) ?? code;
 }
 
-/** Describes a line that the plan lists as failed; null for other failures. */
+/** Describes the invalid line of an import file that a job item reports; null for other items. */
 export function failedLineText({ path, detail }: JobItem, t: TranslateTransfer): string | null {
   const [, line, code, about] = /^BAD_UPLOAD (\d+)(?: ([A-Z0-9_]+)(?: (.*))?)?$/.exec(detail ?? '') ?? [];
   if (line === undefined) return null;

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import css from './answer-list.module.css';
 import { Pane } from './pane.tsx';
 
-/** Column with short answers, which a list page shows while nothing is chosen. */
+/** CSS class of the summary column that a list page shows while no row is selected. */
 export const answersCss = css.answers;
 
 export interface AnswerListProps {
@@ -13,7 +13,7 @@ export interface AnswerListProps {
   readonly children: readonly ReactNode[];
 }
 
-/** A short list that answers one question, such as who holds most. */
+/** A short ranking, such as the sessions with the most ephemeral znodes. */
 export function AnswerList({ title, caption, none, children }: AnswerListProps) {
   return (
     <Pane title={title} caption={caption}>
@@ -24,7 +24,7 @@ export function AnswerList({ title, caption, none, children }: AnswerListProps) 
 
 export interface AnswerRowProps {
   readonly name: string;
-  /** Role in its application, shown instead of the name. */
+  /** A session's role in its application, such as "broker 3"; shown instead of the name. */
   readonly role?: string | undefined;
   readonly aside?: string | null;
   /** Length of the bar, 0 to 1. */
@@ -32,7 +32,7 @@ export interface AnswerRowProps {
   /** Word that marks the row as a problem. */
   readonly problem?: string | null;
   readonly onPick: () => void;
-  /** The figure. */
+  /** The formatted value of the row. */
   readonly children: ReactNode;
 }
 
@@ -54,7 +54,7 @@ export function AnswerRow({ name, role, aside = null, share, problem = null, ...
   );
 }
 
-/** A name without a role. Of a long path the parents are cut, not the node itself. */
+/** A name without a role. A long path is truncated in its parent part, so that the last segment stays visible. */
 function Name({ children: name }: { readonly children: string }) {
   const slash = name.lastIndexOf('/');
   if (slash <= 0) return <span className="mono">{name}</span>;

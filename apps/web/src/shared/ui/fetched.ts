@@ -4,12 +4,12 @@ import { isNewerServed } from '../stores/version.ts';
 
 /** Pause between two attempts, ms. */
 const AGAIN_MS = 1_000;
-/** Attempts while the server answers; after that the file does not exist there. */
+/** Maximum number of attempts while the server is reachable; after that the file is assumed to be missing. */
 const TRIES = 3;
 
 /**
- * Loads code of the page with its texts. Retries while the server is unreachable, and the current screen
- * stays. Fails if the server has another version, which no longer has this code.
+ * Lazily loads a module and its translations. While the server is unreachable, retries and keeps the current screen.
+ * Fails if the server runs another version, which no longer has this module.
  */
 export async function fetched<T>(load: () => Promise<T>, againMs = AGAIN_MS): Promise<T> {
   for (let tries = 1; ; ) {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { Button, type ButtonProps } from './button.tsx';
 
-/** Longer than the time between the clicks of a double click, ms. */
+/** How long the button ignores clicks after it appears, ms; longer than a double click. */
 const SETTLE_MS = 500;
 
 /** Confirms a dangerous action. Ignores the second click of a double click that opened the dialog. */

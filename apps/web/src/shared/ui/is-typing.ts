@@ -1,7 +1,4 @@
-/**
- * Returns whether letters belong to the focused element: a text field, a dialog, or the tree, where they find
- * names.
- */
+/** Returns whether the focused element consumes letter keys: a text field, a dialog, or the tree (type-ahead). */
 export function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
   return (

@@ -37,7 +37,7 @@ export function SessionName({
   readonly children?: ReactNode;
 }) {
   const known = useSessionRoles().get(session);
-  // A member of a group has only the name of its node, which stands beside this link.
+  // Omit the role of a group member: it is only the node's name, which is already shown beside this link.
   const role = known?.role === 'member' ? undefined : known?.text;
   return (
     <Link

@@ -5,7 +5,7 @@ import css from './menu.module.css';
 export interface MenuItem {
   readonly id: string;
   readonly text: string;
-  /** Keyboard shortcut that does the same. */
+  /** Keyboard shortcut for this menu item. */
   readonly keys?: string;
   readonly disabled?: boolean;
   readonly run: () => void;

@@ -16,7 +16,7 @@ export function TypedAhead() {
     addEventListener('keydown', onKey, true);
     return () => {
       removeEventListener('keydown', onKey, true);
-      // The dialog sets the focus after this, but before any other key.
+      // Use a microtask, which runs after the dialog has set the focus but before the next key event.
       if (text !== '') queueMicrotask(() => addToFocused(text));
     };
   }, []);

@@ -29,7 +29,7 @@ export function usePen(): (text: string, font: string) => number {
       if (pen === null) return text.length * 8;
       pen.font = font;
       const { width } = pen.measureText(text);
-      // Names of sequential nodes never repeat, so the cache would grow forever.
+      // Cap the cache: names of sequential znodes never repeat, so it would grow forever.
       if (known.size >= KNOWN_MAX) known.clear();
       known.set(key, width);
       return width;

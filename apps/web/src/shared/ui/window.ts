@@ -10,7 +10,8 @@ export interface RowWindow {
 }
 
 /**
- * Browsers are inexact in taller elements. Longer lists map the scroll position proportionally to the rows.
+ * Maximum height of a virtual list, px, because browsers lose precision in taller elements. Longer lists map the scroll
+ * position proportionally to the rows.
  */
 export const HEIGHT_PX_MAX = 8_000_000;
 const BEYOND = 8;

@@ -12,7 +12,7 @@ const RIGHTS: readonly Right[] = [
   'connections',
 ];
 
-/** The question of the page Access: may somebody do something on an ensemble, at a path? */
+/** URL state of the Access page: the user, action, ensemble and path to check. */
 export interface AccessSearch {
   who?: string;
   right?: Right;
@@ -30,7 +30,7 @@ export function validateAccessSearch({ who, right, on, at }: Record<string, unkn
   };
 }
 
-/** Returns the path of the page that answers to why an action was refused. */
+/** Returns the path and query of the Access page that explains why an action was refused. */
 export function whyAddress({ about, needs }: Fault): string {
   const { ensemble: on = null, path: at = null } = needs ?? {};
   const known = { right: about, ...(on === null ? {} : { on }), ...(at === null ? {} : { at }) };

@@ -8,9 +8,9 @@ export const ACTIVITY_KINDS = [
   'alerts',
 ] as const satisfies readonly ActivityKind[];
 
-/** State of the Activity page: a time or, without one, live; the filters and the selected entry. */
+/** State of the Activity page: the time range (live if missing), the filters and the selected entry. */
 export interface ActivitySearch {
-  /** Both in ms since 1970. */
+  /** Start and end of the time range, ms since 1970. */
   from?: string;
   to?: string;
   path?: string;
@@ -23,7 +23,7 @@ export interface ActivitySearch {
   sel?: string;
 }
 
-/** A time is shown with at least this much around it, ms. */
+/** Minimum length of a linked time range, ms. */
 const LEAST_MS = 120_000;
 
 export function validateActivitySearch(search: Record<string, unknown>): ActivitySearch {
@@ -41,7 +41,7 @@ export function validateActivitySearch(search: Record<string, unknown>): Activit
   };
 }
 
-/** Returns the search for a time, widened if it is very short. */
+/** Returns the query parameters for a time range, widened to at least `LEAST_MS`. */
 export function searchOfTime(fromMs: number, toMs: number): Required<Pick<ActivitySearch, 'from' | 'to'>> {
   const moreMs = Math.max(0, LEAST_MS - (toMs - fromMs)) / 2;
   return { from: String(Math.floor(fromMs - moreMs)), to: String(Math.ceil(toMs + moreMs)) };

@@ -5,10 +5,10 @@ export type MetricRange = (typeof METRIC_RANGES)[number];
 /** State of the Metrics page. Times are ms since 1970. */
 export interface MetricsSearch {
   range?: MetricRange;
-  /** The part of the time axis that is shown instead of a range. */
+  /** Start and end of the zoomed interval, which overrides `range`. */
   from?: string;
   to?: string;
-  /** The moment whose values are shown; the newest if missing. Not `at`, which shows whole pages as they were. */
+  /** Time of the chart cursor; the newest if missing. Not named `at`, which switches a whole page to the past. */
   cursor?: string;
   /** One line for the ensemble instead of one for each member. */
   by?: 'ensemble';

@@ -21,15 +21,15 @@ export function useAt(): string | null {
   return at ?? null;
 }
 
-/** Returns a function that shows another moment on the same page with the same selection; undefined for the present. */
+/** Returns a function that shows the current page and selection at another time; pass undefined for the live view. */
 export function useTravel(): (at: string | undefined, replace?: boolean) => void {
   const navigate = useNavigate();
   return (at, replace = false) =>
-    // The router cannot know which page is shown, so its type allows no value.
+    // The cast is needed because the route is not known statically, so the router types `at` as undefined.
     void navigate({ to: '.', search: (now) => ({ ...now, at: at as undefined }), replace });
 }
 
-/** Keeps the moment when a link leads to another page that can show it. `at: undefined` goes live. */
+/** Carries the `at` parameter (the past time being viewed) over to a linked page. `at: undefined` clears it. */
 export function keepMoment<T extends MomentSearch>({
   search,
   next,

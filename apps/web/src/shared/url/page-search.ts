@@ -9,7 +9,7 @@ export type MemberPanelName = (typeof PANELS)[number];
 /** State of the list of all ensembles: the filters. */
 export interface EnsemblesSearch {
   tag?: string | undefined;
-  /** Kind of an application. */
+  /** Shows only ensembles that this kind of application uses. */
   use?: string | undefined;
   q?: string | undefined;
 }
@@ -18,7 +18,7 @@ export function validateEnsemblesSearch(search: Record<string, unknown>): Ensemb
   return texts(search, 'tag', 'use', 'q');
 }
 
-/** State of the Overview: the selected node, and whether the plant is shown as a list. */
+/** URL state of the Overview: the selected znode, and whether applications are listed instead of drawn. */
 export interface OverviewSearch extends MomentSearch {
   sel?: string;
   as?: 'list';
@@ -63,7 +63,7 @@ export interface MembersSearch {
   id?: string;
   /** Host, quorum port and election port of the new member. */
   server?: string;
-  /** Its client port, or host and client port. */
+  /** Client port of the new member, with or without a host. */
   client?: string;
   /** When the restarts began, ms since 1970. */
   since?: string;
@@ -86,7 +86,7 @@ export function validateMembersSearch(search: Record<string, unknown>): MembersS
  */
 export interface FailoverSearch {
   mark?: string;
-  /** Ms after the start. */
+  /** Playback position, ms after the start of the recording. */
   t?: string;
   speed?: string;
   vs?: string;

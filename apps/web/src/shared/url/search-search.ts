@@ -1,7 +1,7 @@
 /** State of the Search page. */
 export interface SearchSearch {
   q?: string;
-  /** Missing: both. */
+  /** Whether to search znode names or data; both if omitted. */
   in?: 'name' | 'data';
   under?: string;
   as?: 'glob';

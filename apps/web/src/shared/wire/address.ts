@@ -1,7 +1,7 @@
-/** Name of the first ensemble in addresses that earlier releases made. */
+/** Name of the first ensemble in URLs from earlier releases. */
 const FIRST = 'local';
 
-/** Path of the server at its host, with a slash at the end. It is `/` unless a proxy serves it below a path. */
+/** Base path of the server, with a trailing slash. It is `/` unless a proxy serves Vivarium under a prefix. */
 export const base: string = pathOf(globalThis.document?.querySelector('base')?.getAttribute('href') ?? '/');
 
 /** Returns the name of the ensemble in the path of a page; null for pages of the server itself. */
@@ -15,25 +15,25 @@ const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(base.l
 /** Whether this page shows no ensemble, but the server itself. */
 export const isHome: boolean = shown === null;
 
-/** Name of the ensemble that this page shows. It never changes: another ensemble is another load of the page. */
+/** Name of the ensemble that this page shows. Constant, because switching ensembles reloads the page. */
 export const here: string = shown ?? FIRST;
 
 /**
- * Returns the key under which the browser stores something about this ensemble. That of the first one has no name, so
- * that what earlier releases stored is found.
+ * Returns a browser storage key scoped to this ensemble. Keys of `local` have no suffix, so that values stored by
+ * earlier releases are still found.
  */
 export function keyHere(key: string): string {
   return here === FIRST ? key : `${key}@${here}`;
 }
 
-/** Returns the address of a page, given as `/c/NAME/…`. */
+/** Returns the URL of a page, given as `/c/NAME/…`. */
 export function pageAddress(path: string): string {
   return base + path.slice(1);
 }
 
 /**
- * Returns the address of a route, given as in the OpenAPI document: `/api/…`. Routes below `/api/server` belong to the
- * server, those below `/api/c/NAME` to another ensemble, and all others to that of this page.
+ * Returns the URL for an API path as written in the OpenAPI document (`/api/…`). Paths below `/api/server` and
+ * `/api/c/NAME` keep their scope; others are scoped to this page's ensemble.
  */
 export function apiAddress(path: string): string {
   const isOfServer = isHome || /^\/api\/(server\/|c\/|leave$)/.test(path);

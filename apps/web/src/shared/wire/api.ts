@@ -21,7 +21,7 @@ import type {
 } from '@vivarium/contract';
 import { get, post } from './call.ts';
 
-/** Returns the part of a query that reads a moment in the past; empty for the present. */
+/** Returns the query string parameter that selects a past point in time; empty for the present. */
 export function atQuery(at: string | null): string {
   return at === null ? '' : `&at=${encodeURIComponent(at)}`;
 }
@@ -31,7 +31,7 @@ export function withQuery(later: string | null): string {
   return later === null ? '' : `&with=${encodeURIComponent(later)}`;
 }
 
-/** Routes of the server. They reject with `ApiFault`. */
+/** API client for the Vivarium server. Calls reject with `ApiFault`. */
 export const api = {
   ticket: () => post<TicketResult>('/api/ticket', {}),
   leave: () => post<LeaveResult>('/api/leave', {}),

@@ -1,8 +1,8 @@
 import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
 
 /**
- * Headers that prove that a request comes from this page. Cookies are sent to every port of a host, but
- * storage belongs to one origin. Without a stored key the header still shows that a page sent the request.
+ * Returns the header that proves that a request comes from this page. Its key is kept in browser storage, which is per
+ * origin, whereas cookies go to every port of a host. Even when empty, the header shows that a page sent it.
  */
 export function keyHeaders(): Readonly<Record<string, string>> {
   return { [KEY_HEADER]: storedKey() ?? '' };

@@ -71,7 +71,7 @@ export function ensemble(facts: Partial<EnsembleView> = {}): EnsembleView {
   };
 }
 
-/** Returns the same ensemble after it has lost its quorum. */
+/** Returns the default `ensemble()` after it has lost its quorum. */
 export function lost(): EnsembleView {
   const whole = ensemble();
   const verdict = { kind: 'noQuorum', answering: 1, voters: 3, needed: 2, silent: [] } as const;

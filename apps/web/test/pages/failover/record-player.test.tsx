@@ -8,7 +8,7 @@ import { view } from './failovers.ts';
 
 afterEach(cleanup);
 
-/** Draws the player and returns the last search that it asked for. */
+/** Renders the player and returns the URL search parameters that it last set. */
 function play(search: FailoverSearch): { readonly search: FailoverSearch } {
   const asked = { search };
   render(

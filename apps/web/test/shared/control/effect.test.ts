@@ -15,7 +15,7 @@ const speaker =
   };
 const effect = (whole: EnsembleView, ...controls: ControlBody[]) => effectOf(whole, controls, speaker(en));
 
-/** Returns an ensemble that zk-2 leads and in which zk-1 has these facts. */
+/** Returns an ensemble that zk-2 leads and in which zk-1 has the given properties. */
 const weakened = (facts: Parameters<typeof member>[1]): EnsembleView => {
   const whole = ensemble();
   return { ...whole, members: [member(1, facts), ...whole.members.slice(1)] };

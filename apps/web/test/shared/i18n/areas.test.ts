@@ -8,7 +8,7 @@ const CATALOGUES = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filte
   /(^|[/-])en\.ts$/.test(file),
 );
 
-/** Returns the names of the values that a message uses in its singular and plural forms. */
+/** Returns the names of the placeholders that a message uses in its singular and plural forms. */
 function asked(message: Catalogue[string] | undefined): string[] {
   const names = new Set<string>();
   for (const n of ['1', '2']) {

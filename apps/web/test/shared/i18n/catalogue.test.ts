@@ -5,7 +5,7 @@ import type { Catalogue } from '../../../src/shared/i18n/message.ts';
 import { zh } from '../../../src/shared/i18n/zh.ts';
 import { zhFaults } from '../../../src/shared/i18n/zh-faults.ts';
 
-/** Returns the names of the values that a message uses. */
+/** Returns the names of the placeholders that a message uses. */
 function asked(message: Catalogue[string]): string[] {
   if (typeof message === 'string') return [];
   const names = new Set<string>();

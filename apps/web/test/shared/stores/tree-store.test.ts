@@ -51,7 +51,7 @@ it('a child created while its folder loads keeps its stat', async () => {
   const opened = store.open('/');
   changes.tell({ kind: 'znode', change: 'created', path: '/worker', stat: null });
   changes.tell({ kind: 'znode', change: 'stat', path: '/worker', stat });
-  // This page was read before the child existed.
+  // This page of children was read before the new child existed.
   read.resolve({ path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 });
   await opened;
   expect(store.model.rows().at(-1)).toMatchObject({ path: '/worker', stat });

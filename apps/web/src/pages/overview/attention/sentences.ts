@@ -12,7 +12,7 @@ export interface Words {
   readonly roles: ApplicationTranslate;
   readonly t: Translate;
   readonly explain: Explain;
-  /** By the server's clock. */
+  /** Current time by the server's clock. */
   readonly nowMs: number;
 }
 

@@ -10,7 +10,7 @@ export function toneOf({ code }: AttentionItem): 'bad' | 'warn' {
   return ['memberDown', 'sessionSilent', 'replicationQueue', 'shrunkIsr'].includes(code) ? 'bad' : 'warn';
 }
 
-/** Returns the problems that belong to a path, as the plants show them. */
+/** Converts the problems that concern a znode path into the form that the Overview's plant drawing needs. */
 export function troublesOf(items: readonly AttentionItem[], words: Words): Trouble[] {
   return items.flatMap((item) => troubleOf(item, words));
 }

@@ -6,7 +6,7 @@ import { changes } from '../../../shared/stores/changes.ts';
 const NOTHING: readonly AttentionItem[] = [];
 const attention = createStore(NOTHING);
 
-/** Returns what needs attention, most urgent first. The server sends it to pages that show the outline. */
+/** Returns the current problems, most urgent first. The server sends them only to pages that use `useOutline`. */
 export function useAttention(): readonly AttentionItem[] {
   useEffect(() => changes.on('attention', ({ items }) => attention.set(items)), []);
   return useStore(attention, (now) => now);

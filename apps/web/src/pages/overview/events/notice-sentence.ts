@@ -57,7 +57,7 @@ const isKey = (key: string): key is keyof typeof en => Object.hasOwn(en, key);
 
 const shortened = (path: string): string => shortPath(visible(path), PATH_CHARS);
 
-/** Kafka's brokers have only numbers for names. */
+/** Returns the display name of a group member. Kafka's broker ids are bare numbers, so they get a prefix. */
 function memberName({ path, name }: Extract<NoticeFacts, { what: 'joined' | 'left' }>): string {
   return path.endsWith('/brokers/ids') ? `Kafka broker ${visible(name)}` : visible(name);
 }

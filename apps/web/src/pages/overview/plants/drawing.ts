@@ -13,16 +13,16 @@ export interface Stem {
   readonly look: 'plain' | 'ephemeral' | 'closed' | 'bad';
 }
 
-/** Something that can be selected: a znode, or a part of an application. */
+/** A selectable point in the drawing: a znode, or a subtree of an application. */
 export interface Mark {
   readonly path: string;
-  /** Path of its plant. */
+  /** Root path of the application that this point belongs to. */
   readonly plant: string;
   readonly x: number;
   readonly y: number;
   readonly shape: 'root' | 'dot' | 'open' | 'leaf' | 'holder' | 'flower';
   readonly text: string;
-  /** Null if there is no room. The name then appears on hover and focus. */
+  /** Position of the label; null if it does not fit, in which case it appears only on hover and focus. */
   readonly name: NameSpot | null;
   /** Number of children that are not drawn. */
   readonly folded: number;
@@ -35,7 +35,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Returns a curve that leaves and arrives upright. */
+/** Returns the SVG path of a Bézier curve between two points that is vertical at both ends. */
 export function curve(from: Pick<Mark, 'x' | 'y'>, to: Pick<Mark, 'x' | 'y'>): string {
   const middle = (from.y + to.y) / 2;
   return `M${from.x} ${from.y}C${from.x} ${middle} ${to.x} ${middle} ${to.x} ${to.y}`;

@@ -1,22 +1,22 @@
-/** Number of leaves that are drawn for clients. */
+/** Maximum number of leaves in a flower that represents clients. */
 const LEAVES_MAX = 13;
 /** Height of a leaf above its stalk, px. */
 const LEAF_HEIGHT = 5;
-/** Writes per second that colour every tip. */
+/** Write rate, per second, at which all tips of a flower are coloured as busy. */
 const BUSY_PER_SECOND = 12;
 
 export interface Tip {
   readonly x: number;
   readonly y: number;
   readonly isBusy: boolean;
-  /** Degrees from upright, for leaves. */
+  /** Rotation from vertical in degrees; used if the tip is drawn as a leaf. */
   readonly turn: number;
 }
 
 export interface Flower {
   readonly rays: string;
   readonly tips: readonly Tip[];
-  /** Distance from its centre to its top. */
+  /** Distance from the centre of the flower to its top. */
   readonly height: number;
 }
 
@@ -27,7 +27,7 @@ export interface FlowerSize {
   readonly scale: number;
 }
 
-/** Draws a part of an application around 0, 0: fuller with more znodes, by the logarithm of their number. */
+/** Computes the flower that represents a subtree, around (0, 0). Its density is logarithmic in the znode count. */
 export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: FlowerSize): Flower {
   const fullness = Math.log10(Math.max(znodes, 2));
   const height = scale * (isOfClients ? 17 : 7 + 5.4 * fullness);

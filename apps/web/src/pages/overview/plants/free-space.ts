@@ -1,32 +1,32 @@
 const CELL = 32;
-/** Half the height of a name, px. */
+/** Half the height of a label, px. */
 const HALF_LINE = 7;
 const STEP = 7;
-/** The discs at both ends reach over the text by the rest of their radius, px. */
+/** Distance from each end of a label to the centre of its outermost collision disc, px. The disc overhangs it. */
 const INSET = 5;
-/** Distance between two lines of a name, px. */
+/** Line height of a label, px. */
 export const LINE = 12;
-/** Height of the middle of a name above its baseline, px. */
+/** Distance from a label's baseline up to its vertical centre, px. */
 export const MIDDLE = 4;
-/** Smallest distance between a name and the edge of the drawing, px. */
+/** Minimum distance between a label and the edge of the drawing, px. */
 const MARGIN = 4;
 
 interface Disc {
   readonly x: number;
   readonly y: number;
   readonly r: number;
-  /** A name may touch the marks of its own node. */
+  /** Path of the znode that this disc belongs to. That znode's own label may overlap the disc. */
   readonly owner: string | null;
 }
 
-/** Angle of rising names, degrees. Steeper names need less distance between their leaves. */
+/** Angle of slanted labels, degrees. Steeper labels let the leaves sit closer together. */
 export const RISE = 55;
-/** Width and height of a rising name, as parts of its length. */
+/** Width and height of a slanted label, as fractions of its length. */
 export const [RIGHT, UP] = [Math.cos((RISE * Math.PI) / 180), Math.sin((RISE * Math.PI) / 180)];
 
 /**
- * A name rises with its baseline from a point, or is level. The middle of a level name is at the height of the point, and
- * the name lies on one side of the point or is centred on it.
+ * Placement of a label relative to its anchor point. `rising` is slanted, with its baseline starting at the point; the
+ * others are horizontal and vertically centred on it.
  */
 export type NameSide = 'rising' | 'right' | 'left' | 'centre';
 
@@ -36,7 +36,7 @@ export interface NameSpot {
   readonly y: number;
 }
 
-/** Finds out whether a name would cover something. Everything is a chain of discs, so that slanted names are exact. */
+/** Collision detection for labels. Shapes are modelled as chains of discs, which also fit slanted labels closely. */
 export class FreeSpace {
   readonly #width: number;
   readonly #cells = new Map<string, Disc[]>();
@@ -45,7 +45,7 @@ export class FreeSpace {
     this.#width = width;
   }
 
-  /** Marks a place as taken. */
+  /** Marks a disc of radius `r` as occupied. */
   take(x: number, y: number, r: number, owner: string | null = null): void {
     const key = `${Math.floor(x / CELL)} ${Math.floor(y / CELL)}`;
     const cell = this.#cells.get(key);
@@ -55,7 +55,7 @@ export class FreeSpace {
   }
 
   /**
-   * Takes the first spot that has room for a name; returns null if there is none. A name of several lines grows
+   * Reserves and returns the first of `spots` where a label fits; null if there is none. A multi-line label extends
    * upwards from its spot.
    */
   place(spots: readonly NameSpot[], width: number, owner: string, lines = 1): NameSpot | null {
@@ -81,7 +81,7 @@ export class FreeSpace {
   }
 }
 
-/** Returns points along the middle of a name. */
+/** Returns points along the centre line of a label. */
 function chainOf({ side, x, y }: NameSpot, width: number): [number, number][] {
   const count = Math.max(2, Math.ceil(width / STEP));
   const inner = Math.max(0, width - 2 * INSET);

@@ -7,12 +7,12 @@ const SHOWN_MS = 1_500;
 
 interface FreshRingsProps {
   readonly marks: readonly Mark[];
-  /** When they were written. */
+  /** Time at which the znodes in `marks` were written. */
   readonly at: number;
   readonly size: Size;
 }
 
-/** Draws a ring around each znode that was just written, for a moment. It covers the plants, which stay as they are. */
+/** Briefly circles each znode that was just written. It is an overlay, so the drawing below is not re-rendered. */
 export function FreshRings({ marks, at, size }: FreshRingsProps) {
   const [doneAt, setDoneAt] = useState(0);
   useEffect(() => {

@@ -3,9 +3,9 @@ import { type Flower, flowerOf } from './flower.ts';
 import { FreeSpace } from './free-space.ts';
 import { GROUND } from './small-plants.ts';
 
-/** Room for the two lines above the highest flower, px. */
+/** Space for the two-line label above the highest flower, px. */
 const TOP = 74;
-/** The second line is smaller than the name. */
+/** Font size of a label's second line, relative to the first. */
 const SUB_SCALE = 11 / 12;
 /** Distance between a name and the stem or the edge of the column, px. */
 const GAP = 4;
@@ -14,11 +14,11 @@ const EDGE = 4;
 /** Height at which flowers have their natural size, px. */
 const NATURAL_HEIGHT = 520;
 
-/** A part of an application. */
+/** A subtree of an application, drawn as one flower. */
 export interface LargePart {
   readonly path: string;
   readonly text: string;
-  /** Second line: size, activity or trouble. */
+  /** Second line of the label: size, write rate or problem. */
   readonly sub: string;
   readonly znodes: number;
   readonly isOfClients: boolean;
@@ -116,7 +116,7 @@ function branch(stem: number, { x, y }: { x: number; y: number }, ground: number
   };
 }
 
-/** Writes the two lines above each flower, within the column of its plant. */
+/** Places the two-line label above each flower, within the column of its plant. */
 function withNames(
   heads: readonly Omit<Head, 'name'>[],
   columns: readonly Column[],
@@ -127,7 +127,7 @@ function withNames(
   for (const { x, y, flower, path } of heads) {
     free.take(x, y - flower.height / 2, flower.height / 2, path);
   }
-  // Trouble is named first, then the larger parts.
+  // Place the labels of subtrees with a problem first, then the others by size.
   const order = [...heads].sort(
     (a, b) =>
       Number(b.part.tone !== 'plain') - Number(a.part.tone !== 'plain') || b.part.znodes - a.part.znodes,
@@ -137,7 +137,7 @@ function withNames(
     const column = columns.find((each) => each.path === plant) as Column;
     const length = Math.max(measure(part.text), measure(part.sub) * SUB_SCALE);
     const half = length / 2 + GAP;
-    // A name beside the stem does not cross it.
+    // Keep a label that is beside the stem from crossing it.
     const stem = Math.round(column.x + column.width / 2);
     const [left, right] = [Math.max(EDGE, column.x), Math.min(width - EDGE, column.x + column.width)];
     const [from, to] = [x <= stem ? left : stem, x >= stem ? right : stem];

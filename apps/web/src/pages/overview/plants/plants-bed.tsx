@@ -45,7 +45,7 @@ export function PlantsBed(props: PlantsBedProps) {
   const widest = useRef(new Map<string, Need>());
   const partsOf = useParts(troubles);
   const isLarge = outline.nodes === null;
-  // Znodes are drawn again only if others exist than before; sizes and rates of parts change all the time.
+  // Redraw a small tree only when its structure changes. A large tree shows sizes and rates, so always redraw it.
   const shape = isLarge ? outline : shapeOf(outline);
   const recognised = outline.applications
     .filter((each) => describe(each).kind !== null)
@@ -122,7 +122,7 @@ export function PlantsBed(props: PlantsBedProps) {
   );
 }
 
-/** Returns functions that stay the same, so that the drawing is rendered only when it changes. */
+/** Returns callbacks with a stable identity, so that the memoised drawing is not re-rendered needlessly. */
 function useActs(props: PlantsBedProps) {
   const latest = useRef(props);
   latest.current = props;
@@ -135,7 +135,7 @@ function useActs(props: PlantsBedProps) {
   );
 }
 
-/** Returns a text that changes whenever the drawing of a small tree does. */
+/** Returns a memoisation key that changes whenever a small tree must be redrawn. */
 function shapeOf({ nodes, applications }: OutlineView): string {
   const drawn = (nodes ?? NOTHING).map(
     ({ path, kind, holds, isClosed, children }) => `${path} ${kind} ${holds} ${isClosed} ${children}`,

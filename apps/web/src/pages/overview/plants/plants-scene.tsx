@@ -28,7 +28,7 @@ export const PlantsScene = memo(function PlantsScene(props: PlantsSceneProps) {
   const { size, stems, marks, selected } = props;
   const [hovered, setHovered] = useState<string | null>(null);
   const cursor = marks.some(({ path }) => path === selected) ? selected : (marks[0]?.path ?? null);
-  // A name that found no room appears on hover and focus.
+  // A label that did not fit is shown only on hover and focus.
   const covered = marks.find(({ path, name, text }) => path === hovered && name === null && text !== '');
   const onKey = (event: KeyboardEvent<SVGSVGElement>) => {
     if (cursor === null || event.ctrlKey || event.metaKey || event.altKey) return;

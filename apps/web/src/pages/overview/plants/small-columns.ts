@@ -5,17 +5,17 @@ import type { Twig } from './twig.ts';
 /** Distance between the tips of siblings, px. */
 const GAP_MAX = 34;
 const GAP_MIN = 12;
-/** Distance to the next tip with another parent, in gaps. */
+/** Distance between adjacent tips with different parents, as a multiple of the sibling gap. */
 const FAMILY_GAP = 1.8;
 const PAD = 6;
-/** Distance between tips without names, in gaps. */
+/** Distance between unlabelled tips, as a multiple of the sibling gap. */
 const MUTE_GAP = 0.6;
 /** Width that the label of a plant needs, px. */
 const COLUMN_MIN = 96;
 
 interface Tip {
   readonly twig: Twig;
-  /** Place from the left, in gaps. */
+  /** Horizontal position, in multiples of the gap between siblings. */
   readonly slot: number;
 }
 
@@ -40,7 +40,7 @@ function tipsOf(plant: Twig): Tip[] {
 
 const lastSlot = (plant: Twig): number => tipsOf(plant).at(-1)?.slot ?? 0;
 
-/** Width that a plant needs: gaps between its tips, and px for the names beyond the last tip. */
+/** Width that a plant needs: `slots` gaps between its branch tips, plus `room` px for labels beyond the last tip. */
 export interface Need {
   readonly slots: number;
   readonly room: number;

@@ -16,7 +16,7 @@ import { type Twig, twigsOf } from './twig.ts';
 const TOP = 84;
 const LEVEL_MAX = 104;
 export const GROUND = 10;
-/** Numbers of siblings that are tried, until everything fits. */
+/** Limits on the number of leaves per parent, tried in order until the drawing fits. */
 const SIBLINGS = [Number.POSITIVE_INFINITY, 24, 16, 12, 8, 6, 4, 3, 2];
 const CURVE_STEPS = 14;
 
@@ -49,7 +49,7 @@ export function smallPlants(
     const plants = twigsOf(nodes, roots, most);
     const now = plants.map((plant) => needOf(plant, measure));
     const kept = plants.map(({ node }, at) => widestOf(now[at] as Need, widest.get(node.path)));
-    // If there is no room for the widest states, draw the present one.
+    // If the remembered maximum widths do not fit, use the current widths.
     const needs = columnWidths(kept, size.width) === null ? now : kept;
     const widths = columnWidths(needs, size.width);
     if (widths === null) continue;
@@ -63,7 +63,7 @@ export function smallPlants(
   return null;
 }
 
-/** With fewer tips the names beyond the last one have room enough, so only the state with most tips counts. */
+/** Returns the larger width requirement. Compares `slots` first, because unused slots leave enough room for labels. */
 function widestOf(now: Need, before: Need = now): Need {
   if (now.slots !== before.slots) return now.slots > before.slots ? now : before;
   return now.room > before.room ? now : before;
@@ -127,7 +127,7 @@ function stemOf(from: Placed, to: Placed): Stem {
   };
 }
 
-/** Keeps names away from a stem. Near a node its own name may touch it. */
+/** Marks a stem's curve as occupied, so that labels avoid it. Near each end, that znode's own label may overlap it. */
 function takeCurve(free: FreeSpace, from: Placed, to: Placed): void {
   const middle = (from.y + to.y) / 2;
   for (let step = 1; step < CURVE_STEPS; step += 1) {
@@ -140,7 +140,7 @@ function takeCurve(free: FreeSpace, from: Placed, to: Placed): void {
   }
 }
 
-/** Chooses the names that have room: branches first, because a parent without a name makes its children a riddle. */
+/** Places the labels that fit. Branches go first, because children make little sense without their parent's name. */
 function namesOf(placed: readonly Placed[], free: FreeSpace, measure: MeasureText): Map<Twig, NameSpot> {
   const names = new Map<Twig, NameSpot>();
   const isBranch = ({ twig }: Placed): number => Number(twig.children.length > 0);

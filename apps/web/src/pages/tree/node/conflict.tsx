@@ -17,7 +17,7 @@ export interface ConflictProps {
   readonly onKeep: (text?: string) => void;
 }
 
-/** Shows the original text and both changes, and offers ways to continue. */
+/** Shows an edit conflict: the original text, the user's change and the concurrent one, with ways to resolve it. */
 export function Conflict({ draft, node, theirs, isRecreated, onDiscard, onKeep }: ConflictProps) {
   const nt = useNodeTexts();
   const { version } = node.stat;

@@ -57,7 +57,7 @@ export function DataPart({ node, canWrite, isPast = false }: DataPartProps) {
   );
 }
 
-/** Without an editor, JSON can be laid out. */
+/** Returns the default view for past data. It is read-only, so JSON can be pretty-printed. */
 function pastViewOf(guess: Guess): View {
   return guess === 'json' ? 'json' : viewOfGuess(guess);
 }

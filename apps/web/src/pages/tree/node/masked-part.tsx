@@ -11,7 +11,7 @@ import { DataPart, type DataPartProps } from './data-part.tsx';
 import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 
-/** Hides the value of a masked znode until somebody who may see it asks for it. Each look is recorded. */
+/** Hides the data of a masked znode until an authorised user reveals it. Each reveal is recorded. */
 export function MaskedPart({ node, canWrite }: DataPartProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
@@ -24,7 +24,7 @@ export function MaskedPart({ node, canWrite }: DataPartProps) {
       setFault(faultOf(error));
     }
   };
-  // A newer version is hidden again.
+  // Show revealed data only until the znode changes; the new version is masked again.
   if (shown !== null && shown.stat.mzxid === node.stat.mzxid)
     return <DataPart node={shown} canWrite={canWrite} />;
   return (

@@ -14,7 +14,7 @@ import { get, post } from '../../../shared/wire/call.ts';
 
 const at = (path: string): string => `path=${encodeURIComponent(path)}`;
 
-/** Routes for details of a node. They reject with `ApiFault`. */
+/** API client for the details of a znode. Calls reject with `ApiFault`. */
 export const nodeApi = {
   sessions: (path: string, signal?: AbortSignal) =>
     get<ZnodeSessions>(`/api/sessions/of?${at(path)}`, signal),

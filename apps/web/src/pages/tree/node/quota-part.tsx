@@ -171,7 +171,7 @@ function textsOf(limits: QuotaLimits | null): Record<Field, string> {
   };
 }
 
-/** Returns null if nothing is limited; then the quota is removed instead. */
+/** Parses the quota form. Returns null if no limit is set, which disables the Save button. */
 function limitsOf(typed: Record<Field, string>): QuotaLimits | null {
   const number = (text: string) => (/^\d{1,15}$/.test(text) ? Number(text) : null);
   const limits = {

@@ -29,7 +29,7 @@ export function useDraft(node: NodeView, text: string, view: View, charset: Char
     setDraftState(next);
   };
   useEffect(() => {
-    // Unchanged text follows the node; a draft does not.
+    // Update the text from the node only while there are no unsaved edits.
     if (drafts.get(node.path) === undefined) setDraftState(draftOf(node, text, view));
   }, [node, text, view]);
   const send = async (guard: WriteGuard): Promise<void> => {

@@ -62,7 +62,7 @@ function Inset({ children }: { readonly children: React.ReactNode }) {
   return <div className={css.sheet}>{children}</div>;
 }
 
-/** Lists commands without an answer. */
+/** Lists the four-letter commands that members did not answer, with the reason. */
 function Blind({ spots }: { readonly spots: readonly BlindSpot[] }) {
   const nt = useNodeTexts();
   const explain = useExplain();

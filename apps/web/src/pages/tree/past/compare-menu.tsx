@@ -11,10 +11,10 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 
-/** Offered distances between the two moments, ms. */
+/** Preset time offsets between the two points in time that are compared, ms. */
 const STEPS = { minute: 60_000, tenMinutes: 600_000, hour: 3_600_000, day: 86_400_000 } as const;
 
-/** Returns the later moment of the address, with which the past is compared; null for the present. */
+/** Returns the later moment to compare with, from the URL parameter `with`; null for the present. */
 export function useLater(): PastMoment | null {
   const { search } = usePlace();
   const later = search.with;
@@ -35,7 +35,7 @@ export interface CompareMenuProps {
   readonly later: PastMoment | null;
 }
 
-/** Chooses with which later moment the past is compared. */
+/** Menu for choosing the later point in time that the past tree is compared with. */
 export function CompareMenu({ moment, later }: CompareMenuProps) {
   const t = usePastTreeTexts();
   const language = useLanguage();
@@ -101,7 +101,7 @@ export function CompareMenu({ moment, later }: CompareMenuProps) {
   );
 }
 
-/** Formats a time for a field that has no time zone, in that of the browser. */
+/** Formats a time for a `datetime-local` input, in the browser's time zone. */
 function localText(ms: number): string {
   const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 19);

@@ -22,7 +22,7 @@ export function useNow(path: string): NodeView | 'gone' | undefined {
   return data;
 }
 
-/** Says what the znode is now, compared with then. */
+/** Compares a past state of a znode with its current state. */
 export function NowPart({ then, moment }: { readonly then: NodeView; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
   const now = useNow(then.path);
@@ -35,7 +35,7 @@ export function NowPart({ then, moment }: { readonly then: NodeView; readonly mo
   );
 }
 
-/** Says what the znode was at a later moment, compared with then. */
+/** Compares a past state of a znode with its state at a later time. */
 export function LaterPart({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
@@ -57,7 +57,7 @@ export function LaterPart({ then, later }: { readonly then: NodeView; readonly l
   );
 }
 
-/** The deletion, as far as the history knows it. */
+/** Says that the znode has been deleted, with details if its history contains the deletion. */
 function Gone({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
@@ -107,7 +107,7 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
   );
 }
 
-/** The ACL without digests, which the server hides in the past. */
+/** Strips the password digests from an ACL for comparing, because the server hides them in past states. */
 function maskedAcl({ acl }: NodeView) {
   return acl.map(({ scheme, id, perms }) => [
     scheme,

@@ -28,7 +28,7 @@ export interface PastNodePaneProps {
   readonly onRestore: (what: Restoring) => void;
 }
 
-/** The selected znode as it was, what it is now, and the buttons that restore it. */
+/** Shows the past and current state of the selected znode, with buttons to restore it. */
 export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
   const t = usePastTreeTexts();
   const nt = useNodeTexts();

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { api } from '../../../shared/wire/api.ts';
 
-/** Reads a znode as it was. */
+/** Fetches the state of a znode at a past zxid. */
 export function usePastNode(path: string, { zxid }: PastMoment) {
   return useQuery({
     queryKey: ['past node', zxid, path],

@@ -38,7 +38,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const copy = async (text: string) => say(t((await copyText(text)) ? 'path.copied' : 'path.copyFailed'));
   const restored = (): void => {
     setRestoring(null);
-    // Show the result: the present, with the same selection.
+    // Switch to the live tree, keeping the selection, to show the result of the restore.
     void go({ at: undefined });
   };
   return (

@@ -27,7 +27,7 @@ export interface PastTreePaneProps {
   readonly onRestore: (what: Restoring) => void;
 }
 
-/** The tree then and now in two columns. */
+/** Shows the past tree with two columns: each znode's size at that time, and what has changed since. */
 export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneProps) {
   const t = usePastTreeTexts();
   const nt = useNodeTexts();
@@ -80,7 +80,7 @@ interface DockProps {
   readonly onRestore: (what: Restoring) => void;
 }
 
-/** On a phone the znode's own pane is hidden, so its buttons are below the tree. */
+/** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
 function Dock({ path, moment, onRestore }: DockProps) {
   const { data: node } = usePastNode(path, moment);
   return node === undefined ? null : <RestoreActs node={node} moment={moment} onRestore={onRestore} />;

@@ -35,7 +35,7 @@ export interface RestoreDialogProps {
   readonly onDone: () => void;
 }
 
-/** Reviews what a restore writes against the present, then starts it as a job. */
+/** Previews the writes that a restore would make to the current tree, then starts the restore as a job. */
 export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: RestoreDialogProps) {
   const t = usePastTreeTexts();
   const language = useLanguage();
@@ -158,7 +158,7 @@ function Steps({ plan }: { readonly plan: RestorePlan }) {
   );
 }
 
-/** The present data against those that are restored. */
+/** Shows a diff between the current data and the data to restore. */
 function Difference({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();

@@ -23,7 +23,7 @@ export interface SincePaneProps {
   readonly later: PastMoment | null;
 }
 
-/** Lists what has changed since then around the selected znode: in the subtree below the root that contains it. */
+/** Lists the changes since `moment` in the top-level subtree that contains the selected znode. */
 export function SincePane({ moment, later }: SincePaneProps) {
   const t = usePastTreeTexts();
   const language = useLanguage();
@@ -89,7 +89,7 @@ function Changes({ changes, top, activity, t }: ChangesProps) {
   );
 }
 
-/** Leaves out the part of a path that the caption names. */
+/** Returns `path` relative to `top`, which the pane's caption already shows. */
 function shortenedBy(top: string, path: string): string {
   return top !== '/' && path.startsWith(`${top}/`) ? path.slice(top.length + 1) : path;
 }

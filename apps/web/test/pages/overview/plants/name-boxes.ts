@@ -2,13 +2,13 @@ import { MIDDLE, type NameSpot, RISE } from '../../../../src/pages/overview/plan
 
 /** Extent of the letters above and below their baseline, px. */
 const [ASCENT, DESCENT] = [8.4, 0.9];
-/** Names may touch by this much, px. */
+/** Overlap that is tolerated between two znode labels, in px. */
 const TOUCH = 0.5;
 
 type Point = readonly [x: number, y: number];
 type Box = readonly Point[];
 
-/** Returns the corners of a drawn name. */
+/** Returns the corners of the rectangle around a znode label. */
 export function boxOf({ side, x, y }: NameSpot, width: number): Box {
   const angle = side === 'rising' ? (-RISE * Math.PI) / 180 : 0;
   const left = side === 'left' ? -width : 0;

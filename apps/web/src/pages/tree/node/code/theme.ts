@@ -52,7 +52,7 @@ const look = EditorView.theme({
     borderBlock: '1px solid var(--line)',
     padding: '2px 10px',
   },
-  // Few fonts contain the default characters.
+  // Replace CodeMirror's marker for collapsed lines, which few fonts contain.
   '.cm-collapsedLines:before, .cm-collapsedLines:after': { content: '"…"' },
   '.cm-deletedLineGutter': { background: 'var(--down)' },
   '.cm-changedLineGutter': { background: 'var(--ok-ink)' },
@@ -69,7 +69,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.comment, tags.meta], color: 'var(--ink-3)', fontStyle: 'italic' },
 ]);
 
-/** Uses the page's colour variables, so that a change of theme needs no new editor. */
+/** Returns the CodeMirror theme. It uses the page's CSS variables, so switching themes needs no new editor. */
 export function codeLook(): Extension {
   const nonce = styleNonce();
   return [look, syntaxHighlighting(colours), ...(nonce === '' ? [] : [EditorView.cspNonce.of(nonce)])];

@@ -26,7 +26,7 @@ const url: Charset = {
   encode: (text) => (isWellFormed(text) ? utf8.encode(encodeURIComponent(text)) : null),
 };
 
-/** Views with editable text, if they preserve the bytes. */
+/** Encoding of each text view. Its text is editable only if encoding it again gives the same bytes. */
 const CHARSETS: Partial<Record<View, Charset>> = {
   text: utf8,
   yaml: utf8,
