@@ -14,7 +14,7 @@ import { ObserverTap, type Reason } from '../../src/index.ts';
 const SID = 2 ** 40;
 const AT = { monotonicMs: 0, wallMs: 0 };
 
-/** Creates a tap and records what it sends and reports. The test plays the leader. */
+/** Creates an `ObserverTap` and records what it sends and reports. The test plays the leader. */
 function tapped(refusal: Reason | null = null) {
   const said: string[] = [];
   const told: string[] = [];
@@ -27,10 +27,10 @@ function tapped(refusal: Reason | null = null) {
     configured: (text) => told.push(`configured ${new TextDecoder().decode(text)}`),
     established: (epoch) => told.push(`established ${epoch}`),
   });
-  const hear = (type: number, zxid: number, data: Uint8Array | null = null): string[] => {
+  const hear = (type: number, zxid: number, data: Uint8Array | null = null, at = AT): string[] => {
     const writer = new ByteWriter();
     quorumPacket.write(writer, { type, zxid: zxid as Zxid, data, authinfo: null });
-    tap.received(writer.copy(), AT);
+    tap.received(writer.copy(), at);
     return said.splice(0);
   };
   return { tap, hear, said, told };
@@ -67,6 +67,27 @@ describe('ObserverTap', () => {
       `committed ${makeZxid(7, 2)} 50`,
     ]);
     expect(tap.over).toBeNull();
+  });
+
+  it.each([
+    [2_000, 6_000],
+    [20_000, 30_000],
+    [100_000, 60_000],
+  ])('stays with an idle leader whose tickTime is %i ms, until it is silent for %i ms', (tickMs, limitMs) => {
+    const { tap, hear } = tapped();
+    const at = (monotonicMs: number) => ({ monotonicMs, wallMs: 0 });
+    hear(PacketType.leaderInfo, EPOCH, Uint8Array.of(0, 1, 0, 0));
+    hear(PacketType.diff, EPOCH);
+    hear(PacketType.newLeader, EPOCH);
+    hear(PacketType.upToDate, -1);
+    for (const ms of [0, 0, tickMs / 2, tickMs]) {
+      tap.tick(at(ms));
+      hear(PacketType.ping, EPOCH, null, at(ms));
+    }
+    tap.tick(at(tickMs + limitMs));
+    expect(tap.over).toBeNull();
+    tap.tick(at(tickMs + limitMs + 1));
+    expect(tap.endReason?.code).toBe('leaderSilent');
   });
 
   it('disconnects before it receives a whole copy that it may not take', () => {

@@ -24,27 +24,33 @@ import { SnapshotIntake } from '../zab/snapshot-intake.ts';
 
 const LINK = 1;
 const ACTIVATION_BYTES = 8;
-/** The leader pings every half tick, whose length is unknown here. This is longer than any tick in use. */
-const TIMES = { tickTimeMs: 1_000, initLimitTicks: 60, syncLimitTicks: 6 } as const;
+const SECOND_MS = 1_000;
+/**
+ * The leader pings every half tick, but its tickTime is unknown here. So the tap tolerates silence for this many
+ * measured ping intervals, within the bounds below. The upper bound applies until an interval has been measured.
+ */
+const SILENT_PINGS = 3;
+const SILENCE_MIN_S = 6;
+const SILENCE_MAX_S = 60;
 
-/** Callbacks of the tap. All are called from within its own methods. */
+/** Callbacks of `ObserverTap`, which calls them synchronously from its own methods. */
 export interface TapPorts {
   send(bytes: Uint8Array): void;
   /** Receives a committed transaction: header, txn, optional digest. The receiver may keep the bytes. */
   committed(zxid: Zxid, entry: Uint8Array): void;
-  /** Returns why a whole copy of the tree is not allowed now, as data or as English text; null if it is. */
+  /** Returns why a snapshot transfer (SNAP) is refused now, as a Reason or English text; null if it is allowed. */
   refusal(): Reason | string | null;
-  /** Called when a whole copy starts, with its zxid. */
+  /** Called when a snapshot transfer starts, with its zxid. */
   copying(zxid: Zxid): void;
-  /** Called when a whole copy has replaced everything known before. */
+  /** Called when a received snapshot has replaced all earlier state. */
   replaced(state: RecoveredState): void;
   /** Receives the leader's configuration. */
   configured(text: Uint8Array): void;
-  /** Called when the tap has the leader's history. Every later transaction is reported when it commits. */
+  /** Called once synchronization with the leader is complete. Later transactions are reported as they commit. */
   established(epoch: number): void;
 }
 
-/** Progress of a tap. */
+/** Phase of an `ObserverTap`'s connection to the leader. */
 export type TapPhase = 'greeting' | 'synchronizing' | 'copying' | 'streaming';
 
 /**
@@ -59,6 +65,14 @@ export class ObserverTap implements Replica, PacketReceiver {
   private readonly history = new CommittedLog();
   private readonly outbox = new Outbox();
   private readonly hashSeed: number;
+  /** Timeouts for the wrapped `Learner`, in ticks of one second. */
+  private readonly times = {
+    tickTimeMs: SECOND_MS,
+    initLimitTicks: SILENCE_MAX_S,
+    syncLimitTicks: SILENCE_MAX_S,
+  };
+  private lastPingMs: number | null = null;
+  private longestPingGapMs = 0;
   private at: Instant;
   private pending: LoggedEntry[] = [];
   private tickets: Ticket[] = [];
@@ -92,13 +106,13 @@ export class ObserverTap implements Replica, PacketReceiver {
     this.learner = new Learner(LINK, true, this.portsFor(sid), this, this.history, this.turn());
   }
 
-  /** Why the tap ended, as English text; null while it runs. */
+  /** Why this observer stopped following the leader, as English text; null while it runs. */
   get over(): string | null {
     const { endReason } = this;
     return endReason === null ? null : englishReason(endReason);
   }
 
-  /** Why the tap ended; null while it runs. */
+  /** Why this observer stopped following the leader; null while it runs. */
   get endReason(): Reason | null {
     return this.end ?? this.learner.over;
   }
@@ -120,13 +134,13 @@ export class ObserverTap implements Replica, PacketReceiver {
     if (this.endReason === null) this.links.received(LINK, bytes);
   }
 
-  /** Call about once a second. Ends a silent connection. */
+  /** Call about once a second. Gives up if the leader has been silent for too long. */
   tick(at: Instant): void {
     this.at = at;
     if (this.endReason === null) this.learner.tick(this.turn());
   }
 
-  // PacketReceiver.
+  // Implementation of PacketReceiver.
 
   takes(): 'packets' | 'raw' | 'nothing' {
     if (this.endReason !== null) return 'nothing';
@@ -142,6 +156,7 @@ export class ObserverTap implements Replica, PacketReceiver {
     }
     if (packet.type === PacketType.newLeader && packet.data !== null && packet.data.length > 0)
       this.ports.configured(packet.data);
+    if (packet.type === PacketType.ping) this.adaptSilenceLimit();
     this.learner.received(plain(packet), this.turn());
     this.settle();
     if (this.learner.phase !== 'serving' || this.isEstablished) return;
@@ -159,7 +174,7 @@ export class ObserverTap implements Replica, PacketReceiver {
     this.end ??= reason;
   }
 
-  // Replica, called by the learner.
+  // Implementation of Replica, called by the wrapped `Learner`.
 
   log(proposal: LoggedEntry): void {
     this.pending.push(proposal);
@@ -182,7 +197,7 @@ export class ObserverTap implements Replica, PacketReceiver {
     else this.pending.splice(0, count);
   }
 
-  /** Ends the tap: it keeps only committed transactions, which cannot be undone. */
+  /** Gives up on a TRUNC: the transactions were already reported as committed, which cannot be undone. */
   forgetAfter(): void {
     this.end ??= { code: 'historyTakenBack' };
   }
@@ -207,7 +222,17 @@ export class ObserverTap implements Replica, PacketReceiver {
 
   synced(): void {}
 
-  /** Completes the learner's disk orders at once, as there is no disk. */
+  private adaptSilenceLimit(): void {
+    const nowMs = this.at.monotonicMs;
+    const gapMs = nowMs - (this.lastPingMs ?? nowMs);
+    this.lastPingMs = nowMs;
+    if (gapMs <= this.longestPingGapMs) return;
+    this.longestPingGapMs = gapMs;
+    const seconds = Math.ceil((SILENT_PINGS * gapMs) / SECOND_MS);
+    this.times.syncLimitTicks = Math.min(Math.max(seconds, SILENCE_MIN_S), SILENCE_MAX_S);
+  }
+
+  /** Reports the learner's disk requests as complete at once, because this observer stores nothing. */
   private settle(): void {
     for (let ticket = this.tickets.shift(); ticket !== undefined; ticket = this.tickets.shift())
       this.learner.diskDone(ticket, this.turn());
@@ -230,7 +255,7 @@ export class ObserverTap implements Replica, PacketReceiver {
     return {
       identity: {
         ...{ sid, verifier: new MajorityVerifier([]), voters: new Set<number>() },
-        ...{ configText: '', configVersion: 0, times: TIMES },
+        ...{ configText: '', configVersion: 0, times: this.times },
       },
       epochs: { accepted: 0, current: -1 },
       learnerVersion: PROTOCOL_VERSION,
@@ -240,7 +265,7 @@ export class ObserverTap implements Replica, PacketReceiver {
       close: (_link, reason) => this.breach(LINK, reason),
       storeEpoch: () => this.newTicket(),
       readLog: neverAsked,
-      // `forgetAfter` has already ended the tap.
+      // Nothing to truncate: on a TRUNC, `forgetAfter` has already stopped this observer.
       truncate: () => this.newTicket(),
       streamSnapshot: neverAsked,
       change: { treeWantedIn: null },
@@ -277,9 +302,7 @@ export class ObserverTap implements Replica, PacketReceiver {
   }
 }
 
-/**
- * Turns a commit that also changes the configuration into a plain one: removes the new leader's id, which comes first.
- */
+/** Converts COMMITANDACTIVATE to COMMIT and INFORMANDACTIVATE to INFORM by stripping the designated leader's id. */
 function plain(packet: QuorumPacket): QuorumPacket {
   if (packet.type === PacketType.commitAndActivate) return { ...packet, type: PacketType.commit, data: null };
   if (packet.type !== PacketType.informAndActivate || packet.data === null) return packet;
