@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { simulate } from '../src/index.ts';
 import { PLANTED_BUGS, PLANTED_MINUTES } from './planted-bugs.ts';
 
-/** Generous, because other test files run at the same time. */
+/** Long test timeout, because other test files run at the same time. */
 const TIMEOUT_MS = 300_000;
 /**
  * Number of seeds to try. Every change in a member's timing alters the run of each seed, so the first one may no longer
@@ -18,7 +18,8 @@ describe('the simulator', () => {
       const { factory, members, breaks, reconfig, handOver = false } = bug;
       const changes = reconfig === undefined ? { observers: 0, handOver } : { ...reconfig, reconfig: true };
       const shows = (seed: number): boolean => {
-        const { violations } = simulate({ seed, members, ...changes, minutes: PLANTED_MINUTES, factory });
+        const options = { seed, members, ...changes, minutes: PLANTED_MINUTES, factory, until: breaks };
+        const { violations } = simulate(options);
         return violations.some(({ invariant }) => breaks.includes(invariant));
       };
       const seeds = Array.from({ length: SEEDS_MAX }, (_, at) => bug.seed + at);

@@ -7,7 +7,7 @@ export interface PlantedBug {
   readonly name: string;
   readonly factory: MemberFactory;
   readonly members: number;
-  /** Observers, and changes of the members during the run. Default: none. */
+  /** Enables reconfigurations during the run, with this number of observers. Default: off. */
   readonly reconfig?: { readonly observers: number };
   /** True if the leader is asked to hand over during the run. */
   readonly handOver?: true;
@@ -166,7 +166,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     factory: quorum.forgetsProposedMembers,
     members: 3,
     reconfig: { observers: 2 },
-    seed: 2,
+    seed: 29,
     breaks: ['I1', 'I2', 'I10', 'I11', 'I13'],
   },
   {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../src/index.ts';
 
-/** Generous, because other test files run at the same time. */
+/** Long test timeout, because other test files run at the same time. */
 const TIMEOUT_MS = 300_000;
 
 describe('a simulated run', () => {
@@ -28,6 +28,28 @@ describe('a simulated run', () => {
       const { violations, faults } = simulate({ ...shape, seed: 1, minutes: 2 });
       expect(violations).toEqual([]);
       expect(Object.keys(faults).length).toBeGreaterThan(3);
+    },
+    TIMEOUT_MS,
+  );
+
+  it.each([
+    ['elects a leader although a voter of a proposed change is in a later round', 2_612_250_026],
+    ['wipes no disk while only two members vote', 2_612_250_010],
+  ])(
+    '%s',
+    (_, seed) => {
+      expect(simulate({ members: 3, observers: 2, reconfig: true, minutes: 3, seed }).violations).toEqual([]);
+    },
+    TIMEOUT_MS,
+  );
+
+  // With these seeds, faults removed the leader while a reconfig was proposed but not committed. With the last seed,
+  // the crash lost the reconfig's log entry but kept its configuration file, so the next leader activated it.
+  it.each([910_254, 910_301, 910_549, 910_660, 920_042])(
+    'leaves no ensemble stuck between two configurations: seed %i',
+    (seed) => {
+      const shape = { members: 3, observers: 2, reconfig: true, minutes: 10 };
+      expect(simulate({ ...shape, seed }).violations).toEqual([]);
     },
     TIMEOUT_MS,
   );

@@ -6,24 +6,24 @@ import type { QuorumVerifier } from './verifier/verifier.ts';
 type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
 /**
- * The configuration in force, and a later one that was proposed but is not committed. Until it is, every
- * decision needs a quorum of both: either may be the one in which the next leader is elected.
+ * Holds the committed ensemble configuration and, during a reconfig, the proposed one. While both exist, every decision
+ * needs a quorum of each, because the next leader may be elected under either.
  */
 export class Configuration implements QuorumVerifier {
   current: Membership;
-  /** Text of the configuration in force. */
+  /** Text of the committed configuration. */
   text: string;
   /** Null unless a later configuration was proposed. */
   proposed: Membership | null;
-  /** Members of both configurations. The line of the later one counts for members that only it has. */
+  /** Members of the committed and the proposed configuration. For a member in both, the committed address wins. */
   members: ReadonlyMap<number, MemberAddress>;
-  /** The last known line of this server, also after it has left the ensemble. */
+  /** This server's own `server.N` entry. The last known one is kept after the server has left the ensemble. */
   own: MemberAddress | undefined;
   private verifier: QuorumVerifier;
   private readonly sid: number;
   private readonly order: (order: StoreOrder) => void;
 
-  /** `order` stores a configuration on disk, before everything that is ordered later. */
+  /** `order` is a callback that queues a disk write of the configuration; disk writes complete in sequence. */
   constructor(
     sid: number,
     current: Membership,
@@ -34,7 +34,7 @@ export class Configuration implements QuorumVerifier {
     this.order = order;
     this.current = current;
     this.text = membershipText(current);
-    // A crash can leave the file of a proposed configuration that is in force by now.
+    // Ignore a proposed configuration that is already committed; a crash can leave its file behind.
     this.proposed = proposed !== null && proposed.version > current.version ? proposed : null;
     this.members = this.allMembers();
     this.own = this.members.get(sid);
@@ -50,8 +50,12 @@ export class Configuration implements QuorumVerifier {
     return this.proposed ?? this.current;
   }
 
+  get inForce(): QuorumVerifier {
+    return verifierOf(this.current);
+  }
+
   get votersInForce(): ReadonlySet<number> {
-    return verifierOf(this.current).voters;
+    return this.inForce.voters;
   }
 
   get voters(): ReadonlySet<number> {
@@ -67,8 +71,8 @@ export class Configuration implements QuorumVerifier {
   }
 
   /**
-   * Notes a configuration that the leader proposes. It replaces one that an earlier leader proposed and that was
-   * never committed, even if that had a larger version.
+   * Records a configuration that the leader proposes. It replaces an uncommitted proposal of an earlier leader, even
+   * one with a higher version.
    */
   propose(next: Membership): void {
     if (next.version === this.latest.version) return;
@@ -82,7 +86,7 @@ export class Configuration implements QuorumVerifier {
     this.settle();
   }
 
-  /** Puts a configuration into force. Returns false if it is not later than the one in force. */
+  /** Makes `next` the committed configuration. Returns false, and changes nothing, unless its version is newer. */
   commit(next: Membership): boolean {
     if (next.version <= this.version) return false;
     this.current = next;
@@ -110,7 +114,7 @@ export class Configuration implements QuorumVerifier {
   }
 }
 
-/** True if both have the same server lines. Client addresses do not matter for elections. */
+/** True if two configurations have the same server lines, ignoring client addresses, which elections do not use. */
 export function haveSameMembers(one: Membership, other: Membership): boolean {
   if (one.members.size !== other.members.size) return false;
   for (const [sid, { host, quorumPort, electionPort, role }] of one.members) {

@@ -12,28 +12,29 @@ import type { QuorumIdentity, QuorumTimes, SnapshotStream } from './zab/role-por
 export interface PeerConfig {
   readonly sid: number;
   readonly membership: Membership;
-  /** A later configuration that was proposed when this member stopped. */
+  /** Configuration that was proposed but not yet committed when this member last stopped. */
   readonly proposed?: Membership | null;
   /** reconfigEnabled: a new ensemble gives its configuration a version, and clients may change it. */
   readonly reconfigEnabled?: boolean;
-  /** Default true: a configuration needs at least two voters. */
+  /** Unless this is false, a configuration needs at least two voters. */
   readonly standaloneEnabled?: boolean;
   readonly times: QuorumTimes;
-  /** Largest data of a packet: jute.maxbuffer plus its extra size. */
+  /** Maximum payload of a quorum packet: jute.maxbuffer plus an extra allowance. */
   readonly packetBytesMax: number;
-  /**
-   * Counter at which a leader steps down to start a new epoch. Defaults to just below the last possible one.
-   */
+  /** Zxid counter at which a leader steps down to start a new epoch. Defaults to just below the 32-bit limit. */
   readonly counterLimit?: number;
 }
 
-/** Returns how a member identifies itself. Its verifier and configuration follow the changes of `configuration`. */
+/** Returns a member's identity as a live view: it reflects later changes of `configuration`. */
 export function identityOf({ sid, times }: PeerConfig, configuration: Configuration): QuorumIdentity {
   return {
     sid,
     verifier: configuration,
     get voters() {
       return configuration.votersInForce;
+    },
+    get inForce() {
+      return configuration.inForce;
     },
     get configText() {
       return configuration.text;
@@ -45,7 +46,7 @@ export function identityOf({ sid, times }: PeerConfig, configuration: Configurat
   };
 }
 
-/** Returns the data of a member for an election. Its configuration text is always the one in force. */
+/** Returns this member's data for an election. `config` always reflects the latest committed configuration. */
 export function candidateOf(
   identity: QuorumIdentity,
   isObserver: boolean,
@@ -55,13 +56,16 @@ export function candidateOf(
   const { sid, verifier } = identity;
   return {
     ...{ sid, verifier, isObserver, lastLoggedZxid, currentEpoch },
+    get inForce() {
+      return identity.inForce ?? verifier;
+    },
     get config() {
       return identity.configText;
     },
   };
 }
 
-/** The member around the peer. */
+/** Callbacks of the peer to the member that owns it. */
 export interface PeerOwner {
   /** Lets clients connect: this member has a role and is in sync. */
   startServing(as: Exclude<PeerState, 'looking'>, turn: Turn): void;
@@ -69,13 +73,13 @@ export interface PeerOwner {
   stopServing(reason: Reason, turn: Turn): void;
   /** Keeps the clients connected until the next leader serves, and then sends it their requests. */
   awaitLeader(reason: Reason, turn: Turn): void;
-  /** Lets the writes of our clients wait, or continues with them. */
+  /** Queues the writes of our clients while `isHeld`; otherwise releases them. */
   holdWrites(isHeld: boolean, turn: Turn): void;
   streamSnapshot(): SnapshotStream;
   receiveSnapshot(zxid: Zxid): SnapshotSink;
-  /** Replaces the tree by the received one; `snapshotInstalled` follows when it is on disk. */
+  /** Switches to the tree from the leader's snapshot. `Peer.snapshotInstalled` is called once it is on disk. */
   installSnapshot(turn: Turn): void;
-  /** Replaces the tree by what the disk holds, because the log was cut below what the tree contained. */
+  /** Replaces the tree with the state recovered from disk, after applied transactions were truncated. */
   recovered(state: RecoveredState): void;
   note(event: EnsembleEventBody): void;
 }

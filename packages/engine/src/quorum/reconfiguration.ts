@@ -8,7 +8,7 @@ import { planReconfiguration, type ReconfigRequest } from './plan-reconfiguratio
 import { laterConfiguration } from './read-reconfiguration.ts';
 import type { ReconfigurationPorts } from './zab/role-ports.ts';
 
-export const MEMBERS_CHANGED: Reason = { code: 'quoted', text: 'the members of the ensemble have changed' };
+export const MEMBERS_CHANGED: Reason = { code: 'membersChanged' };
 
 /** The role that a member has when its configuration changes. */
 interface Role {
@@ -29,7 +29,7 @@ interface Callbacks {
   leave(leader: number | null): void;
 }
 
-/** Changes the configuration of a member, and ends its role if the new configuration gives it another one. */
+/** Applies configuration changes to this member, and stops it leading or following if its role or leader changes. */
 export class Reconfiguration implements ReconfigurationPorts {
   private readonly config: PeerConfig;
   private readonly configuration: Configuration;
@@ -48,8 +48,8 @@ export class Reconfiguration implements ReconfigurationPorts {
   }
 
   /**
-   * A leader that has yet to establish its epoch also establishes the latest configuration. Later learners get the
-   * one in force, because Apache's activate what they get here, committed or not.
+   * Returns the configuration for NEWLEADER: the latest one while the epoch is being established, afterwards the
+   * committed one, because Apache's learners activate whatever NEWLEADER contains, committed or not.
    */
   newLeaderText(): string {
     const { configuration } = this;

@@ -8,6 +8,7 @@ import {
   writeNotification,
 } from '../../src/quorum/election/notification.ts';
 import { beats } from '../../src/quorum/election/vote.ts';
+import { JointVerifier } from '../../src/quorum/verifier/joint.ts';
 import { MajorityVerifier } from '../../src/quorum/verifier/majority.ts';
 
 interface Flight {
@@ -22,6 +23,7 @@ class Floor {
   readonly members = new Map<number, Election>();
   readonly outcomes = new Map<number, ElectionOutcome>();
   readonly candidates = new Map<number, Candidate>();
+  sent = 0;
   private flights: Flight[] = [];
   private nowMs = 0;
   private readonly delayMs: (from: number, to: number) => number;
@@ -67,6 +69,7 @@ class Floor {
 
   private send(from: number, to: number, notification: Notification): void {
     if (!this.members.has(to)) return;
+    this.sent++;
     const last = this.flights.filter((flight) => flight.from === from && flight.to === to).at(-1);
     const arrivesMs = Math.max(this.nowMs + this.delayMs(from, to), last?.arrivesMs ?? 0);
     this.flights.push({ from, to, arrivesMs, bytes: writeNotification(notification) });
@@ -82,6 +85,13 @@ function candidate(sid: number, voters: number, zxid: Zxid = makeZxid(1, 5), epo
   return { sid, verifier, config: 'version=0', lastLoggedZxid: zxid, currentEpoch: epoch };
 }
 
+/** Creates a candidate in the middle of a reconfig: `now` are the committed voters, `next` the proposed ones. */
+function between(sid: number, now: readonly number[], next: readonly number[]): Candidate {
+  const inForce = new MajorityVerifier(now);
+  const verifier = new JointVerifier(inForce, new MajorityVerifier(next));
+  return { ...candidate(sid, 0, makeZxid(1, 6)), verifier, inForce };
+}
+
 function leaders(floor: Floor): number[] {
   return [...floor.outcomes.values()].map((outcome) => outcome.leader);
 }
@@ -94,6 +104,51 @@ describe('an election', () => {
     expect(leaders(floor)).toEqual([3, 3, 3]);
     expect(floor.outcomes.get(3)?.state).toBe('leading');
     expect(floor.outcomes.get(1)?.state).toBe('following');
+  });
+
+  it('RC6 a member joins a leader that does not know a proposed configuration', () => {
+    const floor = new Floor(() => 10);
+    floor.join(candidate(2, 3), candidate(3, 3));
+    floor.run(5_000);
+    floor.join(between(1, [1, 2, 3], [1, 4, 5]));
+    floor.run(5_000);
+    expect(leaders(floor)).toEqual([3, 3, 3]);
+  });
+
+  it('RC6 only a voter in force is elected, also by members that know a proposed configuration', () => {
+    const floor = new Floor(() => 10);
+    const [now, next] = [
+      [1, 3, 4],
+      [1, 2, 3, 5],
+    ];
+    const verifier = new MajorityVerifier(now);
+    const unaware = { ...candidate(3, 0), verifier };
+    floor.join(unaware, ...[1, 4, 5].map((sid) => between(sid, now, next)));
+    floor.run(5_000);
+    expect(leaders(floor)).toEqual([4, 4, 4, 4]);
+  });
+
+  it('RC6 voters catch up with the later round of a member that only a proposed configuration lets vote', () => {
+    const floor = new Floor(() => 10);
+    const member = (sid: number) => between(sid, [1, 2, 5], [2, 3, 4, 5]);
+    floor.join(member(4));
+    floor.members.get(4)?.start(member(4), 0);
+    floor.join(member(1), member(2), member(5));
+    floor.run(5_000);
+    expect(leaders(floor)).toEqual([5, 5, 5, 5]);
+  });
+
+  it('RC6 two members that lost their votes do not answer each other for ever', () => {
+    const floor = new Floor(() => 10);
+    floor.join(...[1, 2, 3, 4, 5].map((sid) => candidate(sid, 3)));
+    floor.run(5_000);
+    // Clear the outcomes, because `run` returns as soon as every member has one.
+    floor.outcomes.clear();
+    floor.run(1_000);
+    const before = floor.sent;
+    floor.members.get(4)?.repeatVote(5);
+    floor.run(5_000);
+    expect(floor.sent - before).toBe(2);
   });
 
   it('EL2 an election prefers the later epoch, then the longer log, then the higher sid', () => {

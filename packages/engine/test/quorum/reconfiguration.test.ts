@@ -1,13 +1,15 @@
 import { ErrorCode, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { readMembership } from '../../src/index.ts';
+import type { LinkId } from '../../src/ports/input.ts';
 import { Configuration } from '../../src/quorum/configuration.ts';
 import type { PeerState } from '../../src/quorum/election/notification.ts';
 import { membershipText } from '../../src/quorum/membership.ts';
 import type { ReconfigRequest } from '../../src/quorum/plan-reconfiguration.ts';
 import { Reconfiguration } from '../../src/quorum/reconfiguration.ts';
-import type { LearnerHandler } from '../../src/quorum/zab/learner-handler.ts';
-import { successorIn } from '../../src/quorum/zab/successor.ts';
+import { LearnerHandler } from '../../src/quorum/zab/learner-handler.ts';
+import type { RolePorts } from '../../src/quorum/zab/role-ports.ts';
+import { isInSync, noteLeaving, successorIn } from '../../src/quorum/zab/successor.ts';
 
 const LINES = [1, 2, 3].map((sid) => `server.${sid}=zk${sid}:2888:3888:participant`);
 const current = readMembership([...LINES, 'version=5'].join('\n'));
@@ -18,7 +20,7 @@ const NOTHING: ReconfigRequest = {
   curConfigId: -1,
 };
 
-/** A member in a role, and what its changes of the configuration led to. */
+/** Creates a member in the given role. `left` records the next leader each time a reconfiguration ends the role. */
 function member(sid: number, state: PeerState = 'leading', isInSync = true) {
   const left: (number | null)[] = [];
   const configuration = new Configuration(sid, current, null, () => undefined);
@@ -73,13 +75,27 @@ describe('RC5 after the commit of a configuration', () => {
     const members = new Map([...current.members].filter(([each]) => each !== sid));
     return { ...current, members, version: 9 };
   };
-  const follower = (sid: number, ackedZxid: number) =>
-    ({ sid, ackedZxid, phase: 'active', isObserver: false }) as unknown as LearnerHandler;
+  const follower = (sid: number, ackedZxid = 0) => {
+    const handler = new LearnerHandler(sid as LinkId, { monotonicMs: 0, wallMs: 0 }, {} as RolePorts);
+    return Object.assign(handler, { sid, ackedZxid, phase: 'active' });
+  };
 
   it('the leader stays if it votes, otherwise the voter follows that has acknowledged most', () => {
     const handlers = [follower(1, 7), follower(2, 8)];
     expect(successorIn(without(1), 3, handlers)).toBe(3);
     expect(successorIn(without(3), 3, handlers)).toBe(2);
+  });
+
+  it('the next one needs a quorum without members that this one left without a vote', () => {
+    const handlers = [follower(1), follower(2)];
+    expect(isInSync(current, 3, handlers)).toBe(true);
+    noteLeaving(handlers, new Set([1, 2, 3]), without(1));
+    expect(handlers.map(({ acknowledges }) => acknowledges)).toEqual([false, true]);
+    const alone = new Map([...current.members].filter(([sid]) => sid === 3));
+    noteLeaving(handlers, new Set([2, 3]), { ...current, members: alone });
+    expect(isInSync(current, 3, handlers)).toBe(false);
+    noteLeaving(handlers, new Set([3]), current);
+    expect(isInSync(current, 3, handlers)).toBe(true);
   });
 
   it('members leave their role only for another leader or another role', () => {

@@ -3,6 +3,7 @@ import { recover } from '../disk/recover.ts';
 import type { MemberHost } from '../host/member-host.ts';
 import type { Prng } from '../prng/prng.ts';
 import type { World } from '../run/world.ts';
+import { VOTERS_MIN } from './operator.ts';
 
 /**
  * True if the ensemble loses nothing when this member forgets some or all of its data: 1. All other voters
@@ -12,11 +13,13 @@ import type { World } from '../run/world.ts';
  */
 export function mayForget(world: World, host: MemberHost): boolean {
   const { settings } = world;
-  // If the roles change, every member may have a vote.
+  // With reconfiguration, treat every member as a voter, because observers may have been promoted.
   const members = settings.reconfig === true ? world.hosts.length : settings.members;
   const own = host.member?.quorumView?.();
   if (members === 1 || own === undefined) return false;
   if (host.sid > members) return true;
+  // Reconfiguration can leave only two voters. Neither may then lose data, because one of two is not a minority.
+  if ([...own.configuration.matchAll(/:participant/g)].length < VOTERS_MIN) return false;
   const others = world.hosts.slice(0, members).filter((each) => each !== host);
   return others.every((each) => {
     const view = each.member?.quorumView?.();

@@ -25,8 +25,8 @@ type Wish = Omit<TypeOf<typeof reconfigRequest>, 'curConfigId'>;
 const EVERY_MS_MAX = 8000;
 const PATIENCE_US = 5_000_000;
 const SESSION_TIMEOUT_MS = 4000;
-/** The operator leaves this many voters, so that most single faults still leave a quorum. */
-const VOTERS_MIN = 3;
+/** Minimum number of voters that the simulated administrator keeps, so that most single faults leave a quorum. */
+export const VOTERS_MIN = 3;
 const NOTHING: Wish = { joiningServers: null, leavingServers: null, newMembers: null };
 const CHANGE_XID = 1;
 const CLOSE_XID = 2;
@@ -58,7 +58,7 @@ export class Operator {
     this.isOver = true;
   }
 
-  /** Opens a session at any member and asks for one change. */
+  /** Opens a session on any member and sends one reconfig request. */
   private change(): void {
     const { world, prng } = this;
     const { schedule, network } = world;

@@ -2,7 +2,7 @@ import type { SessionId } from '@vivarium/jute';
 import type { InvariantId } from './violation.ts';
 import type { World } from './world.ts';
 
-/** After all repairs, every client must be served within this time. */
+/** After all faults are healed, every client must complete a write within this time. */
 const SERVED_US = 60_000_000;
 /**
  * Time that members need, besides a session timeout, to get in sync and to expire sessions: an election and
@@ -88,9 +88,9 @@ function unsettled(world: World): Missing[] {
       missing.push({ invariant: 'I23', message: `member ${sid} keeps ${over} sessions that are over` });
   }
   if (trees.size > 1)
-    missing.push({ invariant: 'I31', message: `members are not in step: zxids ${[...trees].join()}` });
+    missing.push({ invariant: 'I31', message: `members are not in sync: zxids ${[...trees].join()}` });
   if (missing.length > 0) return missing;
   const digests = new Set(world.hosts.map(({ member }) => member?.treeDigest()));
-  if (digests.size > 1) missing.push({ invariant: 'I27', message: 'members in step hold different trees' });
+  if (digests.size > 1) missing.push({ invariant: 'I27', message: 'members in sync hold different trees' });
   return missing;
 }

@@ -12,7 +12,7 @@ import { demandLiveness } from './liveness.ts';
 import { OnlineChecks } from './online-checks.ts';
 import { checkSessionEnds } from './session-ends.ts';
 import { type Settings, type SettingsOptions, settingsOf } from './settings.ts';
-import type { Violation } from './violation.ts';
+import type { InvariantId, Violation } from './violation.ts';
 import { World } from './world.ts';
 
 const MINUTE_US = 60_000_000;
@@ -52,6 +52,8 @@ export interface RunOptions extends SettingsOptions {
   readonly announce?: (settings: Settings) => void;
   /** Called with the clients' records and other evidence before they are checked. */
   readonly hand?: (evidence: Evidence) => void;
+  /** Ends the run at the first violation of one of these invariants, and skips the end-of-run checks. */
+  readonly until?: readonly InvariantId[];
 }
 
 /** Creates production members. */
@@ -62,7 +64,7 @@ export const production: MemberFactory = ({ config, recovered, seed, ensemble })
 
 /** Runs one simulation, which is fully determined by its seed. */
 export function simulate(options: RunOptions): RunResult {
-  const { factory = production, announce, hand, ...wanted } = options;
+  const { factory = production, announce, hand, until = [], ...wanted } = options;
   const prng = new Prng(options.seed);
   const settings = settingsOf(wanted, prng.fork());
   announce?.(settings);
@@ -79,7 +81,9 @@ export function simulate(options: RunOptions): RunResult {
   const maintainer = settings.handOver === true ? new Maintainer(world, prng.fork()) : null;
   maintainer?.start();
   nemesis.start();
-  world.schedule.run(settings.minutes * MINUTE_US);
+  const isOver = () => world.violations.all.some(({ invariant }) => until.includes(invariant));
+  world.schedule.run(settings.minutes * MINUTE_US, isOver);
+  if (isOver()) return resultOf(world, nemesis, { keys: 0, timeouts: 0 }, checks.judge.looks);
   nemesis.heal();
   operator?.stop();
   maintainer?.stop();
@@ -95,7 +99,7 @@ function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']):
   const { log } = checks.ensemble;
   if (world.violations.all.length === 0) checks.quiet();
   sightTheLast(world, checks);
-  // A directory may contain more than was agreed on. Such a tree cannot be checked.
+  // Skip trees with uncommitted transactions, which a disk may hold: the committed history cannot verify them.
   const sightings = isAlone
     ? checks.sightings
     : checks.sightings.filter(({ sid, zxid }) => log.agrees(sid, zxid));

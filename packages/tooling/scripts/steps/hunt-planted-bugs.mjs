@@ -16,7 +16,8 @@ function hunt({ name, factory, members, breaks, reconfig, handOver = false }) {
   const changes = reconfig === undefined ? { observers: 0, handOver } : { ...reconfig, reconfig: true };
   for (let tried = 1; tried <= most; tried++) {
     const seed = first + tried - 1;
-    const { violations } = simulate({ seed, members, ...changes, minutes: PLANTED_MINUTES, factory });
+    const options = { seed, members, ...changes, minutes: PLANTED_MINUTES, factory, until: breaks };
+    const { violations } = simulate(options);
     const named = violations.find(({ invariant }) => breaks.includes(invariant));
     if (named === undefined) continue;
     console.log(

@@ -14,7 +14,8 @@ export interface ElectionTimes {
 }
 
 /**
- * Apache's maximum is 60 s. Ours is shorter, so that a member that was cut off for minutes rejoins quickly.
+ * Default election timing. Apache's maximum resend interval is 60 s; ours is shorter, so that a member that was
+ * partitioned for minutes rejoins quickly.
  */
 const ELECTION_TIMES: ElectionTimes = { resendMinMs: 200, resendMaxMs: 1600, finalizeMs: 200 };
 
@@ -22,6 +23,11 @@ const ELECTION_TIMES: ElectionTimes = { resendMinMs: 200, resendMaxMs: 1600, fin
 export interface Candidate {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
+  /**
+   * Verifier of the committed configuration alone. Only its voters can lead, and joining an established leader needs a
+   * quorum of them. Default: `verifier`.
+   */
+  readonly inForce?: QuorumVerifier;
   /** True for an observer. A server outside the configuration follows without a vote. */
   readonly isObserver?: boolean;
   /** The configuration text of the member, sent with each notification. */
@@ -30,13 +36,13 @@ export interface Candidate {
   readonly currentEpoch: number;
 }
 
-/** The links as an election needs them. */
+/** Network operations that an election needs to reach the other members. */
 export interface ElectionLinks {
   send(sid: number, notification: Notification): void;
-  /** True if a message has been sent since the last call: then repeating is more useful than dialling. */
+  /** True if messages are getting out, so that resending is more useful than redialling. */
   haveDelivered(): boolean;
   dialAll(): void;
-  /** Redials a member that was silent for long. */
+  /** Reconnects to a member if its connection has been silent for too long. */
   renew(sid: number): void;
   /** Tries to reach a member that has no link to us. */
   seek(sid: number): void;
@@ -47,7 +53,7 @@ export interface ElectionLinks {
 export interface ElectionOutcome extends Vote {
   readonly round: number;
   readonly state: Exclude<PeerState, 'looking'>;
-  /** How it was decided: by votes of this round, or by joining an established leader. */
+  /** How the election ended: by the votes of this round, or by joining an established leader. */
   readonly by: 'round' | 'joined';
 }
 
@@ -70,9 +76,9 @@ export class Election {
   private readonly settled = new Ballot();
   private resendMs = 0;
   private resendAtMs = 0;
-  /** When the current quorum becomes final; null while there is none. */
+  /** When the wait for a better vote ends, monotonic ms; null while no quorum supports our vote. */
   private finalAtMs: number | null = null;
-  /** Our answer to other members when no election is running. */
+  /** Our final vote in the last election, sent in reply to members that are still electing. */
   private standing: CastVote;
 
   constructor(candidate: Candidate, links: ElectionLinks, times: ElectionTimes = ELECTION_TIMES) {
@@ -84,8 +90,8 @@ export class Election {
   }
 
   /**
-   * Starts a new round. Call it whenever the member has no leader. `favourite` is the voter that it votes for first;
-   * itself if null.
+   * Starts a new round. Call it whenever the member has no leader. The first vote is for `favourite`, or for this
+   * member if that is null.
    */
   start(candidate: Candidate, nowMs: number, favourite: number | null = null): ElectionOutcome | null {
     this.favourite = favourite;
@@ -99,7 +105,7 @@ export class Election {
     return this.propose(this.initialVote(), nowMs);
   }
 
-  /** Repeats messages that may be lost, and ends the wait for a better vote. */
+  /** Resends notifications that may have been lost. Returns the outcome once the wait for a better vote is over. */
   tick(nowMs: number): ElectionOutcome | null {
     if (this.state !== 'looking') return null;
     if (this.finalAtMs !== null) {
@@ -116,11 +122,13 @@ export class Election {
     return null;
   }
 
-  /** Handles a message of `sid`. */
+  /** Handles a notification from server `sid`. Returns the outcome if this ends the election. */
   receive(sid: number, notification: Notification, nowMs: number): ElectionOutcome | null {
     if (!this.candidate.verifier.voters.has(sid)) {
-      // Answer observers and probes, but never count their votes.
-      this.answer(sid, this.state === 'looking' ? this.cast(this.proposal, 'looking') : this.standing);
+      // Answer non-voters (observers, probes), but never count their votes. Answer only if the sender is LOOKING:
+      // otherwise two non-voters that both have a leader would answer each other for ever.
+      if (notification.state === 'looking')
+        this.answer(sid, this.state === 'looking' ? this.cast(this.proposal, 'looking') : this.standing);
       return null;
     }
     if (this.state !== 'looking') {
@@ -132,6 +140,10 @@ export class Election {
       this.answer(sid, this.cast(this.proposal, 'looking'));
       return null;
     }
+    // A member that votes only in a proposed configuration nominates nobody, and ignores votes of earlier rounds.
+    // Adopt its round, or it would never support a candidate.
+    if (notification.state === 'looking' && notification.leader === NEVER && notification.round > this.round)
+      return this.receiveLooking(sid, notification, nowMs);
     if (!this.candidate.verifier.voters.has(notification.leader)) return null;
     if (notification.state === 'looking') return this.receiveLooking(sid, notification, nowMs);
     if (notification.state === 'observing') return null;
@@ -139,14 +151,14 @@ export class Election {
   }
 
   /**
-   * Sets the epoch that the leader established. Members that ask get this epoch from now on; otherwise a late
-   * member could never collect equal votes (docs/protocol.md, pitfall 6).
+   * Updates our final vote to the epoch that the leader established. Otherwise a member that joins late could never
+   * collect a quorum of equal votes (docs/protocol.md, pitfall 6).
    */
   establish(epoch: number): void {
     this.standing = { ...this.standing, peerEpoch: epoch };
   }
 
-  /** Takes the leader that a new configuration names, without an election. */
+  /** Accepts the leader that a new configuration designates, without an election. */
   appoint(candidate: Candidate, leader: number): ElectionOutcome {
     this.candidate = candidate;
     this.round++;
@@ -156,9 +168,7 @@ export class Election {
     return this.settle(this.cast(this.proposal, 'looking'), 'joined');
   }
 
-  /**
-   * Repeats our final vote to a voter as if we were still LOOKING: a member with a leader answers only then.
-   */
+  /** Resends our final vote with the state LOOKING, because a member that has a leader replies only to that state. */
   repeatVote(to: number): void {
     this.answer(to, { ...this.standing, state: 'looking' });
   }
@@ -173,8 +183,8 @@ export class Election {
     } else if (this.isBetter(notification, this.proposal)) {
       this.propose(voteOf(notification), nowMs);
     } else if (this.isBetter(this.proposal, notification)) {
-      // The sender lost our vote while it still had a leader. Answer now instead of waiting for the next
-      // repetition.
+      // The sender missed our better vote, because it still had a leader then. Resend the vote now instead of waiting
+      // for the resend timer.
       this.answer(sid, this.cast(this.proposal, 'looking'));
     }
     this.thisRound.cast(sid, { ...notification });
@@ -182,24 +192,26 @@ export class Election {
   }
 
   /**
-   * Handles a sender that has a leader. Joins if a quorum follows that leader and the leader itself says that
-   * it leads.
+   * Handles a notification from a member that has a leader. Joins if a quorum follows that leader and the leader
+   * confirms that it leads. Only the committed configuration counts: the leader may not know our proposed one, and
+   * would then never have a quorum in it.
    */
   private receiveSettled(sid: number, notification: Notification): ElectionOutcome | null {
     const vote: CastVote = { ...notification };
+    const { inForce } = this;
     if (notification.round === this.round) {
       this.thisRound.cast(sid, vote);
-      if (this.thisRound.carries(vote, this.candidate.verifier) && this.leads(this.thisRound, vote)) {
+      if (this.thisRound.carries(vote, inForce) && this.leads(this.thisRound, vote)) {
         return this.settle(vote, 'joined');
       }
     }
     this.settled.cast(sid, vote);
-    if (!this.settled.carries(vote, this.candidate.verifier) || !this.leads(this.settled, vote)) return null;
+    if (!this.settled.carries(vote, inForce) || !this.leads(this.settled, vote)) return null;
     this.round = notification.round;
     return this.settle(vote, 'joined');
   }
 
-  /** True if the leader itself says that it leads, or if it is us, elected in our own round. */
+  /** True if the server named in `vote` reports that it leads. If the vote names us, it must be from our round. */
   private leads(ballot: Ballot, vote: CastVote): boolean {
     if (vote.leader === this.candidate.sid) return this.round === vote.round;
     return ballot.of(vote.leader)?.state === 'leading';
@@ -214,7 +226,7 @@ export class Election {
     return this.judge(nowMs);
   }
 
-  /** Starts the final wait once a quorum supports our vote. A better vote restarts it. */
+  /** Starts the finalize timer once a quorum supports our vote. A better vote restarts the timer. */
   private judge(nowMs: number): ElectionOutcome | null {
     const own = this.cast(this.proposal, 'looking');
     if (!this.thisRound.carries(own, this.candidate.verifier)) {
@@ -263,12 +275,16 @@ export class Election {
   }
 
   private isBetter(challenger: Vote, holder: Vote): boolean {
-    return this.candidate.verifier.weight(challenger.leader) > 0 && beats(challenger, holder);
+    return this.inForce.weight(challenger.leader) > 0 && beats(challenger, holder);
+  }
+
+  private get inForce(): QuorumVerifier {
+    return this.candidate.inForce ?? this.candidate.verifier;
   }
 
   private initialVote(): Vote {
-    const { sid, verifier, lastLoggedZxid, currentEpoch } = this.candidate;
-    if (verifier.voters.has(sid))
+    const { sid, lastLoggedZxid, currentEpoch } = this.candidate;
+    if (this.inForce.voters.has(sid))
       return { leader: this.favourite ?? sid, zxid: lastLoggedZxid, peerEpoch: currentEpoch };
     return { leader: NEVER, zxid: NEVER as Zxid, peerEpoch: NEVER };
   }

@@ -32,13 +32,13 @@ import {
 } from './packets.ts';
 import { Proposals } from './proposals.ts';
 import type { RolePorts } from './role-ports.ts';
-import { isInSync, successorIn } from './successor.ts';
+import { isInSync, noteLeaving, successorIn } from './successor.ts';
 import { SyncBarriers } from './sync-barriers.ts';
 import { planSync } from './sync-plan.ts';
 
-/** Most links that have sent nothing yet. One more closes the oldest. */
+/** Maximum number of links that have sent nothing yet. Above this the oldest is closed. */
 const SILENT_LINKS_MAX = 64;
-/** Most bytes that may wait for one learner's UPTODATE. Above this the learner has to synchronize again. */
+/** Maximum bytes queued for one learner until UPTODATE. Above this the learner has to synchronize again. */
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
 const EMPTY: readonly LoggedEntry[] = [];
 
@@ -48,13 +48,13 @@ const EMPTY: readonly LoggedEntry[] = [];
  */
 export class Leader {
   phase: LeaderPhase = 'discovery';
-  /** The epoch that it leads; 0 until a quorum has reported its accepted epochs. */
+  /** Epoch of this leader; 0 until a quorum has reported its accepted epochs. */
   epoch = 0;
   readonly handlers = new Map<LinkId, LearnerHandler>();
   private readonly acceptedEpochs = new Map<number, number>();
   private readonly epochAcks = new Set<number>();
   private readonly newLeaderAcks = new Set<number>();
-  /** The link over which each learner was last synchronized; only its acknowledgements count. */
+  /** Connection over which each learner was last synchronized, by sid. ACKs from its other connections are ignored. */
   private readonly ackers = new Map<number, LearnerHandler>();
   readonly proposals: Proposals;
   readonly ports: RolePorts;
@@ -154,7 +154,7 @@ export class Leader {
   }
 
   logRead(ticket: Ticket, entries: readonly LoggedEntry[]): void {
-    // Our log also contains open proposals, which no learner may commit yet.
+    // Leave out the uncommitted proposals in our log: a learner must not receive them as committed history.
     const committed = entries.filter(({ zxid }) => zxid <= this.lastCommitted);
     for (const handler of this.handlers.values()) {
       if (handler.readTicket !== ticket) continue;
@@ -169,7 +169,7 @@ export class Leader {
     this.commitWhatStands(turn);
   }
 
-  /** Sends our proposal to all learners, in parallel with the write to our own disk. */
+  /** Sends our proposal to all followers, in parallel with the write to our own disk. */
   propose(entry: LoggedEntry, turn: Turn): void {
     this.lastProposed = entry.zxid;
     this.proposals.add(entry, turn.at.monotonicMs);
@@ -192,7 +192,7 @@ export class Leader {
     this.considerBarriers();
   }
 
-  /** Stops all running snapshots. */
+  /** Cancels all snapshot transfers to learners. */
   end(): void {
     for (const handler of this.handlers.values()) handler.end();
   }
@@ -214,7 +214,7 @@ export class Leader {
       const lapse = handler.lapseAt(nowMs, waitingMs);
       if (lapse !== null) this.drop(handler, lapse);
       else if (handler.phase === 'active') {
-        inTouch.push(handler.sid);
+        if (handler.acknowledges) inTouch.push(handler.sid);
         handler.ping(this.lastProposed);
       }
     }
@@ -273,7 +273,7 @@ export class Leader {
     handler.lastZxid = each.zxid;
     handler.phase = 'ready';
     const isBefore = this.phase === 'accepting' || this.phase === 'acknowledging';
-    // -1: the learner accepted this epoch before, so it does not count a second time.
+    // A currentEpoch of -1 means that the learner accepted this epoch before; do not count it a second time.
     if (isBefore && currentEpoch !== -1) {
       const own = this.ports.epochs.current;
       if (currentEpoch > own || (currentEpoch === own && each.zxid > this.replica.lastLogged)) {
@@ -337,10 +337,10 @@ export class Leader {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'newLeaderAck' });
       return;
     }
-    // Followers before 3.9.3 may acknowledge proposals of the synchronization first.
+    // Wait for the ACK of NEWLEADER. Followers before 3.9.3 may first acknowledge proposals of the synchronization.
     if (each.zxid !== makeZxid(this.epoch, 0)) return;
     handler.phase = 'synced';
-    // Not earlier: a link that only claims to be this learner must not close the working one.
+    // Close this learner's other links only now, so that merely claiming its sid cannot close a working link.
     for (const other of [...this.handlers.values()])
       if (other !== handler && other.sid === handler.sid) this.drop(other, { code: 'learnerReturned' });
     this.ports.note({ type: 'learnerSynced', learner: handler.sid });
@@ -358,7 +358,7 @@ export class Leader {
     this.replica.startEpoch(makeZxid(this.epoch, 0));
     this.ports.note({ type: 'epochEstablished', epoch: this.epoch });
     for (const handler of this.handlers.values()) if (handler.phase === 'synced') this.activate(handler);
-    // Last, because this member may not lead in that configuration, and then gives up.
+    // Do this last: if the latest configuration does not let this member lead, it steps down.
     this.ports.reconfiguration?.activateLatest();
   }
 
@@ -379,7 +379,7 @@ export class Leader {
         this.pinged(handler, each.data, turn);
         return;
       case PacketType.request:
-        // Before UPTODATE there is no epoch in which to propose.
+        // Drop a learner that forwards a request before UPTODATE: the epoch may not be established yet.
         if (handler.phase !== 'active') break;
         this.requests.take(handler, each, turn);
         if (handler.waitingBytes > HELD_BYTES_MAX) this.drop(handler, { code: 'syncBacklog' });
@@ -417,8 +417,11 @@ export class Leader {
         if (handler.heldBytes > HELD_BYTES_MAX) this.drop(handler, { code: 'learnerTooFarBehind' });
       }
       this.replica.commit(zxid, turn);
-      if (configuration !== null) this.ports.reconfiguration?.activate(configuration, leader);
-      // The next leader decides about everything after the configuration that made it leader.
+      if (configuration !== null) {
+        noteLeaving(this.handlers.values(), this.ports.identity.voters, configuration);
+        this.ports.reconfiguration?.activate(configuration, leader);
+      }
+      // Stop committing if the new configuration has another leader; later proposals are up to that leader.
       if (leader !== null && leader !== this.ports.identity.sid) return;
     }
     this.considerBarriers();

@@ -44,32 +44,34 @@ export class LearnerHandler {
   phase: HandlerPhase = 'silent';
   sid = -1;
   isObserver = false;
-  /** True if it follows a successor that we name. */
+  /** True after a reconfiguration removed this learner from the voters. */
+  isLeaving = false;
+  /** True if the learner understands the `handOver` packet. */
   acceptsHandOver = false;
-  /** Its last logged zxid, from ACKEPOCH. */
+  /** The learner's last logged zxid, from ACKEPOCH. */
   lastZxid = 0 as Zxid;
   heardMs: number;
   /**
-   * Numbers of pings sent and answered. The answer to a ping that was sent after an event proves that we
-   * still lead.
+   * Numbers of pings sent to and answered by this learner. An answer proves that the learner still followed us when
+   * that ping was sent.
    */
   pingsSent = 0;
   pingsAnswered = 0;
-  /** The last proposal that it acknowledged. */
+  /** Zxid of the last proposal that the learner acknowledged. */
   ackedZxid = 0 as Zxid;
   readTicket: Ticket | null = null;
-  /** When it connected, wall clock, ms. */
+  /** When the learner connected: wall clock, ms. */
   private readonly establishedMs: number;
   private readonly counts = { proposals: 0, commits: 0, informs: 0, acks: 0 };
   private readonly packets = { received: 0, sent: 0, requests: 0, lastZxid: -1 };
   private snapshot: SnapshotStream | null = null;
-  /** Packets since the start of its synchronization; sent after UPTODATE. */
+  /** Packets queued while the learner synchronizes; sent after UPTODATE. */
   private held: QuorumPacket[] = [];
   /** Size of the transactions in `held`. */
   heldBytes = 0;
-  /** Unanswered syncs of its clients. */
+  /** Number of unanswered `sync` requests from this learner's clients. */
   syncs = 0;
-  /** Requests that arrived after these syncs, oldest first. */
+  /** Forwarded requests that wait for an unanswered `sync` or for a leader hand-over, oldest first. */
   private readonly waiting = new Fifo<QuorumPacket>();
   waitingBytes = 0;
   private readonly ports: RolePorts;
@@ -79,6 +81,14 @@ export class LearnerHandler {
     this.heardMs = at.monotonicMs;
     this.establishedMs = at.wallMs;
     this.ports = ports;
+  }
+
+  /**
+   * True if this learner's ACKs count towards a quorum. An observer may be a voter in a proposed configuration, but
+   * sends no ACKs until that configuration is committed.
+   */
+  get acknowledges(): boolean {
+    return !this.isObserver && !this.isLeaving;
   }
 
   /** Returns the message counts. */
@@ -113,7 +123,7 @@ export class LearnerHandler {
   }
 
   wait(each: QuorumPacket): void {
-    // Copy: the data are in the read buffer, which the next step overwrites.
+    // Copy the data, so that the queued request does not depend on the caller's buffer.
     const data = each.data?.slice() ?? null;
     this.waiting.push({ ...each, data });
     this.waitingBytes += data?.length ?? 0;
@@ -128,7 +138,10 @@ export class LearnerHandler {
     return next;
   }
 
-  /** Returns why to disconnect it, if it is silent or has not acknowledged a proposal for `waitingMs`. */
+  /**
+   * Returns a reason to disconnect the learner if it has timed out, otherwise null. `waitingMs` is the age of the
+   * oldest proposal that it has not acknowledged.
+   */
   lapseAt(nowMs: number, waitingMs: number): Reason | null {
     const { tickTimeMs, initLimitTicks, syncLimitTicks } = this.ports.identity.times;
     const silentMs = nowMs - this.heardMs;
@@ -175,8 +188,8 @@ export class LearnerHandler {
   }
 
   /**
-   * Called when a piece of the snapshot has left. A learner that receives one says nothing, and initLimit may be too short for
-   * a large tree.
+   * Called when a chunk of the snapshot has been sent. Restarts the learner's timeout, because a learner is silent
+   * during the transfer and a large tree may take longer than initLimit.
    */
   snapshotTaken(nowMs: number, signature: Uint8Array, newLeader: QuorumPacket): void {
     if (this.snapshot !== null) this.heardMs = nowMs;
@@ -195,8 +208,8 @@ export class LearnerHandler {
   }
 
   /**
-   * Holds back all packets until UPTODATE. Followers before 3.9.3 lose a proposal that arrives before
-   * NEWLEADER if its commit arrives between NEWLEADER and UPTODATE.
+   * Queues the uncommitted proposals, to be sent after UPTODATE. Followers before 3.9.3 lose a proposal that arrives
+   * before NEWLEADER if its commit arrives between NEWLEADER and UPTODATE.
    */
   hold(outstanding: readonly LoggedEntry[]): void {
     if (this.isObserver) return;
@@ -229,7 +242,7 @@ export class LearnerHandler {
     this.snapshot = null;
   }
 
-  /** True once its synchronization has started. From then on it must get every transaction. */
+  /** True once the learner's synchronization has started. From then on it must be sent every transaction. */
   get isForwarding(): boolean {
     return (
       this.phase === 'snapping' ||

@@ -4,7 +4,7 @@ import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { Membership } from '../membership.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 
-/** Times of the quorum protocol, ms. */
+/** Timing settings of the quorum protocol: tickTime, initLimit and syncLimit. */
 export interface QuorumTimes {
   readonly tickTimeMs: number;
   /** Limit for discovery and synchronization, in ticks. */
@@ -17,8 +17,10 @@ export interface QuorumTimes {
 export interface QuorumIdentity {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
-  /** The voters of the configuration in force. Those of `verifier` include a proposed one. */
+  /** Voters of the committed configuration. `verifier.voters` also includes those of a proposed one. */
   readonly voters: ReadonlySet<number>;
+  /** Verifier for the committed configuration alone. Default: `verifier`. */
+  readonly inForce?: QuorumVerifier;
   /** The configuration as text, and its version (0 unless reconfiguration is on). */
   readonly configText: string;
   readonly configVersion: number;
@@ -46,17 +48,17 @@ export interface ReconfigurationPorts {
    * priority over those of servers that were never part of the ensemble.
    */
   establish(epoch: number): void;
-  /** Returns the text for NEWLEADER. */
+  /** Returns the configuration text to send in NEWLEADER. */
   newLeaderText(): string;
   /** Puts the latest known configuration into force, because a quorum has it now. */
   activateLatest(): void;
-  /** Notes a configuration that is not in force yet. */
+  /** Records a configuration that is proposed but not committed yet. */
   propose(next: Membership): void;
   /** Puts a configuration into force. `leader` is the next leader; null if there is no designated one. */
   activate(next: Membership, leader: number | null): void;
 }
 
-/** Callbacks of a leader or learner to its peer. Disk orders are carried out in order. */
+/** Callbacks from a `Leader` or `Learner` to its `Peer`. Disk requests complete in the order of the calls. */
 export interface RolePorts {
   readonly identity: QuorumIdentity;
   readonly epochs: Epochs;
@@ -65,18 +67,18 @@ export interface RolePorts {
   send(link: LinkId, packet: QuorumPacket): void;
   sendRaw(link: LinkId, bytes: Uint8Array): void;
   close(link: LinkId, reason: Reason): void;
-  /** Makes an epoch durable, after all earlier disk orders. */
+  /** Writes acceptedEpoch or currentEpoch durably, after all earlier disk requests. */
   storeEpoch(name: 'accepted' | 'current', epoch: number): Ticket;
   /** Reads committed entries after `zxid` from the log, oldest first, up to a size limit. */
   readLog(zxid: Zxid): Ticket;
   /** Cuts the log after `zxid`. If the tree contains later transactions, it is then recovered from disk. */
   truncate(zxid: Zxid): Ticket;
   streamSnapshot(): SnapshotStream;
-  /** Lets the writes of our clients wait, or continues with them. */
+  /** Queues the writes of our clients while `isHeld`; otherwise releases them. */
   holdWrites(isHeld: boolean): void;
   /**
-   * Ends this role because the leader hands over to `leader`, and keeps the clients connected. If not `isTold`, an
-   * election has to confirm that member.
+   * Stops leading or following because of a hand-over to `leader`, and keeps the clients connected. `isTold` is false
+   * if that successor was not notified; an election then has to confirm it.
    */
   succeededBy(leader: number, isTold: boolean): void;
   /** Reports an event with its cause. */

@@ -5,7 +5,7 @@ import type { LearnerHandler } from './learner-handler.ts';
 /** Returns the followers in sync that vote in this configuration. */
 function votersAmong(handlers: Iterable<LearnerHandler>, { members }: Membership): LearnerHandler[] {
   return [...handlers].filter(
-    (each) => each.phase === 'active' && !each.isObserver && members.get(each.sid)?.role === 'participant',
+    (each) => each.phase === 'active' && each.acknowledges && members.get(each.sid)?.role === 'participant',
   );
 }
 
@@ -18,6 +18,20 @@ export function successorIn(next: Membership, leader: number, handlers: Iterable
   const [first, ...others] = votersAmong(handlers, next);
   if (first === undefined) return leader;
   return others.reduce((best, each) => (each.ackedZxid > best.ackedZxid ? each : best), first).sid;
+}
+
+/**
+ * Sets `isLeaving` on followers that lose their vote in `next`, and clears it on those that regain it. Leaving
+ * followers may disconnect soon, so a later reconfiguration must not count them towards its quorum.
+ */
+export function noteLeaving(
+  handlers: Iterable<LearnerHandler>,
+  before: ReadonlySet<number>,
+  next: Membership,
+): void {
+  const { voters } = verifierOf(next);
+  for (const each of handlers)
+    each.isLeaving = !voters.has(each.sid) && (each.isLeaving || before.has(each.sid));
 }
 
 /** True if a quorum of a new configuration is connected and in sync. */

@@ -3,12 +3,16 @@ import { ByteReader, OpCode, type Zxid } from '@vivarium/jute';
 import type { Logged } from './member-log.ts';
 
 interface Term {
-  /** Zxid of the transaction that put these voters into force. */
+  /** First zxid to which this set of voters applies. */
   readonly from: Zxid;
+  readonly version: number;
   readonly voters: ReadonlySet<number>;
 }
 
-/** The voters, by the committed history: each reconfiguration in it changes them from its zxid on. */
+/**
+ * Tracks which servers vote at each zxid. A committed reconfig changes the voters. So does a new leader that announces
+ * a newer configuration: a crash can lose the log entry of a proposed reconfig but keep its configuration file.
+ */
 export class Electorate {
   /** True if the configuration can change. A server may then follow without a vote. */
   readonly isChanging: boolean;
@@ -16,11 +20,11 @@ export class Electorate {
 
   constructor(voters: Iterable<number>, isChanging: boolean) {
     this.isChanging = isChanging;
-    this.terms = [{ from: 0 as Zxid, voters: new Set(voters) }];
+    this.terms = [{ from: 0 as Zxid, version: 0, voters: new Set(voters) }];
   }
 
   get current(): ReadonlySet<number> {
-    return (this.terms.at(-1) as Term).voters;
+    return this.latest.voters;
   }
 
   votersAt(zxid: Zxid): ReadonlySet<number> {
@@ -37,8 +41,35 @@ export class Electorate {
     if (!this.isChanging) return;
     const { body } = readEntry(new ByteReader(entry));
     if (body.type !== OpCode.reconfig) return;
-    const text = new TextDecoder().decode(body.data ?? new Uint8Array(0));
-    const voters = [...text.matchAll(/^server\.(\d+)=.*:participant/gm)].map(([, sid]) => Number(sid));
-    this.terms.push({ from: zxid, voters: new Set(voters) });
+    const term = readTerm(zxid, body.data);
+    // If a leader has already announced this configuration, replace that entry: it starts at the reconfig's zxid.
+    if (term.version === this.latest.version) this.terms.pop();
+    this.terms.push(term);
   }
+
+  /**
+   * Adopts a newer configuration, announced by a new leader, from `zxid` on if `acks` is a majority of both the old and
+   * the new voters.
+   */
+  announced(zxid: Zxid, configuration: Uint8Array | null, acks: ReadonlySet<number>): void {
+    if (!this.isChanging) return;
+    const term = readTerm(zxid, configuration);
+    if (term.version > this.latest.version && isMajority(acks, this.current) && isMajority(acks, term.voters))
+      this.terms.push(term);
+  }
+
+  private get latest(): Term {
+    return this.terms.at(-1) as Term;
+  }
+}
+
+export function isMajority(sids: ReadonlySet<number>, voters: ReadonlySet<number>): boolean {
+  return [...sids].filter((sid) => voters.has(sid)).length * 2 > voters.size;
+}
+
+function readTerm(from: Zxid, configuration: Uint8Array | null): Term {
+  const text = new TextDecoder().decode(configuration ?? new Uint8Array(0));
+  const voters = [...text.matchAll(/^server\.(\d+)=.*:participant/gm)].map(([, sid]) => Number(sid));
+  const [, version = '0'] = /^version=([0-9a-f]+)$/m.exec(text) ?? [];
+  return { from, version: Number.parseInt(version, 16), voters: new Set(voters) };
 }

@@ -3,7 +3,7 @@ import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { Judge } from '../judge.ts';
 import { Broadcasts } from './broadcasts.ts';
 import { CommittedLog } from './committed-log.ts';
-import { Electorate } from './electorate.ts';
+import { Electorate, isMajority } from './electorate.ts';
 import { LinkWatch, type Surroundings } from './link-watch.ts';
 import { type Logged, readRecords } from './member-log.ts';
 import { checkTypes, type Part } from './type-ok.ts';
@@ -11,18 +11,18 @@ import { checkTypes, type Part } from './type-ok.ts';
 /** The effects of one step of a member. */
 export interface Step {
   readonly sid: number;
-  /** Its view if its role may have changed; null otherwise. */
+  /** The member's quorum state if its role may have changed in this step; null otherwise. */
   readonly view: QuorumView | null;
   readonly applied: Zxid;
-  /** Records that it appended to its log. */
+  /** Records that the member appended to its log. */
   readonly appended: readonly Uint8Array[];
-  /** Transactions that it applied, in order. */
+  /** Zxids of the transactions that the member applied, in order. */
   readonly committed: readonly Zxid[];
-  /** Zxid of a tree that it started to store while not serving; null if none. */
+  /** Zxid of a snapshot that the member started to write while not serving; null if none. */
   readonly storing: Zxid | null;
-  /** Last zxid of its log that is on disk. */
+  /** Last zxid of the member's log that is on disk. */
   readonly flushed: Zxid;
-  /** Zxid of a tree that it finished storing; null if none. */
+  /** Zxid of a snapshot that the member finished writing; null if none. */
   readonly stored: Zxid | null;
 }
 
@@ -44,7 +44,7 @@ export class EnsembleChecks {
   private readonly newLeaderAcks = new Map<string, Set<number>>();
   /** For each learner, the leader and epoch of its last UPTODATE. */
   private readonly upToDate = new Map<number, string>();
-  /** For each learner, the last tree that it was sent and has not put in place yet. */
+  /** For each learner, the zxid of the last snapshot that it was sent and has not started to store yet. */
   private readonly treeSent = new Map<number, Zxid>();
   /** For each learner, the last commit that it received. */
   private readonly commits = new Map<number, Zxid>();
@@ -52,8 +52,8 @@ export class EnsembleChecks {
   private readonly treeTaken: (sid: number, zxid: Zxid) => void;
 
   /**
-   * `acceptedOnDisk` returns the epoch in a member's acceptedEpoch file. `treeTaken` is called when a member
-   * starts to store a received tree.
+   * `acceptedOnDisk` returns the epoch in a member's acceptedEpoch file. `treeTaken` is called when a member starts to
+   * store a snapshot from its leader.
    */
   constructor(
     judge: Judge,
@@ -72,7 +72,10 @@ export class EnsembleChecks {
       flushed: (sid) => this.flushed.get(sid) ?? (0 as Zxid),
       acceptedOnDisk,
       isProposal: (zxid, entry) => isSame(this.broadcasts.find(zxid)?.logged.entry, entry),
-      newLeaderAcked: (learner, leader, epoch) => this.newLeaderAcked(learner, leader, epoch),
+      newLeaderAcked: (learner, leader, epoch, configuration) => {
+        const acks = this.newLeaderAcked(learner, leader, epoch);
+        this.electorate.announced((epoch * 2 ** 32) as Zxid, configuration, acks);
+      },
       isEstablished: (leader, epoch) => this.isEstablished(leader, epoch),
       upToDate: (learner, leader, epoch) => this.upToDate.set(learner, `${leader} ${epoch}`),
       committed: (learner, zxid) => this.commits.set(learner, zxid),
@@ -91,14 +94,15 @@ export class EnsembleChecks {
     if (view !== null) this.look(sid, view);
     const part = this.parts.get(sid);
     if (step.storing !== null && this.treeSent.get(sid) === step.storing) {
-      // A learner stores a received tree at once. A snapshot of its own would have a different zxid.
+      // This is the leader's snapshot, which a learner stores at once. One of its own would have a different zxid.
       this.treeSent.delete(sid);
       this.log.replaced(sid, step.storing);
       this.treeTaken(sid, step.storing);
     }
     const hasBegun = before?.isServing !== true || before.epoch !== part?.epoch;
     const { length } = this.log;
-    // After a hand-over, a leader proposes what clients wait for in the step in which it begins to serve.
+    // Record a new leader's deliveries before its proposals: after a hand-over, it proposes the pending client writes
+    // in the same step in which it begins to serve.
     if (part?.isLeading === true && hasBegun) this.log.delivered(sid, part.epoch, applied, step.committed);
     const began = this.append(step, before);
     if (part?.isServing !== true) return;
@@ -122,8 +126,8 @@ export class EnsembleChecks {
   }
 
   /**
-   * Call with what a member found on its disk after a restart: a tree at `tree` and its log from there. All
-   * of it is durable.
+   * Call with what a member found on its disk after a restart: a snapshot at the zxid `tree`, and a log from there to
+   * `lastZxid`. All of it is durable.
    */
   recovered(sid: number, lastZxid: Zxid, tree: Zxid): void {
     this.flushed.set(sid, lastZxid);
@@ -131,7 +135,7 @@ export class EnsembleChecks {
     this.log.checkHeld(this.quorumOf, (logged) => this.holders(logged, null));
   }
 
-  /** Call when a member restarts with this epoch, which makes its vote beat those of earlier epochs. */
+  /** Checks that a voter restarting with `epoch` has the history to lead, since its vote beats earlier epochs. */
   mayLead(sid: number, epoch: number): void {
     if (this.electorate.current.has(sid)) this.log.mayLead(sid, epoch, this.leaderOf.has(epoch));
   }
@@ -145,7 +149,7 @@ export class EnsembleChecks {
 
   private readonly quorumOf = ({ zxid }: Logged): number => this.electorate.quorumAt(zxid);
 
-  /** Counts the voters that have an entry on disk, leaving out `without`. */
+  /** Counts the voters that have this log entry on disk, except the one with the server id `without`. */
   private holders(logged: Logged, without: number | null): number {
     let count = 0;
     for (const sid of this.electorate.votersAt(logged.zxid)) {
@@ -293,17 +297,17 @@ export class EnsembleChecks {
     }
   }
 
-  private newLeaderAcked(learner: number, leader: number, epoch: number): void {
+  private newLeaderAcked(learner: number, leader: number, epoch: number): ReadonlySet<number> {
     const key = `${leader} ${epoch}`;
     const acks = this.newLeaderAcks.get(key) ?? new Set([leader]);
     acks.add(learner);
     this.newLeaderAcks.set(key, acks);
+    return acks;
   }
 
   private isEstablished(leader: number, epoch: number): boolean {
     const acks = this.newLeaderAcks.get(`${leader} ${epoch}`) ?? new Set([leader]);
-    const voters = this.electorate.current;
-    return [...acks].filter((sid) => voters.has(sid)).length * 2 > voters.size;
+    return isMajority(acks, this.electorate.current);
   }
 }
 

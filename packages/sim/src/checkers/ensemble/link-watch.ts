@@ -4,19 +4,20 @@ import { type Packet, QuorumPackets } from './quorum-packets.ts';
 
 /** State of the ensemble that is needed to judge the packets on a link. */
 export interface Surroundings {
-  /** True if this server may follow as an observer, or as a follower. */
+  /** True if this server may connect to a leader in this role: as an observer if `isObserver`, else as a follower. */
   mayGreet(sid: number, isObserver: boolean): boolean;
   /** Last zxid of the member's log that is on disk. */
   flushed(sid: number): Zxid;
   /** The epoch in the member's acceptedEpoch file. */
   acceptedOnDisk(sid: number): number;
-  /** True if a primary proposed exactly this under this zxid. */
+  /** True if an established leader proposed exactly this entry with this zxid. */
   isProposal(zxid: Zxid, entry: Uint8Array): boolean;
-  newLeaderAcked(learner: number, leader: number, epoch: number): void;
+  /** Called when a learner acknowledges NEWLEADER. `configuration` is the text that the leader sent with it. */
+  newLeaderAcked(learner: number, leader: number, epoch: number, configuration: Uint8Array | null): void;
   /** True if a quorum has acknowledged this leader's history. */
   isEstablished(leader: number, epoch: number): boolean;
   upToDate(learner: number, leader: number, epoch: number): void;
-  /** Called when a whole tree at this zxid was sent to the learner. */
+  /** Called when a snapshot at this zxid was sent to the learner. */
   treeSent(learner: number, zxid: Zxid): void;
   /** Called when the learner received the commit of this zxid. */
   committed(learner: number, zxid: Zxid): void;
@@ -32,7 +33,7 @@ type Flag =
 /** Size of the next leader's id in a packet that commits a new configuration. */
 const LEADER_BYTES = 8;
 
-/** Turns a packet that also puts a new configuration into force into the plain commit or inform. */
+/** Converts COMMITANDACTIVATE to a plain COMMIT, and INFORMANDACTIVATE to a plain INFORM. */
 function withoutLeader(packet: Packet): Packet {
   const { type, data } = packet;
   if (type === PacketType.commitAndActivate) return { ...packet, type: PacketType.commit, data: null };
@@ -58,8 +59,9 @@ class Lane {
 const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, type]) => [type, name]));
 
 /**
- * Checks one connection to a quorum port from the greeting to its end. Judges each packet when it is sent, by
- * what its sender had received until then. Raises the five flags that the specification forbids.
+ * Checks one connection to a quorum port from the greeting to its end. Judges each packet when it is sent, by what its
+ * sender had received until then. Reports violations of I10 under the specification's five flags, such as
+ * `messageIllegal`.
  */
 export class LinkWatch {
   private readonly learner: number;
@@ -73,7 +75,7 @@ export class LinkWatch {
   private isObserver = false;
   private epoch = 0;
   private learnerLast = 0 as Zxid;
-  /** The newest proposal on the link, and the proposals without a commit. */
+  /** Zxid of the newest proposal on the link. `uncommitted` lists the proposals that have no commit yet. */
   private proposed = 0 as Zxid;
   private readonly uncommitted: Zxid[] = [];
   /** Last zxid that the learner must have on disk when it acknowledges NEWLEADER. */
@@ -81,6 +83,8 @@ export class LinkWatch {
   /** Proposals that arrived and are not acknowledged yet. */
   private readonly unacknowledged: Zxid[] = [];
   private newLeaderAcks = 0;
+  /** Text of the configuration that came with NEWLEADER. */
+  private configuration: Uint8Array | null = null;
   private readonly open = { pings: 0, revalidations: 0, requests: 0 };
 
   constructor(learner: number, leader: number, judge: Judge, around: Surroundings) {
@@ -113,7 +117,7 @@ export class LinkWatch {
 
   private reachedLeader({ type, zxid }: Packet): void {
     if (type === PacketType.ack && zxid === this.newEpoch) {
-      this.around.newLeaderAcked(this.learner, this.leader, this.epoch);
+      this.around.newLeaderAcked(this.learner, this.leader, this.epoch, this.configuration);
     }
   }
 
@@ -250,6 +254,7 @@ export class LinkWatch {
       this.flag('stateInconsistent', packet, `epoch ${this.epoch}, ${this.uncommitted.length} uncommitted`);
     }
     this.history = this.proposed;
+    this.configuration = packet.data;
   }
 
   private proposal(packet: Packet, isActive: boolean): void {

@@ -1,7 +1,7 @@
 import type { QuorumView } from '@vivarium/engine';
 import type { Judge } from '../judge.ts';
 
-/** Known state of a member's role. */
+/** A member's role and epochs, as the checks last saw them. */
 export interface Part {
   readonly isServing: boolean;
   readonly isLeading: boolean;
@@ -21,7 +21,7 @@ export function checkTypes(sid: number, view: QuorumView, before: Part | undefin
     serving && epoch !== acceptedEpoch && `it serves in epoch ${epoch} and has accepted ${acceptedEpoch}`,
     serving && (state === 'looking' || phase !== 'broadcast') && `it serves while ${state}, in ${phase}`,
     !serving && phase === 'broadcast' && 'it broadcasts and does not serve',
-    state === 'looking' && leader !== null && `it looks for a leader and has ${leader}`,
+    state === 'looking' && leader !== null && `it is electing but has the leader ${leader}`,
     serving && leader === null && 'it serves without a leader',
     isLeading !== (leader === sid) && `it is ${state} under ${leader}`,
     leading !== null && !isLeading && `it is ${state} and has learners`,
