@@ -1,22 +1,28 @@
-import { type Reason, readFault, readReason, type StandingFault } from '@vivarium/timeline';
+import { type Reason, readDiskFault, readFault, type StandingFault } from '@vivarium/timeline';
+import { type ReportedFault, readFaultData } from './fault-data.ts';
 
-const LINE = /^Fault: (.+)$/;
-const DISK_FULL = /^Fault: the disk is full: (.+)$/m;
+const DATA = /^Fault data: (.+)$/gm;
+const SENTENCE = /^Fault: (.+)$/gm;
 
 /**
  * Returns the configuration problems that Vivarium's members list at the end of their answer to `srvr`.
- * Apache's members have no such lines. Unknown sentences are skipped.
+ * Apache's members have no such lines. Unknown and malformed faults are skipped.
  */
 export function parseFaults(text: string): StandingFault[] {
-  return text.split(/\r?\n/).flatMap((line) => {
-    const sentence = LINE.exec(line)?.[1];
-    const fault = sentence === undefined ? null : readFault(sentence);
-    return fault === null ? [] : [fault];
-  });
+  return reportedFaults(text).filter((fault) => fault.kind !== 'diskFull');
 }
 
 /** Returns why a full disk keeps one of Vivarium's members from serving; null for every other answer. */
 export function parseFullDisk(text: string): Reason | null {
-  const sentence = DISK_FULL.exec(text)?.[1];
-  return sentence === undefined ? null : readReason(sentence);
+  return reportedFaults(text).find((fault) => fault.kind === 'diskFull')?.reason ?? null;
+}
+
+function reportedFaults(text: string): ReportedFault[] {
+  const data = [...text.matchAll(DATA)];
+  if (data.length > 0) return data.flatMap(([, json = '']) => readFaultData(json) ?? []);
+  // Servers of earlier releases send only sentences.
+  return [...text.matchAll(SENTENCE)].flatMap<ReportedFault>(([, sentence = '']) => {
+    const reason = readDiskFault(sentence);
+    return reason === null ? (readFault(sentence) ?? []) : { kind: 'diskFull', reason };
+  });
 }

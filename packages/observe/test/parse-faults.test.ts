@@ -3,6 +3,7 @@ import { because, type Reason, type StandingFault } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseFaults } from '../src/index.ts';
+import { parseFullDisk } from '../src/parse-faults.ts';
 
 const sid = fc.integer({ min: 1, max: 1_000_000 });
 const host = fc.stringMatching(/^[a-z][a-z0-9-]{0,20}$/);
@@ -31,7 +32,7 @@ const fault: fc.Arbitrary<StandingFault> = fc.oneof(
 );
 
 describe('configuration faults that a Vivarium member reports', () => {
-  it('are parsed back into the same faults', () => {
+  it('are parsed from the sentences if the member sends no data', () => {
     fc.assert(
       fc.property(fc.array(fault, { maxLength: 5 }), (faults) => {
         const text = ['Mode: leader', ...faults.map((each) => `Fault: ${faultSentence(each)}`), ''].join(
@@ -46,4 +47,52 @@ describe('configuration faults that a Vivarium member reports', () => {
     expect(parseFaults('Mode: leader\nNode count: 5\n')).toEqual([]);
     expect(parseFaults('Fault: the moon is full\nFault: \n')).toEqual([]);
   });
+});
+
+describe('`Fault data:` lines of srvr', () => {
+  const lineOf = (data: unknown) => `Fault data: ${JSON.stringify(data)}\r\n`;
+
+  it('are read instead of the sentences', () => {
+    const sentence = `Fault: ${faultSentence({ kind: 'evenVoters', voters: 200 })}\n`;
+    fc.assert(
+      fc.property(fc.array(fault, { minLength: 1, maxLength: 5 }), (faults) => {
+        expect(parseFaults(faults.map(lineOf).join('') + sentence)).toEqual(faults);
+      }),
+    );
+  });
+
+  it('report a full disk apart from configuration problems', () => {
+    const reason = { code: 'storageFailed', action: 'writeLog', path: 'log.1', errno: 'ENOSPC', error: '' };
+    const text = lineOf({ kind: 'diskFull', cause: 'any wording', reason });
+    expect([parseFullDisk(text), parseFaults(text)]).toEqual([reason, []]);
+  });
+
+  it('are skipped if malformed, too long or of an unknown kind', () => {
+    const bad = [
+      null,
+      7,
+      [],
+      { kind: 'constructor' },
+      { kind: 'evenVoters', voters: '4' },
+      { kind: 'sidTwice', sid: 1 },
+      { kind: 'sidTwice', sid: 1, address: 'x'.repeat(20_000) },
+    ];
+    const good = { kind: 'evenVoters', voters: 4 };
+    expect(parseFaults(`Fault data: {\n${[...bad, good].map(lineOf).join('')}`)).toEqual([good]);
+  });
+
+  it('lose unknown fields and control characters', () => {
+    const text = lineOf({ kind: 'sidTwice', sid: 1, address: 'a\nb', more: true });
+    expect(parseFaults(text)).toEqual([{ kind: 'sidTwice', sid: 1, address: 'a\ufffdb' }]);
+  });
+
+  it.each([null, { code: 'later' }, { code: 'loginRefused', user: {} }])(
+    'quote the cause if the reason is %j',
+    (reason) => {
+      const refused = { kind: 'memberRefused', at: 'zk-2', cause: 'why' };
+      expect(parseFaults(lineOf({ ...refused, reason }))).toEqual([
+        { ...refused, reason: { code: 'quoted', text: 'why' } },
+      ]);
+    },
+  );
 });

@@ -55,7 +55,7 @@ export {
   englishReason,
   textOf,
 } from './reason/english-reasons.ts';
-export { type ReleasedEvent, readFault, readReason } from './reason/read-released.ts';
+export { type ReleasedEvent, readDiskFault, readFault, readReason } from './reason/read-released.ts';
 export type { Reason, ReasonCode, ReasonOf, ReasonTexts, StorageAction } from './reason/reason.ts';
 export { faultKey, type StandingFault } from './standing-fault.ts';
 export {

@@ -1,24 +1,19 @@
-import { faultSentence, type MemberView, membershipText, type QuorumView } from '@vivarium/engine';
+import { type MemberView, membershipText } from '@vivarium/engine';
 import { hex64 } from '@vivarium/jute';
 import type { EnsembleConfig } from '../config/ensemble-settings.ts';
-import { printable } from '../server/logger.ts';
 import type { MemberPort } from '../server/member-port.ts';
 import { FULL_VERSION } from '../version.ts';
 import { connectionLine } from './connection-line.ts';
 import type { Asker, WordContext } from './context.ts';
 import { dump } from './dump.ts';
 import { environment } from './environment.ts';
+import { diskLine, faultLines } from './fault-lines.ts';
 import { javaDouble } from './java-text.ts';
 import { monitorValues } from './monitor-values.ts';
 
 /** Longer answers are truncated, so that a command cannot exhaust the server's memory. */
 const ANSWER_MAX_CHARS = 1024 * 1024;
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
-
-/**
- * Prefix of the line for each standing fault in `srvr`. Apache has no such line; tools skip unknown lines.
- */
-const FAULT_LINE = 'Fault: ';
 
 type Word = (member: MemberPort, context: WordContext, asker: Asker) => string;
 
@@ -46,7 +41,7 @@ const WORDS: Readonly<Record<string, Word>> = {
     `${[...member.watchesBySession()].map(([id, paths]) => block(hex64(id), paths)).join('')}\n`,
   wchp: (member) =>
     `${[...member.watchesByPath()].map(([path, ids]) => block(path, ids.map(hex64))).join('')}\n`,
-  // Members that compute digests keep a history of them; this one computes none.
+  // The digest history is always empty, because this server computes no tree digests.
   hash: () => '',
   isro: (member) => (member.view().mode === 'read-only' ? 'ro' : 'rw'),
   srst: (member) => {
@@ -59,10 +54,10 @@ const WORDS: Readonly<Record<string, Word>> = {
   },
 };
 
-/** Answers of a member that does not serve, where they differ from the usual sentence. */
+/** Answers while the member is not serving, for commands that differ from `NOT_SERVING` plus a line break. */
 const NOT_SERVING_ANSWERS: Readonly<Record<string, string>> = { isro: 'null', hash: NOT_SERVING };
 
-/** Apache's default: client requests without pings, and similar. */
+/** Apache's default trace mask. It includes client requests, but not pings. */
 const DEFAULT_TRACE_MASK = 0b100110010n;
 
 /**
@@ -93,10 +88,10 @@ export class FourLetterWords {
     if (word === 'gtmk') return String(this.traceMask);
     if (word === 'stmk') return this.setTraceMask(asker.chunk);
     const { member } = context;
-    // `srvr`, which zkServer.sh uses, reports faults whether or not the member serves. If the disk is full,
-    // so does `mntr` for monitoring. All other answers are Apache's.
-    const full = word === 'srvr' || word === 'mntr' ? diskLine(context.diskFull()) : '';
-    const faults = `${full}${word === 'srvr' ? faultLines(context.quorum()) : ''}`;
+    // `srvr`, which zkServer.sh uses, reports faults whether or not the member serves. `mntr` reports only a full disk,
+    // for monitoring. All other answers match Apache's.
+    const full = word === 'mntr' ? diskLine(context.diskFull()) : '';
+    const faults = word === 'srvr' ? faultLines(context.diskFull(), context.quorum()?.faults ?? []) : full;
     if (member === null || !member.view().serving)
       return `${NOT_SERVING_ANSWERS[word] ?? `${NOT_SERVING}\n`}${faults}`;
     return `${WORDS[word]?.(member, context, asker) ?? ''}${faults}`;
@@ -108,15 +103,6 @@ export class FourLetterWords {
     this.traceMask = new DataView(chunk.buffer, chunk.byteOffset).getBigInt64(4);
     return String(this.traceMask);
   }
-}
-
-function diskLine(cause: string | null): string {
-  return cause === null ? '' : `${FAULT_LINE}the disk is full: ${cause}\n`;
-}
-
-/** One line each, whatever another member has written into its certificate, for example. */
-function faultLines(quorum: QuorumView | null): string {
-  return (quorum?.faults ?? []).map((fault) => `${FAULT_LINE}${printable(faultSentence(fault))}\n`).join('');
 }
 
 function versionLine(): string {
@@ -177,7 +163,7 @@ function configurationLines(context: WordContext): string {
   ].join('\n');
 }
 
-/** The membership comes last, without a final line break. */
+/** Returns the ensemble's lines of the `conf` answer. The membership comes last, without a final line break. */
 function ensembleLines(
   { sid, membership, times }: EnsembleConfig,
   configuration: string | undefined,

@@ -1,23 +1,23 @@
-import type { QuorumView } from '@vivarium/engine';
+import type { QuorumView, Reason } from '@vivarium/engine';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import type { Metric } from '../metrics/metric.ts';
 import type { MemberPort } from '../server/member-port.ts';
 
-/** Data for the answers. */
+/** Server state needed to answer four-letter commands. */
 export interface WordContext {
   /** Null until the member serves. */
   readonly member: MemberPort | null;
   /** Null for a standalone server. */
   readonly quorum: () => QuorumView | null;
   readonly config: ZooConfig;
-  /** The actual plain client port, or -1; likewise for the TLS port. */
+  /** The bound plaintext client port, or -1 if there is none; likewise `secureClientPort` for TLS. */
   readonly clientPort: number;
   readonly secureClientPort: number;
-  /** Size of the files in both directories. */
+  /** Returns the total size of the snapshot files (`data`) and of the log files (`log`). */
   readonly directorySizes: () => { readonly data: number; readonly log: number };
   readonly metrics: () => readonly Metric[];
   /** Why the member stopped serving because of a full disk; null otherwise. */
-  readonly diskFull: () => string | null;
+  readonly diskFull: () => Reason | null;
   readonly now: () => { readonly monotonicMs: number; readonly wallMs: number };
 }
 
@@ -25,6 +25,6 @@ export interface WordContext {
 export interface Asker {
   readonly address: string;
   readonly port: number;
-  /** The bytes that it sent, starting with the command. */
+  /** The bytes received on the connection, starting with the four-letter command. */
   readonly chunk: Uint8Array;
 }

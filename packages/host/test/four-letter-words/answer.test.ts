@@ -384,6 +384,15 @@ describe('four-letter commands of an ensemble member', () => {
     );
   });
 
+  it('report a fault as one line of JSON that a grep for "Mode" does not find', () => {
+    const reason = { code: 'loginRefused', user: 'x\n\u2028\\Mode: leader' } as const;
+    const faults = [{ kind: 'memberRefused', at: '10.0.0.7', ...because(reason) }] as const;
+    const json = /^Fault data: (.+)$/m.exec(answer('srvr', 1, { quorum: { faults } }))?.[1] ?? '';
+    expect(JSON.parse(json)).toEqual(faults[0]);
+    expect(json).not.toContain('Mode');
+    expect(answer('srvr', 1, { quorum: { faults: [] } })).not.toContain('Fault');
+  });
+
   it('report that a member does not serve during an election', () => {
     const looking = {
       view: { serving: false },

@@ -41,6 +41,7 @@ describe('a standalone server whose disk is full', () => {
     const fault = /^Fault: the disk is full: cannot write the transaction log .*log\.1: no space is left/m;
     expect(await ask(port, 'mntr')).toMatch(fault);
     expect(await ask(port, 'srvr')).toMatch(fault);
+    expect(await ask(port, 'srvr')).toMatch(/^Fault data: {"kind":"diskFull",.*"errno":"ENOSPC"/m);
     expect(await ask(port, 'ruok')).toBe('imok');
     expect(server.view().serving).toBe(false);
     const refused = await RawClient.dial(port);

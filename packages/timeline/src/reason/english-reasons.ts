@@ -36,8 +36,8 @@ const EXPECTED: Readonly<Record<ExpectedPacket, string>> = {
 };
 
 /**
- * English texts. Released versions read them in `Fault:` lines, recordings and stream messages. If you change one, its
- * old wording must stay in `read-released.ts`.
+ * English text of each reason code. Earlier Vivarium releases parse these texts in the `Fault:` lines of `srvr`,
+ * recordings and stream messages. If you change one, its old wording must stay in `read-released.ts`.
  */
 const ENGLISH: ReasonTexts = {
   quoted: ({ text }) => text,
@@ -122,6 +122,7 @@ const ENGLISH: ReasonTexts = {
 
   epochUsedUp: () => 'the counter of this epoch is used up',
   noQuorumSupport: () => 'no quorum supports us',
+  membersChanged: () => 'the members of the ensemble have changed',
   leaderGone: ({ leader }) => `the leader ${leader} is gone`,
   handedOver: ({ leader }) => `leadership was handed over to ${leader}`,
   leaderUnknown: ({ leader }) => `the leader ${leader} is not in our configuration`,
@@ -212,7 +213,7 @@ const ENGLISH: ReasonTexts = {
   sessionRefused: ({ session }) => `session ${session} is expired, unknown or not the client's`,
 };
 
-/** Returns the English text of a reason: the `cause` beside it. */
+/** Returns the English text of a reason, which events carry in their `cause` field. */
 export function englishReason(reason: Reason): string {
   return textOf(ENGLISH, reason);
 }
@@ -223,13 +224,13 @@ export function textOf(texts: ReasonTexts, reason: Reason): string {
   return text(reason);
 }
 
-/** A reason together with its English text, which released versions read. */
+/** A structured reason together with its English text (`cause`), which earlier Vivarium releases read. */
 export interface Caused {
   readonly cause: string;
   readonly reason: Reason;
 }
 
-/** Puts the English text beside a reason, to be spread into an event. */
+/** Returns a reason together with its English text, as `{ cause, reason }` to be spread into an event. */
 export function because(reason: Reason): Caused {
   return { cause: englishReason(reason), reason };
 }

@@ -3,9 +3,9 @@ import type { StandingFault } from '../standing-fault.ts';
 import type { Reason, StorageAction } from './reason.ts';
 
 /**
- * Texts without a reason beside them: in recordings of elections by the first release, and in the `Fault:` lines of
- * `srvr`. No other file parses texts. `{name}` stands for a word, `{name*}` for words, `{name#}` for a number, `{name>}`
- * for a reason.
+ * Patterns that map English texts back to reason codes, for input that has only the text: elections recorded by the
+ * first release, and the `Fault:` lines of servers that send no `Fault data:`. No other file parses such texts.
+ * `{name}` matches a word, `{name*}` several words, `{name#}` a number, `{name>}` a nested reason.
  */
 const TEXTS: readonly (readonly [text: string, code: Reason['code']])[] = [
   ['started', 'started'],
@@ -19,6 +19,7 @@ const TEXTS: readonly (readonly [text: string, code: Reason['code']])[] = [
   ['the disk failed', 'diskFailed'],
   ['the counter of this epoch is used up', 'epochUsedUp'],
   ['no quorum supports us', 'noQuorumSupport'],
+  ['the members of the ensemble have changed', 'membersChanged'],
   ['the leader {leader#} is gone', 'leaderGone'],
   ['the leader {leader#} is not in our configuration', 'leaderUnknown'],
   ["the leader's link closed: {why>}", 'leaderLinkClosed'],
@@ -73,6 +74,7 @@ const FULL_DISK = {
   ]),
 };
 
+const DISK_FAULT = /^the disk is full: (.+)$/;
 const EVEN = /^an even number of voters \((\d{1,9})\) survives no more failures than \d{1,9} would$/;
 const TWICE =
   /^two servers say that they are server (\d{1,15})(?:, one of them at (.+?))?: each needs a number of its own in its myid file$/;
@@ -82,12 +84,18 @@ const THEIRS_MISSING = /^has no line server\.(\d{1,15}), and this one has (.+)$/
 const OURS_MISSING = /^has the line server\.(\d{1,15})=(.+), and this one has none$/;
 const BOTH = /^has the line server\.(\d{1,15})=(.+), and this one (.+)$/;
 
-/** Returns the reason that a text of a released version gives, or the text itself, quoted, where it is not known. */
+/** Parses an English `cause` written by an earlier release into a reason. An unknown text gets the code `quoted`. */
 export function readReason(text: string): Reason {
   return readFullDisk(text) ?? readKnown(text) ?? { code: 'quoted', text };
 }
 
-/** Returns the fault in the set-up that a `Fault:` line describes; null for an unknown one. */
+/** Parses the `Fault:` line about a full disk into its reason; null for any other text. */
+export function readDiskFault(text: string): Reason | null {
+  const cause = DISK_FAULT.exec(text)?.[1];
+  return cause === undefined ? null : readReason(cause);
+}
+
+/** Parses a `Fault:` line of `srvr` into the configuration problem that it describes; null if the text is unknown. */
 export function readFault(text: string): StandingFault | null {
   const even = EVEN.exec(text);
   if (even !== null) return { kind: 'evenVoters', voters: Number(even[1]) };
@@ -109,7 +117,7 @@ export function readFault(text: string): StandingFault | null {
   return { kind, by, sid: Number(both[1]), theirs: both[2] ?? '', ours: both[3] ?? '' };
 }
 
-/** An event as the first release wrote it: without a reason beside its cause. */
+/** An event in the format of Vivarium's first release: with the English `cause`, but no structured `reason`. */
 export type ReleasedEvent = Released<TimelineEvent>;
 type Released<E> = E extends { readonly reason: unknown }
   ? Omit<E, 'reason'>
@@ -117,7 +125,7 @@ type Released<E> = E extends { readonly reason: unknown }
     ? Omit<E, 'state'> & { readonly state: { readonly name: MeansState['name']; readonly cause?: string } }
     : never;
 
-/** Adds the reason to an event of the first release, which programs may still pass. */
+/** Adds the missing `reason` to an event in the format of the first release, which callers may still pass. */
 export function withReason(event: TimelineEvent | ReleasedEvent): TimelineEvent {
   switch (event.type) {
     case 'meansChanged': {

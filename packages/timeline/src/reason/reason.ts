@@ -1,6 +1,6 @@
 /**
- * Why something happened or does not work: a code with its facts. Texts are made where they are shown, from
- * one `ReasonTexts` per language. Zxids and session ids are "0x…" text; `at` is host:port.
+ * Structured reason for an event or a failure: a code with its parameters. It is turned into text only for display,
+ * with one `ReasonTexts` table per language. Zxids and session ids are "0x…" text; `at` is host:port.
  */
 export type Reason =
   | AnswerReason
@@ -12,19 +12,19 @@ export type Reason =
   | LinkReason
   | AdmissionReason
   | ClientReason
-  /** Text of an operating system, or of a server that sends no known reason. */
+  /** A message passed on verbatim: from the operating system, or from a server whose text matches no known code. */
   | { readonly code: 'quoted'; readonly text: string };
 
 export type ReasonCode = Reason['code'];
 
-/** A reason with this code. Several codes may share one type of facts. */
+/** Narrows `Reason` to the code `C`, also where several codes share one member of the union. */
 export type ReasonOf<C extends ReasonCode, R extends Reason = Reason> = R extends { readonly code: infer K }
   ? C extends K
     ? R & { readonly code: C }
     : never
   : never;
 
-/** The texts of one language. A missing one is a compile error. */
+/** Formatters for all reason codes in one language. A missing code is a compile error. */
 export type ReasonTexts = { readonly [C in ReasonCode]: (facts: ReasonOf<C>) => string };
 
 /** Why a member gives no status, or does not answer a four-letter command. */
@@ -98,10 +98,10 @@ type SourceReason =
   | { readonly code: 'nextCopy'; readonly minutes: number }
   | { readonly code: 'copyCutOff'; readonly at: string; readonly minutes: number }
   | { readonly code: 'historyUnwritable'; readonly directory: string; readonly error: string }
-  /** The history on disk was damaged. It was set aside and a new one started. */
+  /** The transaction history on disk was damaged. It was moved aside, and a new history was started. */
   | { readonly code: 'historySetAside'; readonly error: string };
 
-/** Why a member serves in another way or not at all, and how its mode became known. */
+/** Why a member changed its mode or stopped serving, or how its mode was observed. */
 type ModeReason =
   | {
       readonly code:
@@ -146,9 +146,9 @@ type StorageReason =
       readonly error: string;
     };
 
-/** Why a member ended its part in the ensemble and elects anew. */
+/** Why a member stopped leading, following or observing and started a new election. */
 type QuorumReason =
-  | { readonly code: 'epochUsedUp' | 'noQuorumSupport' }
+  | { readonly code: 'epochUsedUp' | 'noQuorumSupport' | 'membersChanged' }
   | { readonly code: 'leaderGone' | 'leaderUnknown' | 'handedOver'; readonly leader: number }
   | { readonly code: 'leaderLinkClosed' | 'leaderUnreachable'; readonly why: Reason }
   | { readonly code: 'leaderSilent'; readonly limit: 'initLimit' | 'syncLimit'; readonly ticks: number }
@@ -185,7 +185,7 @@ export type ExpectedPacket =
   | 'LEADERINFO'
   | 'ACKEPOCH'
   | 'DIFF, TRUNC or SNAP'
-  /** A whole tree, because the log could not be cut. */
+  /** A SNAP, which the learner needs because it could not truncate its log. */
   | 'neededSnap'
   | 'greeting'
   | 'newLeaderAck';
@@ -247,7 +247,7 @@ type AdmissionReason =
       readonly code: 'certificateOfOther';
       readonly names: string;
       readonly host: string;
-      /** The setting that switches the check off. */
+      /** Name of the setting that turns host name verification off. */
       readonly setting: string;
     }
   | { readonly code: 'loginRefused'; readonly user: string };

@@ -4,7 +4,7 @@ type Samples = {
   readonly [C in ReasonCode]: readonly (readonly [facts: Omit<ReasonOf<C>, 'code'>, text: string])[];
 };
 
-/** For each reason, facts and their English sentence, which released versions read. */
+/** Sample parameters for each reason code, with the exact English text that earlier Vivarium releases read. */
 export const RELEASED_TEXTS: Samples = {
   quoted: [[{ text: 'read ECONNRESET' }, 'read ECONNRESET']],
 
@@ -129,6 +129,7 @@ export const RELEASED_TEXTS: Samples = {
     [{ action: 'cutLog', path: '/data', errno: '', error: 'no log' }, 'cannot cut the log in /data: no log'],
   ],
 
+  membersChanged: [[{}, 'the members of the ensemble have changed']],
   epochUsedUp: [[{}, 'the counter of this epoch is used up']],
   noQuorumSupport: [[{}, 'no quorum supports us']],
   leaderGone: [[{ leader: 2 }, 'the leader 2 is gone']],

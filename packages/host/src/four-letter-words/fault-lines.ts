@@ -1,0 +1,30 @@
+import { because, englishReason, faultSentence, type QuorumView, type Reason } from '@vivarium/engine';
+import { printable } from '../server/logger.ts';
+
+/**
+ * Formats the end of `srvr`: each fault as JSON for the dashboard, then as a sentence for people and for earlier
+ * dashboards. Empty without faults. Apache has no such lines; tools skip unknown ones.
+ */
+export function faultLines(diskFull: Reason | null, faults: QuorumView['faults']): string {
+  return [
+    diskFull === null ? '' : dataLine({ kind: 'diskFull', ...because(diskFull) }),
+    ...faults.map(dataLine),
+    diskLine(diskFull),
+    ...faults.map((fault) => sentenceLine(faultSentence(fault))),
+  ].join('');
+}
+
+/** Formats the sentence about a full disk; empty if the disk is not full. */
+export function diskLine(diskFull: Reason | null): string {
+  return diskFull === null ? '' : sentenceLine(`the disk is full: ${englishReason(diskFull)}`);
+}
+
+/** Escapes control characters, because a fault may quote a peer's certificate. */
+function sentenceLine(sentence: string): string {
+  return `Fault: ${printable(sentence)}\n`;
+}
+
+/** Hides "Mode" behind a JSON escape, because `zkServer.sh status` treats any line with that word as the mode. */
+function dataLine(fault: object): string {
+  return `Fault data: ${printable(JSON.stringify(fault)).replaceAll('Mode', '\\u004dode')}\n`;
+}

@@ -1,0 +1,108 @@
+import {
+  because,
+  type Reason,
+  type ReasonCode,
+  type ReasonOf,
+  type StandingFault,
+  type StorageAction,
+} from '@vivarium/timeline';
+
+/** A fault that a Vivarium member reports in its answer to `srvr`. */
+export type ReportedFault = StandingFault | { readonly kind: 'diskFull'; readonly reason: Reason };
+
+type Check = (value: unknown) => boolean;
+
+/** Longer lines are skipped, because faults are kept in memory and sent to every page. */
+const JSON_MAX_CHARS = 16_384;
+const ACTIONS: Readonly<Record<StorageAction, true>> = {
+  makeDirectory: true,
+  readDirectory: true,
+  writeDirectory: true,
+  prepareDirectory: true,
+  lock: true,
+  read: true,
+  writeSnapshot: true,
+  writeLog: true,
+  closeLog: true,
+  createLog: true,
+  storeEpoch: true,
+  cutLog: true,
+  readLog: true,
+};
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isTextOrNull: Check = (value) => value === null || isText(value);
+const isInteger: Check = Number.isSafeInteger;
+
+const FAULTS = {
+  evenVoters: { voters: isInteger },
+  sidTwice: { sid: isInteger, address: isTextOrNull },
+  listsDiffer: { by: isInteger, sid: isInteger, theirs: isTextOrNull, ours: isTextOrNull },
+  memberRefused: { at: isText, cause: isText },
+  diskFull: { cause: isText },
+} satisfies Record<ReportedFault['kind'], Record<string, Check>>;
+
+/** The reasons that a refused connection or a full disk can have. */
+const REASONS = {
+  quoted: { text: isText },
+  closedByOther: {},
+  dialTimeout: { withinMs: isInteger },
+  tlsMissing: {},
+  tlsClosed: {},
+  tlsFailed: { error: isText },
+  certificateMissing: {},
+  certificateExpired: {},
+  certificateNotYetValid: {},
+  certificateRejected: { error: isText },
+  certificateUntrusted: { trustStore: isText, error: isText },
+  certificateOfOther: { names: isText, host: isText, setting: isText },
+  loginMissing: {},
+  loginRefused: { user: isText },
+  loginFailed: { error: isText },
+  storageFailed: {
+    action: (value) => isText(value) && Object.hasOwn(ACTIONS, value),
+    path: isText,
+    errno: (value) => isText(value) && /^[A-Z0-9_]*$/.test(value),
+    error: isText,
+  },
+} satisfies { readonly [C in ReasonCode]?: Record<Exclude<keyof ReasonOf<C>, 'code'>, Check> };
+
+/**
+ * Validates the JSON of a `Fault data:` line; null if it is malformed or of an unknown kind. A later release may add
+ * fields, which are dropped, and reason codes, for which the English `cause` is quoted.
+ */
+export function readFaultData(json: string): ReportedFault | null {
+  const sent = json.length > JSON_MAX_CHARS ? null : parseJson(json);
+  const fault = knownFields(sent, 'kind', FAULTS);
+  if (fault === null || !isText(fault.cause)) return fault as ReportedFault | null;
+  const reason = knownFields((sent as { reason?: unknown }).reason, 'code', REASONS) as Reason | null;
+  return { ...fault, ...because(reason ?? { code: 'quoted', text: fault.cause }) } as ReportedFault;
+}
+
+function parseJson(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return null;
+  }
+}
+
+/** Copies the fields of the shape that `value[tag]` names; null if there is no such shape or a field is invalid. */
+function knownFields(
+  value: unknown,
+  tag: string,
+  shapes: Readonly<Record<string, Readonly<Record<string, Check>>>>,
+): Record<string, unknown> | null {
+  if (typeof value !== 'object' || value === null) return null;
+  const sent = value as Record<string, unknown>;
+  const name = sent[tag];
+  if (!isText(name) || !Object.hasOwn(shapes, name)) return null;
+  const known: Record<string, unknown> = { [tag]: name };
+  for (const [field, isValid] of Object.entries(shapes[name] ?? {})) {
+    const fact = sent[field];
+    if (!isValid(fact)) return null;
+    // Control and format characters could break lines or reorder the text around a quoted name.
+    known[field] = isText(fact) ? fact.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd') : fact;
+  }
+  return known;
+}
