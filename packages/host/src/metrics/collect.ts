@@ -3,7 +3,7 @@ import type { LatencySummary, MemberView } from '@vivarium/engine';
 import type { ConnectionCounters } from '../net/client-port.ts';
 import type { GaugeOrCounter, Metric, SummaryMetric } from './metric.ts';
 
-/** Counters of the host. */
+/** Connection, disk and timing statistics that are measured outside the engine. */
 export interface HostCounts {
   readonly connections: ConnectionCounters;
   readonly bytesReceived: number;
@@ -59,7 +59,7 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     counter('tls_handshake_exceeded', connections.handshakesExceeded),
     counter('digest_mismatches_count', 0),
     counter('unrecoverable_error_count', 0),
-    // Not in Apache. `mntr` reports this as text, because it has no metrics while the member does not serve.
+    // Not in Apache. `mntr` reports a full disk in a text line instead, as it lists no metrics while not serving.
     { ...gauge('disk_full', host.isDiskFull ? 1 : 0), forMonitor: false },
     summary('readlatency', view.readLatency),
     summary('updatelatency', view.updateLatency),
@@ -70,7 +70,7 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
 }
 
 /** Returns metrics of the process with the names that Prometheus client libraries use. Not part of `mntr`. */
-export function processMetrics(loopDelay: { readonly mean: number; readonly max: number }): Metric[] {
+export function processMetrics(lagMs: Pick<LatencySummary, 'avg' | 'max'>): Metric[] {
   const cpu = process.cpuUsage();
   const seconds = (name: string, type: 'gauge' | 'counter', value: number): GaugeOrCounter => ({
     type,
@@ -84,8 +84,8 @@ export function processMetrics(loopDelay: { readonly mean: number; readonly max:
     seconds('process_start_time_seconds', 'gauge', performance.timeOrigin / 1000),
     seconds('process_open_fds', 'gauge', openFileDescriptors()),
     seconds('process_max_fds', 'gauge', maxFileDescriptors()),
-    seconds('nodejs_eventloop_lag_mean_seconds', 'gauge', nanosToSeconds(loopDelay.mean)),
-    seconds('nodejs_eventloop_lag_max_seconds', 'gauge', nanosToSeconds(loopDelay.max)),
+    seconds('nodejs_eventloop_lag_mean_seconds', 'gauge', lagMs.avg / 1000),
+    seconds('nodejs_eventloop_lag_max_seconds', 'gauge', lagMs.max / 1000),
   ];
 }
 
@@ -103,11 +103,6 @@ export function summary(name: string, value: LatencySummary): SummaryMetric {
 
 function once(ms: number): LatencySummary {
   return ms < 0 ? NOT_COUNTED : { min: ms, max: ms, avg: ms, count: 1, sum: ms };
-}
-
-/** Converts to seconds. The mean of an empty histogram is NaN. */
-function nanosToSeconds(nanos: number): number {
-  return Number.isFinite(nanos) ? nanos / 1e9 : 0;
 }
 
 /** Returns -1 if the system does not provide the number. */

@@ -28,13 +28,13 @@ export class EnsembleServer extends MemberServer {
     const { config, configuration, storage } = parts;
     if (storage.epochs === null) throw new Error('a member of an ensemble has epochs');
     const { sid, times, standaloneEnabled = true } = ensemble;
-    // Later than the one in `ensemble` if the member starts again within this process.
+    // Prefer the stored membership: after an in-process restart it may be newer than the one in `ensemble`.
     const { membership, proposed } = configuration?.known ?? {
       membership: ensemble.membership,
       proposed: null,
     };
     const { reconfigEnabled } = config.member;
-    // Largest data that Apache accepts: jute.maxbuffer plus the same again.
+    // As in Apache, packets between members may be up to twice `jute.maxbuffer`.
     const packetBytesMax = config.member.maxBufferBytes * 2;
     const peer = { sid, membership, proposed, reconfigEnabled, standaloneEnabled, times, packetBytesMax };
     const { recovered, epochs } = storage;
@@ -84,7 +84,7 @@ export class EnsembleServer extends MemberServer {
 
   protected opening(): string {
     const { sid, membership } = this.ensemble;
-    return `member ${sid} of ${membership.members.size} on port ${this.clientPorts}, looking for a leader`;
+    return `member ${sid} of ${membership.members.size} on port ${this.clientPorts}, electing a leader`;
   }
 
   protected override quorum(): QuorumView {
@@ -118,7 +118,7 @@ export class EnsembleServer extends MemberServer {
   private logChanges(): void {
     const { state, serving, epoch, leader, cause, faults } = this.quorum();
     for (const fault of faults) {
-      // These are already logged when the configuration is read, and when a connection fails.
+      // Skip faults logged elsewhere: `evenVoters` on reading the configuration, `memberRefused` on connecting.
       const isLogged = fault.kind === 'evenVoters' || fault.kind === 'memberRefused';
       if (!isLogged && !this.shownFaults.includes(fault)) this.parts.logger.warn(faultSentence(fault));
     }

@@ -1,40 +1,46 @@
 import { type DiskOrder, type MemberInput, Outbox } from '@vivarium/engine';
+import { LatencyMeter } from '../metrics/latency-meter.ts';
 import { now } from './clock.ts';
 import type { MemberPort } from './member-port.ts';
 
-/** Longest time between two ticks, ms. */
+/** Longest time between two ticks during an election, ms. An input that comes later than this is preceded by a tick. */
 const TICK_MS = 10;
+/** Tick interval while the member serves, ms. Longer, because each tick wakes the CPU and all deadlines are long. */
+const SERVING_TICK_MS = 50;
 /**
- * With replies for this many clients, send before the end of the turn; otherwise the first client would wait
- * too long.
+ * Flush replies once this many clients have some pending, instead of at the end of the event loop turn; otherwise the
+ * first client would wait too long.
  */
 const UNSENT_CLIENTS_MAX = 16;
 
-/** Consumers of the outbox after a step. */
+/** Handlers for the output that the member's state machine leaves in its outbox after each input. */
 export interface OutboxSinks {
   /** Sends replies and carries out the orders for client connections. */
   readonly clients: (outbox: Outbox) => void;
-  /** Carries out the orders for links and sends their bytes. */
+  /** Executes the requested operations on links to other members and sends the queued bytes. */
   readonly links: (outbox: Outbox) => void;
-  /** Starts the disk orders. Their results arrive later as inputs. */
+  /** Starts the requested disk operations. The member receives their results later, as inputs. */
   readonly disk: (orders: DiskOrder[]) => void;
   readonly events: (events: Outbox['events']) => void;
-  /** Called for each tick; disconnects clients that should be gone. */
+  /** Called on each tick, to drop client connections that have stayed half closed for too long. */
   readonly tick: (atMs: number) => void;
   /** Called once if the member throws. */
   readonly failed: (cause: Error) => void;
 }
 
 /**
- * Passes inputs to a member one at a time and carries out its orders after each step. If a step throws, the
- * member is stopped: its state is unknown, so it must not reply to anyone.
+ * Passes inputs to a member's state machine one at a time and executes the I/O that it requests ("orders") after each
+ * step. If a step throws, the member is stopped: its state is unknown, so it must not reply to anyone.
  */
 export class MemberDriver {
   readonly outbox = new Outbox();
+  /** How late the ticks are, because something else kept the thread busy. */
+  readonly lag = new LatencyMeter();
   private readonly member: MemberPort;
   private readonly sinks: OutboxSinks;
   private timer: NodeJS.Timeout | null = null;
   private lastTickMs = Number.NEGATIVE_INFINITY;
+  private isServing = false;
   private stepping = false;
   private sending = false;
   private ended = false;
@@ -46,22 +52,34 @@ export class MemberDriver {
 
   start(): void {
     this.tick();
-    this.timer = setInterval(() => this.tick(), TICK_MS);
+    this.tickAgain();
   }
 
   /** Ignores all further inputs. */
   stop(): void {
     this.ended = true;
-    if (this.timer !== null) clearInterval(this.timer);
+    if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
   }
 
   readonly step = (input: MemberInput): void => {
     if (this.ended) return;
-    // After a gap the member has to know the time before it handles the input.
+    // If the last tick is too old, tick first, so that the member knows the current time when it handles the input.
     if (input.at.monotonicMs - this.lastTickMs > TICK_MS) this.tick();
     this.run(input);
   };
+
+  private tickAgain(): void {
+    if (this.timer !== null) clearTimeout(this.timer);
+    if (this.ended) return;
+    const inMs = this.isServing ? SERVING_TICK_MS : TICK_MS;
+    const dueMs = now().monotonicMs + inMs;
+    this.timer = setTimeout(() => {
+      this.lag.add(Math.max(0, now().monotonicMs - dueMs));
+      this.tick();
+      this.tickAgain();
+    }, inMs);
+  }
 
   private tick(): void {
     if (this.ended) return;
@@ -92,10 +110,20 @@ export class MemberDriver {
     if (outbox.linkOrders.length > 0) sinks.links(outbox);
     if (outbox.replies.size >= UNSENT_CLIENTS_MAX) this.send();
     else if (outbox.replies.size > 0 || outbox.linkBytes.size > 0) this.sendSoon();
-    if (outbox.events.length > 0) sinks.events(outbox.events.splice(0));
+    if (outbox.events.length > 0) this.tell(outbox.events.splice(0));
   }
 
-  /** Combines everything that one turn sends to a client or member into a single write. */
+  private tell(events: Outbox['events']): void {
+    const mode = events.findLast((event) => event.type === 'modeChanged')?.mode;
+    const isServing = mode === undefined ? this.isServing : mode !== 'looking' && mode !== 'read-only';
+    if (isServing !== this.isServing) {
+      this.isServing = isServing;
+      if (this.timer !== null) this.tickAgain();
+    }
+    this.sinks.events(events);
+  }
+
+  /** Schedules `send` for the end of this event loop turn, to batch the output into one write per connection. */
   private sendSoon(): void {
     if (this.sending) return;
     this.sending = true;
@@ -105,7 +133,7 @@ export class MemberDriver {
     });
   }
 
-  /** Sends immediately what would otherwise leave at the end of this turn. */
+  /** Flushes pending output to clients and members now, instead of at the end of this event loop turn. */
   send(): void {
     const { outbox, sinks } = this;
     if (outbox.replies.size > 0) sinks.clients(outbox);

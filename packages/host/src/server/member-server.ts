@@ -1,4 +1,3 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type {
   ConnectionView,
   DiskOrder,
@@ -7,6 +6,7 @@ import type {
   MemberView,
   Outbox,
   QuorumView,
+  Reason,
   SessionView,
   WatchView,
 } from '@vivarium/engine';
@@ -37,18 +37,17 @@ import { ReasonedError } from './reasoned-error.ts';
 import type { ServerPorts } from './server-ports.ts';
 import { SnapshotRequests } from './snapshot-requests.ts';
 
-const LOOP_DELAY_RESOLUTION_MS = 20;
-/** Sender of commands that no client sent: the dashboard, or a program that embeds the server. */
+/** Placeholder connection for four-letter commands that the dashboard or an embedding program calls directly. */
 const NOBODY = { address: '', port: 0, chunk: new Uint8Array(0) };
 
 export interface ServerParts {
   readonly config: ZooConfig;
   /** Null for a standalone server. */
   readonly configuration: ConfigurationFiles | null;
-  /** How connections between members are prepared; null on a standalone server too. */
+  /** Setup steps (TLS, SASL) for connections between members; null if there are none or the server is standalone. */
   readonly memberSockets: SocketSteps | null;
   readonly logger: Logger;
-  /** For messages that clients can cause. */
+  /** Rate-limited logger for messages that any client can trigger. */
   readonly connectionLogger: Logger;
   readonly ports: ServerPorts;
   readonly storage: Storage;
@@ -58,8 +57,8 @@ export interface ServerParts {
 }
 
 /**
- * One member with its client connections and its disk. Subclasses add what else it needs. The ports may be
- * reused by a later member.
+ * Base class of standalone and ensemble servers: connects one member to its clients and its storage. The ports outlive
+ * it, so that a restarted member can reuse them.
  */
 export abstract class MemberServer {
   /**
@@ -78,13 +77,12 @@ export abstract class MemberServer {
   private readonly requests = new SnapshotRequests(() =>
     this.driver.step({ type: 'snapshotWanted', at: now() }),
   );
-  private readonly loopDelay = monitorEventLoopDelay({ resolution: LOOP_DELAY_RESOLUTION_MS });
   private snapshotSinceMs = 0;
   private stopPurging: () => void = () => {};
   private stopping: Promise<void> | null = null;
   private closing: Promise<void> | null = null;
   /** Why the member stopped serving; null unless its disk is full. */
-  private diskFull: string | null = null;
+  private diskFull: Reason | null = null;
   private resolveFailed: (cause: Error) => void = () => {};
 
   constructor(parts: ServerParts, member: MemberPort) {
@@ -135,12 +133,12 @@ export abstract class MemberServer {
     });
   }
 
-  /** Starts the clock and accepts clients. */
+  /** Starts the tick timer and autopurge, and begins to accept clients. */
   serve(): void {
     const { config, logger, ports } = this.parts;
-    this.loopDelay.enable();
     this.driver.start();
-    ports.renderMetrics = () => prometheusText([...this.metrics(), ...processMetrics(this.loopDelay)]);
+    ports.renderMetrics = () =>
+      prometheusText([...this.metrics(), ...processMetrics(this.driver.lag.summary())]);
     ports.adminContext = this.adminContext;
     ports.waiting.open((client) => this.clients.accept(client));
     this.stopPurging = startPurging(
@@ -151,10 +149,10 @@ export abstract class MemberServer {
     logger.info(`${this.opening()} ${this.recoveredText()}`);
   }
 
-  /** Passes a result of the disk to the member. */
+  /** Passes the result of a disk operation to the member. */
   readonly report = (done: DiskReport): void => {
     const { logger } = this.parts;
-    // If a tree from the leader cannot be stored, the member has no usable data.
+    // A snapshot that fails before the member serves came from the leader. Without it the member has no usable data.
     const isLost = done.type === 'snapshotFailed' && !this.member.view().serving;
     const report: DiskReport = isLost ? { ...done, type: 'diskFailed' } : done;
     if (report.type === 'snapshotStored') {
@@ -165,7 +163,7 @@ export abstract class MemberServer {
     if (report.type === 'snapshotStored') this.requests.stored(report.zxid);
     else if ('cause' in report) this.requests.end(new Error(report.cause));
     if (report.type !== 'diskFailed') return;
-    if (report.isFull) this.leave(report.cause);
+    if (report.isFull) this.leave(report.reason, report.cause);
     else this.fail(new ReasonedError(report.reason), report.cause);
   };
 
@@ -235,10 +233,7 @@ export abstract class MemberServer {
 
   handOver(_to: number | null): void {}
 
-  /**
-   * Makes everything durable that was ordered, and closes everything but the ports, which a later member may
-   * reuse.
-   */
+  /** Flushes all pending disk writes and closes everything but the ports, which a restarted member may reuse. */
   stop(): Promise<void> {
     this.stopping ??= this.end();
     return this.stopping;
@@ -248,13 +243,12 @@ export abstract class MemberServer {
     this.requests.end(new Error('the server stops'));
     this.stopPurging();
     this.clients.pauseAll();
-    // Still send replies for what is durable by now. Nothing later was confirmed to anyone.
+    // Flush the log first, then send the replies for the writes that became durable. No later write was acknowledged.
     await this.closeStorage();
     this.driver.send();
     await this.clients.closeAll();
     this.driver.stop();
     this.closeLinks();
-    this.loopDelay.disable();
   }
 
   private closeStorage(): Promise<void> {
@@ -263,9 +257,9 @@ export abstract class MemberServer {
   }
 
   /** Stops serving because the disk is full. */
-  private leave(cause: string): void {
+  private leave(reason: Reason, cause: string): void {
     if (this.diskFull !== null || this.stopping !== null) return;
-    this.diskFull = cause;
+    this.diskFull = reason;
     this.parts.logger.error(`${cause}; nobody is served until there is space`);
     this.closeLinks();
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));
