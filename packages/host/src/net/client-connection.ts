@@ -3,14 +3,14 @@ import type { ConnectionId } from '@vivarium/engine';
 import type { ByteWriter } from '@vivarium/jute';
 import type { AcceptedClient } from './client-port.ts';
 
-/** With more unsent bytes, stop reading from the connection until they are sent. */
+/** Backpressure: above this many unsent bytes, stop reading from the connection until they are sent. */
 const UNSENT_PAUSE_BYTES = 256 * 1024;
 /** With this many unsent bytes, the client has stopped reading and is disconnected. */
 const UNSENT_MAX_BYTES = 64 * 1024 * 1024;
 
-const NOTHING = new Uint8Array(0);
+export const NOTHING = new Uint8Array(0);
 
-/** The socket of one client, with pending orders and unsent bytes. */
+/** Wraps the socket of one client and handles backpressure and graceful closing. */
 export class ClientConnection {
   readonly id: ConnectionId;
   readonly socket: Socket;
@@ -21,7 +21,7 @@ export class ClientConnection {
   closing = false;
   /** When `closing` was set, monotonic ms. */
   closingSinceMs = 0;
-  /** The current chunk. `stmk` reads its argument from it. */
+  /** The received chunk that is being handled. The `stmk` command reads its argument from it. */
   chunk: Uint8Array = NOTHING;
   private pausedByMember = false;
   private pausedByOutput = false;
@@ -68,14 +68,14 @@ export class ClientConnection {
     return this.socket.writableLength > UNSENT_MAX_BYTES;
   }
 
-  /** Resumes reading once nothing is unsent. */
+  /** Call when the send buffer has drained: resumes reading if backpressure had paused it. */
   drained(): void {
     if (!this.pausedByOutput || this.awaitsDrain) return;
     this.pausedByOutput = false;
     this.resumeIfWanted();
   }
 
-  /** Stops reading and calls back, not within the current step, when everything sent so far has left. */
+  /** Pauses reading and calls `then` once all pending output is flushed, never within the current step. */
   whenDrained(then: () => void): void {
     this.pausedByOutput = true;
     this.awaitsDrain = true;

@@ -2,7 +2,7 @@ import { because, type ClientOrder, type ConnectionId, type Outbox, type Reason 
 import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
 import type { MemberStep } from '../server/member-port.ts';
-import { ClientConnection } from './client-connection.ts';
+import { ClientConnection, NOTHING } from './client-connection.ts';
 import type { AcceptedClient } from './client-port.ts';
 
 /** How long a client may keep its side open after we closed ours, ms. */
@@ -16,7 +16,8 @@ export interface ConnectionsOptions {
 }
 
 /**
- * All client connections of a server, on all ports. Turns socket events into inputs and carries out orders.
+ * All client connections of a server, on all ports. Passes socket events to the member's state machine and executes the
+ * socket operations ("orders") that it requests.
  */
 export class ClientConnections {
   readonly byId = new Map<ConnectionId, ClientConnection>();
@@ -52,7 +53,7 @@ export class ClientConnections {
     step({ type: 'clientConnected', at: now(), connection: id, origin });
   }
 
-  /** Sends the replies of a step, then carries out its orders. */
+  /** Sends the replies in the member's outbox, then executes its orders for client connections. */
   settle(outbox: Outbox): void {
     if (outbox.replies.size > 0) this.sendReplies(outbox);
     if (outbox.clientOrders.length === 0) return;
@@ -97,6 +98,8 @@ export class ClientConnections {
     const chunk = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     connection.chunk = chunk;
     this.options.step({ type: 'clientBytes', at: now(), connection: connection.id, bytes: chunk });
+    // The chunk is part of a pooled buffer, which an idle connection must not keep alive.
+    connection.chunk = NOTHING;
   }
 
   private sendReplies(outbox: Outbox): void {

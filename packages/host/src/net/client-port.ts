@@ -3,6 +3,7 @@ import type { TlsConfig } from '../config/zoo-config.ts';
 import type { Logger } from '../server/logger.ts';
 import type { AcceptLimits } from './accept-limits.ts';
 import { isLoopback, plainAddress } from './address.ts';
+import { withSharedReads } from './shared-reads.ts';
 import { TlsHandshakes } from './tls-handshakes.ts';
 
 /** A connection that passed the limits and, on the TLS port, the handshake. */
@@ -51,7 +52,8 @@ export async function openPlainPort(
   tls: TlsConfig | null = null,
 ): Promise<ClientPort> {
   const handshakes = tls === null ? null : await TlsHandshakes.open(options, tls);
-  const server = createServer({ noDelay: true }, (socket) => {
+  const server = createServer({ noDelay: true }, (accepted) => {
+    const socket = handshakes === null ? withSharedReads(accepted) : accepted;
     const origin = admit(socket, options);
     if (origin === null) return;
     const accept = () => {
