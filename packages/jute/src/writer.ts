@@ -8,7 +8,7 @@ const SHORT_TEXT_UNITS = 36;
 const LOOP_BYTES_MAX = 32;
 const scratch = new DataView(new ArrayBuffer(8));
 
-/** Returns the 64 bits of a number beyond +-2^53. 2^63 becomes 2^63-1, which reads as 2^63. */
+/** Converts an integer beyond +-2^53 to a 64-bit bigint. 2^63 is clamped to 2^63-1, which reads back as 2^63. */
 function wide(value: number): bigint {
   if (!Number.isInteger(value) || value < LEAST_64 || value > BEYOND_64) {
     throw new RangeError(`${value} is no 64-bit integer`);
@@ -46,7 +46,7 @@ export class ByteWriter {
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed <= this.bytes.length) return;
-    let capacity = this.bytes.length * 2;
+    let capacity = Math.max(1, this.bytes.length * 2);
     while (capacity < needed) capacity *= 2;
     const grown = new Uint8Array(capacity);
     grown.set(this.bytes.subarray(0, this.length));
@@ -92,7 +92,7 @@ export class ByteWriter {
     this.length += 8;
   }
 
-  /** Writes bytes after their i32 length; null is length -1. */
+  /** Writes a buffer with an i32 length prefix; null is written as length -1. */
   buffer(value: Uint8Array | null): void {
     if (value === null) {
       this.i32(-1);

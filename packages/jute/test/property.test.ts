@@ -33,6 +33,16 @@ class InventingReader extends ByteReader {
   override count = () => this.draw(() => fc.integer({ min: -1, max: MAX_ITEMS }));
 }
 
+/** True if `read` throws a JuteError. */
+function isRefused(read: () => unknown): boolean {
+  try {
+    read();
+    return false;
+  } catch (error) {
+    return error instanceof JuteError;
+  }
+}
+
 describe('every record', () => {
   for (const [name, codec] of codecs) {
     it(`${name} is the same after encoding and decoding, and no prefix of it is valid`, () => {
@@ -46,9 +56,11 @@ describe('every record', () => {
           expect(reader.remaining()).toBe(0);
           expect(back).toEqual(value);
           expect(toHex(encode(codec, back))).toBe(toHex(wire));
-          for (let end = 0; end < wire.length; end++) {
-            expect(() => codec.read(new ByteReader(wire, 0, end))).toThrow(JuteError);
-          }
+          // One assertion for all prefixes: an assertion takes much longer than a read.
+          const accepted = [...wire.keys()].filter(
+            (end) => !isRefused(() => codec.read(new ByteReader(wire, 0, end))),
+          );
+          expect(accepted).toEqual([]);
         }),
         { numRuns: 60 },
       );

@@ -1,3 +1,5 @@
+import { parentOf as parentOrRoot } from '@vivarium/jute';
+
 /** Returns the path of a child. */
 export function below(path: string, name: string): string {
   return path === '/' ? `/${name}` : `${path}/${name}`;
@@ -5,9 +7,7 @@ export function below(path: string, name: string): string {
 
 /** Returns the path of the parent; null for the root. */
 export function parentOf(path: string): string | null {
-  if (path === '/') return null;
-  const slash = path.lastIndexOf('/');
-  return slash <= 0 ? '/' : path.slice(0, slash);
+  return path === '/' ? null : parentOrRoot(path);
 }
 
 /** Returns the last part of a path; `/` for the root. */

@@ -1,4 +1,4 @@
-import { ErrorCode, OpCode, type TxnHeader } from '@vivarium/jute';
+import { ErrorCode, OpCode, parentOf, type TxnHeader } from '@vivarium/jute';
 import type { DataTree, NodeOrError } from './data-tree.ts';
 import { NO_NODE, type NodeId } from './node-id.ts';
 import { CONTAINER_OWNER, NO_OWNER, ttlOwner } from './owner-index.ts';
@@ -37,7 +37,7 @@ export function applyTxn(
   listener: TreeListener,
 ): TxnResult {
   const result = applyBody(tree, header, body, listener);
-  // Set this last, so that the zxid of a multi never covers only a part of it.
+  // Update the zxid after applying, so that it never refers to a half-applied multi.
   if (header.zxid > tree.lastProcessedZxid) tree.lastProcessedZxid = header.zxid;
   return result;
 }
@@ -93,14 +93,11 @@ function create(tree: DataTree, header: TxnHeader, op: AnyCreate, listener: Tree
   const { path, data, acl, parentCVersion } = op;
   const owner = ownerOf(header, op);
   const node = tree.create(path, data, acl, owner, parentCVersion, header.zxid, header.timeMs);
-  if (node >= 0) {
-    const slash = path.lastIndexOf('/');
-    listener.created(path, slash === 0 ? '/' : path.slice(0, slash), node, tree.parent(node));
-  }
+  if (node >= 0) listener.created(path, parentOf(path), node, tree.parent(node));
   return ended(op.type, node, path);
 }
 
-/** Deletes the paths in the transaction, in its order, then anything else that the session owns. */
+/** Deletes a session's ephemerals: first those listed in the transaction, in order, then any that remain. */
 function closeSession(
   tree: DataTree,
   header: TxnHeader,

@@ -1,8 +1,9 @@
-import { type Acl, ByteWriter, ErrorCode, STAT_BYTES, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import { type Acl, ByteWriter, ErrorCode, parentOf, STAT_BYTES, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { EMPTY_REF } from './byte-arena.ts';
 import { NO_NODE, type NodeId } from './node-id.ts';
 import { NodeStore, ROOT } from './node-store.ts';
 import { Column, NONE, StatField } from './node-table.ts';
+import { lastSlash } from './path.ts';
 import { countedStats, movedStats, QUOTA_PATH, QuotaIndex, quotaNode, statsPath } from './quota.ts';
 import type { TreeHook, TreeListener } from './tree-listener.ts';
 
@@ -13,11 +14,10 @@ export type NodeOrError = number;
 
 const CONFIG_PATH = '/zookeeper/config';
 const READ_ONLY_ACL: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
-const SLASH = 0x2f;
 
 /**
- * The znodes of a member. Applies changes of committed transactions, so it only checks what the replay over a
- * snapshot requires. Source: Apache's DataTree.
+ * The znodes of a member. Changes come from committed transactions that were already validated, so the tree checks only
+ * what replaying a log over a snapshot requires. Source: Apache's DataTree.
  */
 export class DataTree extends NodeStore {
   lastProcessedZxid: Zxid = ZERO_ZXID;
@@ -37,7 +37,7 @@ export class DataTree extends NodeStore {
     this.addInitialNodes();
   }
 
-  /** Counts the root twice (as "" and "/"), like Apache. */
+  /** Number of znodes. The root counts twice (as "" and "/"), like in Apache. */
   get nodeCount(): number {
     return this.table.live + 1;
   }
@@ -57,8 +57,8 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Returns the number of znodes below a node. For "/" it returns Apache's number, all nodes minus the two
-   * names of the root.
+   * Returns the number of znodes below a node. For "/" that is `nodeCount` - 2, as in Apache, because `nodeCount`
+   * counts the root twice.
    */
   countDescendants(node: NodeId): number {
     if (node === ROOT) return this.nodeCount - 2;
@@ -94,7 +94,7 @@ export class DataTree extends NodeStore {
     return this.ownerIndex.sessions.keys();
   }
 
-  /** Iterates over container nodes, for the sweep. */
+  /** Iterates over the paths of all container nodes, so that `ContainerSweep` can find the empty ones. */
   *containers(): IterableIterator<string> {
     for (const node of this.ownerIndex.containers) yield this.path(node);
   }
@@ -117,7 +117,7 @@ export class DataTree extends NodeStore {
     this.hooks = this.hooks.filter((each) => each !== hook);
   }
 
-  /** All used slots are below this. Some of those may be free, see `isLive`. */
+  /** Exclusive upper bound of all node ids. Ids below it may be unused; see `isLive`. */
   get slotLimit(): number {
     return this.table.limit;
   }
@@ -142,7 +142,7 @@ export class DataTree extends NodeStore {
   ): NodeOrError {
     const bytes = this.scratchBytesOf(path);
     const end = this.scratchLength;
-    const slash = bytes.lastIndexOf(SLASH, end - 1);
+    const slash = lastSlash(bytes, end);
     const parent = slash < 0 ? NO_NODE : this.findBytes(bytes, 0, slash);
     if (parent === NO_NODE) return ErrorCode.noNode;
     const existing = end === 1 ? ROOT : this.childOf(parent, bytes, slash + 1, end);
@@ -172,14 +172,14 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Deletes a znode. The listener is called while the node is still readable. If only the parent exists, its
-   * pzxid is updated anyway, because a snapshot of Apache's may be ahead. Children, which a valid log never
-   * leaves, are deleted silently.
+   * Deletes a znode, and calls the listener while it is still readable. Updates the parent's pzxid even if the znode
+   * is missing, because Apache's fuzzy snapshots may already include the delete. Any children are deleted silently;
+   * with a valid log there are none.
    */
   delete(path: string, zxid: Zxid, listener: TreeListener): ErrorCode {
     const bytes = this.scratchBytesOf(path);
     const end = this.scratchLength;
-    const slash = bytes.lastIndexOf(SLASH, end - 1);
+    const slash = lastSlash(bytes, end);
     if (slash < 0 || end <= 1) return ErrorCode.noNode;
     const parent = this.findBytes(bytes, 0, slash);
     if (parent === NO_NODE) return ErrorCode.noNode;
@@ -195,12 +195,12 @@ export class DataTree extends NodeStore {
     const quota = quotaNode(path);
     if (quota?.kind === 'limits') this.quotas.remove(quota.prefix);
     this.moveQuota(path, -length, -1);
-    listener.deleted(path, slash === 0 ? '/' : path.slice(0, path.lastIndexOf('/')), node, parent);
+    listener.deleted(path, parentOf(path), node, parent);
     this.free(node);
     return ErrorCode.ok;
   }
 
-  /** `found` is a hint: the node that an earlier lookup of the path returned. */
+  /** Sets a znode's data. `found` is the result of an earlier lookup of `path`; if still valid, it saves a lookup. */
   setData(
     path: string,
     data: Uint8Array | null,
@@ -282,7 +282,7 @@ export class DataTree extends NodeStore {
       if (this.table.live > 0) return ErrorCode.nodeExists;
       this.addRoot();
     } else {
-      const slash = bytes.lastIndexOf(SLASH, end - 1);
+      const slash = lastSlash(bytes, end);
       const parent = slash < 0 || slash === end - 1 ? NO_NODE : this.parentToLoad(bytes, slash);
       if (parent === NO_NODE) return ErrorCode.noNode;
       if (this.childOf(parent, bytes, slash + 1, end) !== NO_NODE) return ErrorCode.nodeExists;
@@ -335,7 +335,7 @@ export class DataTree extends NodeStore {
   private addInitialNode(path: string): void {
     const bytes = this.scratchBytesOf(path);
     const end = this.scratchLength;
-    const slash = bytes.lastIndexOf(SLASH, end - 1);
+    const slash = lastSlash(bytes, end);
     const node = this.insert(this.findBytes(bytes, 0, slash), bytes, slash + 1, end);
     this.table.set(node, Column.data, EMPTY_REF);
   }
@@ -359,7 +359,7 @@ export class DataTree extends NodeStore {
     this.table.set(node, Column.acl, id);
   }
 
-  /** Removes a node without children from everything but its slot. */
+  /** Removes a childless node from its parent and the indexes, but does not free its slot. */
   private take(node: NodeId): void {
     this.beforeChange(node);
     this.ownerIndex.remove(node, this.table.owner(node));
@@ -383,8 +383,8 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Recounts the subtree of a quota and updates its stats node. Leaves the Stat unchanged, because no
-   * transaction did this.
+   * Recounts the subtree of a quota and rewrites its `zookeeper_stats` node. That node's Stat stays unchanged, because
+   * the update is not a transaction.
    */
   private recount(prefix: string): void {
     const stats = this.find(statsPath(prefix));

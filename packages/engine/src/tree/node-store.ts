@@ -2,6 +2,7 @@ import { type Acl, type ByteWriter, type SessionId, STAT_BYTES, type Stat, type 
 import { AclTable, OPEN_ACL_ID } from './acl-table.ts';
 import { ByteArena, EMPTY_REF, NULL_REF } from './byte-arena.ts';
 import type { BytePattern } from './byte-pattern.ts';
+import { ChildLists } from './child-lists.ts';
 import { NO_NODE, type NodeId } from './node-id.ts';
 import { NodeNames } from './node-names.ts';
 import { Column, NONE, NodeTable, StatField } from './node-table.ts';
@@ -20,8 +21,8 @@ const utf8 = new TextEncoder();
 const utf8Text = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
- * Stores znodes as rows of typed arrays: finds, reads and links them. DataTree knows what a change means.
- * Reads allocate nothing.
+ * Low-level storage of znodes as rows of typed arrays: lookup, reads and parent-child links. The subclass `DataTree`
+ * adds ZooKeeper's semantics. Reads allocate nothing.
  */
 export class NodeStore {
   protected table = new NodeTable();
@@ -31,7 +32,8 @@ export class NodeStore {
   protected acls = new AclTable();
   protected ownerIndex = new OwnerIndex();
   protected readonly hashSeed: number;
-  /** The current path in UTF-8. */
+  private readonly childLists = new ChildLists();
+  /** Reusable buffer for the UTF-8 bytes of a path. */
   protected scratch = new Uint8Array(SCRATCH_BYTES);
   protected sizeBytes = 0;
 
@@ -47,6 +49,7 @@ export class NodeStore {
     this.values = new ByteArena();
     this.acls = new AclTable();
     this.ownerIndex = new OwnerIndex();
+    this.childLists.clear();
     this.sizeBytes = 0;
   }
 
@@ -79,7 +82,7 @@ export class NodeStore {
     return this.table.get(node, Column.firstChild);
   }
 
-  /** Returns the next younger child of the same parent, or NO_NODE. */
+  /** Returns the next sibling in insertion order, or NO_NODE. */
   nextSibling(node: NodeId): NodeId {
     return this.table.get(node, Column.next);
   }
@@ -114,14 +117,17 @@ export class NodeStore {
 
   /** Appends the names of the children as a vector of strings. */
   writeChildren(node: NodeId, writer: ByteWriter): void {
+    if (this.childLists.write(node, writer)) return;
+    const start = writer.length;
     const count = this.numChildren(node);
     writer.i32(count);
     if (count === 0) return;
-    // Adjacent names usually have the same length. Reserving for that avoids repeated copies of a long list.
+    // Reserve space for the whole list to avoid repeated growth, assuming that all names are as long as the first.
     writer.reserve(count * (LENGTH_BYTES + this.names.length(this.firstChild(node))));
     for (let child = this.firstChild(node); child !== NONE; child = this.nextSibling(child)) {
       this.names.write(child, writer);
     }
+    this.childLists.noteRead(node, count, writer, start);
   }
 
   /** Appends a node in the format of a snapshot: path, data, ACL id and StatPersisted. */
@@ -240,12 +246,12 @@ export class NodeStore {
     return this.table.getI32(node, StatField.aversion);
   }
 
-  /** Returns the stored cversion, which differs from the one in Stat. */
+  /** Returns the stored cversion, which counts only creates. The cversion in Stat also counts deletes. */
   storedCversion(node: NodeId): number {
     return this.table.getI32(node, StatField.cversion);
   }
 
-  /** Returns the stored owner: a session id, or the mark of a container or TTL node. */
+  /** Returns the stored ephemeralOwner: a session id, or the special value that marks a container or TTL node. */
   ephemeralOwner(node: NodeId): bigint {
     return this.table.owner(node);
   }
@@ -270,7 +276,7 @@ export class NodeStore {
     return this.acls.list(this.table.get(node, Column.acl));
   }
 
-  /** True for world:anyone with all permissions. This common case needs no check of any id. */
+  /** True if the node's ACL is world:anyone with all permissions. This common case needs no permission check. */
   aclIsOpen(node: NodeId): boolean {
     return this.table.get(node, Column.acl) === OPEN_ACL_ID;
   }
@@ -316,7 +322,7 @@ export class NodeStore {
     return length;
   }
 
-  /** Adds a node as the youngest child. Its name is bytes[start, end), its path bytes[0, end). */
+  /** Adds a node as the last child of `parent`. Its name is bytes[start, end), its path bytes[0, end). */
   protected insert(parent: NodeId, bytes: Uint8Array, start: number, end: number): NodeId {
     const table = this.table;
     const node = table.allocate();
@@ -334,6 +340,7 @@ export class NodeStore {
       table.set(first, Column.previous, node);
     }
     table.setI32(parent, StatField.numChildren, this.numChildren(parent) + 1);
+    this.childLists.changed(parent);
     this.index.add(node);
     this.sizeBytes += utf16Units(bytes, end);
     return node;
@@ -356,6 +363,7 @@ export class NodeStore {
     if (next !== NONE) table.set(next, Column.previous, previous);
     else if (first !== node) table.set(first, Column.previous, previous);
     table.setI32(parent, StatField.numChildren, this.numChildren(parent) - 1);
+    this.childLists.changed(parent);
   }
 
   /** Frees the slot of an unlinked node, with its name, data and ACL. */
@@ -382,7 +390,7 @@ export class NodeStore {
     this.table.set(root, Column.hash, this.hashSeed);
     this.table.set(root, Column.data, EMPTY_REF);
     this.table.set(root, Column.acl, OPEN_ACL_ID);
-    // The root also counts as "/".
+    // Count one byte for the root's path "/" in the approximate data size.
     this.sizeBytes += 1;
   }
 }
@@ -402,7 +410,7 @@ function put(from: Uint8Array, at: number, length: number, into: Uint8Array, to:
   return to + length;
 }
 
-/** Copies bytes. `set` needs a view object, which only pays off for long values. */
+/** Copies bytes. Short values use a loop, because `Uint8Array.set` needs a subarray to be allocated. */
 function copyBytes(from: Uint8Array, at: number, length: number, into: Uint8Array, to: number): void {
   if (length > SHORT_COPY_BYTES) into.set(from.subarray(at, at + length), to);
   else for (let i = 0; i < length; i++) into[to + i] = from[at + i] as number;

@@ -44,13 +44,20 @@ export function checkPath(path: string, sequential = false): string | null {
       return unit === 0 ? `null character not allowed @${at}` : `invalid character @${at}`;
     }
   }
-  // The suffix makes any last component valid: "/a/." becomes "/a/.0000000000".
+  // The sequence number makes any last component valid: "/a/." becomes "/a/.0000000000".
   return sequential ? null : checkComponent(path, start, length);
 }
 
 /** True if the path contains a slash and no NUL. create and delete check this before anything else. */
 export function hasParentAndNoNul(path: string): boolean {
-  return path.lastIndexOf('/') !== -1 && path.indexOf('\0') === -1;
+  return path.includes('/') && !path.includes('\0');
+}
+
+/** Returns the offset of the last slash in bytes[0, end), or -1. For paths, a loop is faster than `lastIndexOf`. */
+export function lastSlash(bytes: Uint8Array, end: number): number {
+  let at = end - 1;
+  while (at >= 0 && bytes[at] !== SLASH) at--;
+  return at;
 }
 
 /** Returns the last component: "b" for "/a/b", "" for "/". */
