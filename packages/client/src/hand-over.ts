@@ -1,29 +1,35 @@
-import { epochOf, type Zxid } from '@vivarium/jute';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ErrorCode, epochOf, type Zxid } from '@vivarium/jute';
 import type { ZooKeeper } from './zookeeper.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
-/** Result of a request for another leader. */
+/** Result of a leader handover. */
 export interface HandOverReport {
   /** False if the leader did not change in time. */
   readonly isDone: boolean;
-  /** Longest time between two acknowledged transactions of this client meanwhile, ms. */
+  /** Longest time between two acknowledged transactions of this client during the handover, ms. */
   readonly gapMs: number;
 }
 
-/** Longer than the syncLimit of usual configurations, within which a leader gives up its attempt. */
+/** Timeout of a handover. Longer than a typical syncLimit, within which the leader abandons its attempt. */
 const PATIENCE_MS = 30_000;
+/** Errors after which the client refuses every request. A closed client reports SESSIONEXPIRED too. */
+const FINAL_CODES: readonly number[] = [ErrorCode.sessionExpired, ErrorCode.authFailed];
 
 /**
  * Asks the leader to hand over to the server `to`, or to any voter in sync, and waits until another one leads. Only
  * Vivarium's leaders can do this. Apache's refuse with BADARGUMENTS or RECONFIGDISABLED.
  *
- * @throws ZooKeeperError if the leader refuses
+ * @throws ZooKeeperError if the leader refuses or the session ends
  */
 export function handOver(zk: ZooKeeper, to: number | null): Promise<HandOverReport> {
   return measureHandOver(zk, () => zk.reconfigure({ members: `nextLeader=${to ?? 'any'}` }));
 }
 
-/** Writes empty transactions from `ask` on until another member leads. Rejects if `ask` does. */
+/**
+ * Calls `ask`, then sends no-op transactions until a new epoch begins or the timeout passes, and measures the longest
+ * gap between their acknowledgements. Rejects if `ask` does, or if the session ends.
+ */
 export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>): Promise<HandOverReport> {
   await acknowledged(zk);
   const epoch = epochOf(zk.lastZxid as Zxid);
@@ -39,16 +45,18 @@ export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>
     }
     const isDone = isAcknowledged && epochOf(zk.lastZxid as Zxid) > epoch;
     if (isDone || now >= endMs) return { isDone, gapMs };
+    // A throttled request fails without any I/O, so retrying at once would block the event loop.
+    if (!isAcknowledged) await sleep(1);
   }
 }
 
-/** Sends a transaction that changes nothing. An error that the ensemble has logged is an acknowledgement too. */
+/** Sends a no-op transaction and returns whether the ensemble logged it. A MultiError is logged too, so it counts. */
 async function acknowledged(zk: ZooKeeper): Promise<boolean> {
   try {
     await zk.multi().check('/').commit();
     return true;
   } catch (error) {
-    if (!(error instanceof ZooKeeperError)) throw error;
+    if (!(error instanceof ZooKeeperError) || FINAL_CODES.includes(error.code)) throw error;
     return error.name === 'MultiError';
   }
 }

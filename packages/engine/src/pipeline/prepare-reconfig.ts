@@ -10,18 +10,19 @@ const CONFIG_PATH = '/zookeeper/config';
 /** Version of the configuration's znode, which never changes. */
 const NO_VERSION = -1;
 
-/** Asks the leader to hand over. Apache's servers refuse a configuration with this line, and change nothing. */
+/** A reconfig whose `newMembers` matches this requests a leader hand-over. Apache rejects it and changes nothing. */
 const NEXT_LEADER = /^nextLeader=(\d{1,15}|any)$/i;
 
-/** Returns the voter that a request names as the next leader; null for any, undefined for other requests. */
+/** Returns the server id in a `nextLeader=` request; null for `nextLeader=any`, undefined for an ordinary reconfig. */
 function successorIn({ newMembers }: ReconfigRequest): number | null | undefined {
-  const named = NEXT_LEADER.exec(newMembers ?? '')?.[1];
+  const named = NEXT_LEADER.exec(newMembers ?? '')?.[1]?.toLowerCase();
   return named === undefined ? undefined : named === 'any' ? null : Number(named);
 }
 
 /**
- * Needs the permission of a change of the members, but works without `reconfigEnabled`: no member changes. The
- * transaction writes the configuration as it is, because an Apache follower must be able to answer its client.
+ * Prepares a leader hand-over. It needs the same permission as a reconfig, but not `reconfigEnabled`, because the
+ * membership stays the same. It rewrites the configuration unchanged, because an Apache follower needs a transaction
+ * to answer its client.
  */
 function prepareHandOver(
   state: ServerState,
@@ -39,7 +40,7 @@ function prepareHandOver(
   return rewritten(state, context, found, data, OpCode.setData);
 }
 
-/** Prepares a change of the members. A standalone server has none; `ensemble` is then null. */
+/** Prepares a membership change. `ensemble` is null for a standalone server. */
 export function prepareReconfig(
   state: ServerState,
   context: WriteContext,
@@ -55,7 +56,7 @@ export function prepareReconfig(
   const found = state.pending.find(CONFIG_PATH);
   if (found === undefined) return ErrorCode.noNode;
   if (!mayChange(state, found, Perms.write, context)) return ErrorCode.noAuth;
-  // Before the transaction is logged, so that no crash leaves it without the configuration.
+  // Store the configuration first, so that a crash cannot leave the logged transaction without it.
   ensemble.proposeConfiguration(next);
   return rewritten(state, context, found, new TextEncoder().encode(membershipText(next)), OpCode.reconfig);
 }
