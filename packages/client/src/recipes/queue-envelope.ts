@@ -1,22 +1,24 @@
-// Format of the items of Curator's DistributedQueue: a version, each item after a mark and its length, and an end mark.
+// Data format of Curator's DistributedQueue: a version, then a tag byte, length and bytes per item, then an end tag.
+
+import { ByteWriter } from '@vivarium/jute';
 
 const VERSION = 0x0001_0001;
 const ITEM = 1;
 const END = 2;
 
-/** Wraps a single item. */
-export function wrapItem(item: Uint8Array): Uint8Array {
-  const bytes = new Uint8Array(4 + 1 + 4 + item.length + 1);
-  const view = new DataView(bytes.buffer);
-  view.setInt32(0, VERSION);
-  view.setUint8(4, ITEM);
-  view.setInt32(5, item.length);
-  bytes.set(item, 9);
-  view.setUint8(bytes.length - 1, END);
-  return bytes;
+/** Encodes items in the data format of Curator's DistributedQueue. */
+export function wrapItems(items: readonly Uint8Array[]): Uint8Array {
+  const out = new ByteWriter();
+  out.i32(VERSION);
+  for (const item of items) {
+    out.u8(ITEM);
+    out.buffer(item);
+  }
+  out.u8(END);
+  return out.copy();
 }
 
-/** Returns the items in an envelope; null if the bytes are not one. */
+/** Decodes the items from data in the format of Curator's DistributedQueue; null if it has another format. */
 export function unwrapItems(bytes: Uint8Array): Uint8Array[] | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (bytes.length < 5 || view.getInt32(0) !== VERSION) return null;

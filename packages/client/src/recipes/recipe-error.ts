@@ -27,7 +27,7 @@ export class RecipeDeadlineError extends Error {
   readonly deadlineMs: number;
 
   constructor(deadlineMs: number) {
-    super(`It did not come about within ${deadlineMs} ms.`);
+    super(`The operation did not finish within ${deadlineMs} ms.`);
     this.deadlineMs = deadlineMs;
   }
 }

@@ -6,12 +6,14 @@ import { ZooKeeperError } from '../zookeeper-error.ts';
 import { childOf, ensurePath } from './ensure-path.ts';
 import { inOrder } from './line.ts';
 import { Lock } from './lock.ts';
-import { unwrapItems, wrapItem } from './queue-envelope.ts';
+import { unwrapItems, wrapItems } from './queue-envelope.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 
 /**
- * `simple`: like Curator's SimpleDistributedQueue, `qn-…` with the plain item. `distributed`: like its
- * DistributedQueue, `queue-…` with the item in an envelope.
+ * Znode layout of a queue. `simple`: like Curator's SimpleDistributedQueue, `qn-…` nodes with the raw item.
+ * `distributed`: like its DistributedQueue, `queue-…` nodes with the item in Curator's serialization format.
+ * A node from Curator's `putMulti` holds several items. They are delivered one at a time, under the same name, and the
+ * remaining ones are written back, which needs write permission on the node.
  */
 export type QueueLayout = 'simple' | 'distributed';
 
@@ -56,7 +58,7 @@ export class ItemLostError extends Error {
 }
 
 /**
- * The reply to the delete was lost and the item is gone: either this client or another one has taken it. Only `take`
+ * The reply to the removal was lost and the item is gone: either this client or another one has taken it. Only `take`
  * throws this; `claim` can always find out.
  */
 export class ItemInDoubtError extends Error {
@@ -69,6 +71,15 @@ export class ItemInDoubtError extends Error {
     this.path = path;
     this.data = data;
   }
+}
+
+/** The first item of a queue node. */
+interface Head {
+  readonly data: Uint8Array;
+  /** Data of the node without this item; null if it is the only one. */
+  readonly rest: Uint8Array | null;
+  /** Version of the node when it was read. */
+  readonly version: number;
 }
 
 /** A persistent queue. Items leave it in first-in, first-out order if consumers finish in order. */
@@ -95,7 +106,7 @@ export class WorkQueue {
    */
   put(item: NodeData, options: RecipeOptions = {}): Promise<string> {
     const bytes = toBytes(item) ?? new Uint8Array();
-    const data = this.layout === 'simple' ? bytes : wrapItem(bytes);
+    const data = this.layout === 'simple' ? bytes : wrapItems([bytes]);
     const path = childOf(this.path, this.prefix);
     return within(this.client, options, async (term) => {
       for (;;) {
@@ -111,7 +122,7 @@ export class WorkQueue {
     });
   }
 
-  /** Returns the names of the items, first one first. */
+  /** Returns the names of the queue's nodes, oldest first. */
   items(options: RecipeOptions = {}): Promise<string[]> {
     return within(this.client, options, (term) => this.list(term));
   }
@@ -194,18 +205,21 @@ export class WorkQueue {
 
   private async takeOne(term: Term, path: string): Promise<Uint8Array | null> {
     const { client } = this;
-    const read = await term.repeat((call) => client.getData(path, call)).catch(absent);
-    if (read === null) return null;
-    const data = this.unwrap(read.data);
+    const head = await this.readHead(term, path);
+    if (head === null) return null;
+    const { data, rest, version } = head;
     try {
-      await term.once((call) => client.delete(path, call));
+      if (rest === null) await term.once((call) => client.delete(path, call));
+      else await term.once((call) => client.setData(path, rest, { ...call, version }));
       return data;
     } catch (error) {
+      if (hasCode(error, ErrorCode.badVersion)) return this.takeOne(term, path);
       if (hasCode(error, ErrorCode.noNode)) return null;
       if (!(error instanceof ZooKeeperError) || !error.outcomeUnknown) throw error;
       await term.repeat((call) => client.sync(path, call));
       const stat = await term.repeat((call) => client.exists(path, call));
-      if (stat === null) throw new ItemInDoubtError(path, data);
+      if (stat === null || (rest !== null && stat.version !== version))
+        throw new ItemInDoubtError(path, data);
       return this.takeOne(term, path);
     }
   }
@@ -216,16 +230,13 @@ export class WorkQueue {
       const token = await this.enterClaim(term, claimPath);
       if (token === null) continue;
       const path = childOf(this.path, name);
-      const read = await term
-        .repeat((call) => this.client.getData(path, call))
-        .catch(absent)
-        .catch((error) => {
-          this.dropClaim(claimPath);
-          throw error;
-        });
-      // The item was finished after we listed it.
-      if (read === null) this.dropClaim(claimPath);
-      else return this.claimed(name, path, claimPath, this.unwrap(read.data), token);
+      const head = await this.readHead(term, path).catch((error) => {
+        this.dropClaim(claimPath);
+        throw error;
+      });
+      // If the item is gone, another consumer finished it after we listed it: release our claim.
+      if (head === null) this.dropClaim(claimPath);
+      else return this.claimed(name, path, claimPath, head, token);
     }
     return null;
   }
@@ -257,43 +268,60 @@ export class WorkQueue {
     }
   }
 
-  private claimed(
-    name: string,
-    path: string,
-    claimPath: string,
-    data: Uint8Array,
-    token: number,
-  ): ClaimedItem {
+  private claimed(name: string, path: string, claimPath: string, head: Head, token: number): ClaimedItem {
     const { client } = this;
-    const finish = (term: Term): Promise<void> => this.finish(term, path, claimPath, token);
+    const finish = (term: Term): Promise<void> => this.finish(term, path, claimPath, head, token);
     return {
       name,
       path,
-      data,
+      data: head.data,
       token,
       finish: (options = {}) => within(client, options, finish),
-      giveBack: (options = {}) =>
-        within(client, options, async (term) => {
-          await term.repeat((call) => client.delete(claimPath, call)).catch(absent);
-        }),
+      giveBack: (options = {}) => within(client, options, (term) => this.release(term, claimPath, token)),
     };
   }
 
-  /** Deletes item and claim in one transaction. If only the claim is gone, the work was therefore not done. */
-  private async finish(term: Term, path: string, claimPath: string, token: number): Promise<void> {
+  /** Deletes a claim, unless a later one has replaced it, such as the claim on the next item of the same node. */
+  private async release(term: Term, claimPath: string, token: number): Promise<void> {
     const { client } = this;
+    await term.repeat(async (call) => {
+      const claim = await client.exists(claimPath, call);
+      if (claim?.czxid === token) await client.delete(claimPath, call).catch(absent);
+    });
+  }
+
+  /** Removes item and claim in one transaction, so an item that has lost its claim is always unfinished. */
+  private async finish(
+    term: Term,
+    path: string,
+    claimPath: string,
+    head: Head,
+    token: number,
+  ): Promise<void> {
+    const { client } = this;
+    const removal = client.multi().delete(claimPath);
+    if (head.rest === null) removal.delete(path);
+    else removal.setData(path, head.rest, { version: head.version });
     for (;;) {
       try {
-        await term.once((call) => client.multi().delete(claimPath).delete(path).commit(call));
+        await term.once((call) => removal.commit(call));
         return;
       } catch (error) {
         if (hasCode(error, ErrorCode.noNode)) throw new ItemLostError(path);
+        if (hasCode(error, ErrorCode.badVersion)) {
+          // The claim would keep other consumers from the node's remaining items.
+          await this.release(term, claimPath, token);
+          throw new ItemLostError(path);
+        }
         if (!(error instanceof ZooKeeperError) || !error.outcomeUnknown) throw error;
         await term.repeat((call) => client.sync(path, call));
         const claim = await term.repeat((call) => client.exists(claimPath, call));
         // Only we delete our claim while the session is alive, so its absence means that the transaction succeeded.
         if (claim === null) return;
-        if (claim.czxid !== token) throw new ItemLostError(path);
+        if (claim.czxid === token) continue;
+        // If the node has more items, another consumer may already have claimed the next one.
+        if (head.rest !== null) return;
+        throw new ItemLostError(path);
       }
     }
   }
@@ -317,10 +345,18 @@ export class WorkQueue {
     return 'sessionId' in state ? BigInt(state.sessionId) : null;
   }
 
-  private unwrap(data: Uint8Array | null): Uint8Array {
-    const bytes = data ?? new Uint8Array();
-    if (this.layout === 'simple') return bytes;
-    return unwrapItems(bytes)?.[0] ?? bytes;
+  /** Reads the first item of a node; null if the node is gone. Deletes a node without items, and returns null too. */
+  private async readHead(term: Term, path: string): Promise<Head | null> {
+    const { client } = this;
+    const read = await term.repeat((call) => client.getData(path, call)).catch(absent);
+    if (read === null) return null;
+    const bytes = read.data ?? new Uint8Array();
+    const [data, ...others] = this.layout === 'simple' ? [bytes] : (unwrapItems(bytes) ?? [bytes]);
+    if (data === undefined) {
+      await term.repeat((call) => client.delete(path, call)).catch(absent);
+      return null;
+    }
+    return { data, rest: others.length === 0 ? null : wrapItems(others), version: read.stat.version };
   }
 }
 

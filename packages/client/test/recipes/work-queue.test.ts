@@ -101,3 +101,65 @@ describe('a work queue', () => {
     await finished;
   });
 });
+
+describe("a queue node with several items, from Curator's putMulti", () => {
+  const layout = 'distributed';
+  const consumer = async () => new WorkQueue(await rig.client(), '/work', { layout });
+
+  /** Creates one node for each text, with one item for each of its letters. */
+  async function filled(...nodes: string[]): Promise<WorkQueue> {
+    const client = await rig.client();
+    await client.create('/work');
+    for (const letters of nodes) {
+      const items = [...Buffer.from(letters)].flatMap((letter) => [1, 0, 0, 0, 1, letter]);
+      await client.create('/work/queue-', Uint8Array.of(0, 1, 0, 1, ...items, 2), {
+        mode: 'persistentSequential',
+      });
+    }
+    return new WorkQueue(client, '/work', { layout });
+  }
+
+  it.each(['take', 'claim'])('delivers all items in order to %s, and skips empty nodes', async (how) => {
+    const queue = await filled('abc', '', 'd');
+    for (const letter of 'abcd') {
+      const claim = how === 'claim' ? await queue.claim() : null;
+      expect(text(claim?.data ?? (await queue.take()))).toBe(letter);
+      await claim?.finish();
+    }
+    expect(await queue.items()).toEqual([]);
+  });
+
+  it('gives each item to one of several consumers', async () => {
+    const queues = [await filled('abc', 'd', 'e'), await consumer(), await consumer()];
+    const taken = await Promise.all(queues.map((queue) => queue.take()));
+    expect(taken.map(text).sort()).toEqual(['a', 'b', 'c']);
+  });
+
+  it('keeps the claim on the next item when a finished one is used again', async () => {
+    const queue = await filled('ab', 'c');
+    const first = await queue.claim();
+    await first.finish();
+    const second = await queue.claim();
+    await expect(first.finish()).rejects.toMatchObject({ name: 'ItemLostError' });
+    await first.giveBack();
+    expect(text(second.data)).toBe('b');
+    await second.finish();
+  });
+
+  it('releases the node if the claimed item was taken', async () => {
+    const queue = await filled('ab', 'c');
+    const claim = await queue.claim();
+    await queue.take();
+    await expect(claim.finish()).rejects.toMatchObject({ name: 'ItemLostError' });
+    expect(text((await queue.claim()).data)).toBe('b');
+  });
+
+  it('reports only the first item as in doubt when the reply to take is lost', async () => {
+    const queue = await filled('ab', 'c');
+    const relay = await rig.relay();
+    const unlucky = new WorkQueue(await rig.client(relay.connectString), '/work', { layout });
+    void relay.loseNextReply();
+    await expect(unlucky.take()).rejects.toMatchObject({ name: 'ItemInDoubtError' });
+    expect(text(await queue.take())).toBe('b');
+  });
+});
