@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
 import type { LinkId, ObserverView } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
+import { readPlainText } from '../config/plain-text.ts';
+import { replaceProperties } from '../config/properties.ts';
 import type { FourLetterWords } from '../four-letter-words/answer.ts';
 import type { WordContext } from '../four-letter-words/context.ts';
 import { environment } from '../four-letter-words/environment.ts';
@@ -13,16 +14,16 @@ import { leader, observers, resetObservers, votingView, zabState } from './ensem
 import type { JsonObject } from './json-text.ts';
 import { configuration, lastSnapshot, serverStats } from './server-answers.ts';
 
-/** Data for the answers, in addition to those of four-letter commands. */
+/** Server state that AdminServer commands need, in addition to the state that four-letter commands use. */
 export interface AdminContext extends WordContext {
   readonly member: MemberPort;
-  /** Keeps the trace mask. */
+  /** Handler of four-letter commands, which stores the trace mask. */
   readonly words: FourLetterWords;
-  /** Writes of the log that took longer than `fsync.warningthresholdms`. */
+  /** Returns the number of log writes that took longer than `fsync.warningthresholdms`. */
   readonly slowFsyncs: () => number;
   /** Returns `host:port` at the other end of a link to another member. */
   readonly linkAddress: (link: LinkId) => string;
-  /** Counts at the last reset, which later ones are relative to. */
+  /** Observer counters at the last reset; they are subtracted from the reported values. */
   readonly observersAtReset: Map<LinkId, ObserverView>;
   /** Stores a new snapshot and resolves with its zxid. */
   readonly takeSnapshot: (signal: AbortSignal) => Promise<Zxid>;
@@ -31,9 +32,9 @@ export interface AdminContext extends WordContext {
 }
 
 interface Command {
-  /** The first one is shown in the list of commands. */
+  /** The command's name, then its aliases. The list of commands shows only the name. */
   readonly names: readonly [string, ...string[]];
-  /** True if it is answered even while the member does not serve. */
+  /** True if the command works even while the member is not serving clients. */
   readonly always?: true;
   readonly answer: (context: AdminContext, parameters: URLSearchParams) => JsonObject;
 }
@@ -51,7 +52,7 @@ const COMMANDS: readonly Command[] = [
     always: true,
     answer: ({ words }) => ({ tracemask: words.traceMask }),
   },
-  // Members that compute digests keep a history of them; this one computes none.
+  // The digest history is always empty, because this server computes no tree digests.
   { names: ['hash'], answer: () => ({ digests: [] }) },
   { names: ['initial_configuration', 'icfg'], answer: initialConfiguration },
   {
@@ -81,7 +82,7 @@ const COMMANDS: readonly Command[] = [
 
 const BY_NAME = new Map(COMMANDS.flatMap((command) => command.names.map((name) => [name, command])));
 
-/** Commands that need a login, by each of their names. */
+/** Maps each name and alias of the commands that need a login to the command's primary name. */
 export const PROTECTED: ReadonlyMap<string, 'snapshot' | 'restore'> = new Map([
   ['snapshot', 'snapshot'],
   ['snap', 'snapshot'],
@@ -96,7 +97,7 @@ export const PRIMARY_NAMES: readonly string[] = [
 
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 
-/** Returns the answer while the member does not serve. */
+/** Returns the error response to a command while the member is not serving clients. */
 export function notServing(name: string): JsonObject {
   return { command: name, error: NOT_SERVING };
 }
@@ -139,7 +140,7 @@ function monitor({ member, quorum, metrics }: AdminContext): JsonObject {
   return Object.fromEntries(monitorValues(member.view(), quorum(), metrics()));
 }
 
-/** Node.js has no system properties; those of Java that describe the machine are in the environment. */
+/** Returns the entries of `envi`, because Node.js has no Java system properties. */
 function systemProperties(): JsonObject {
   return Object.fromEntries(environment().sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -159,14 +160,22 @@ function setTraceMask({ words }: AdminContext, parameters: URLSearchParams): Jso
   return { tracemask: words.traceMask };
 }
 
-/** Lines whose values must not leave the machine. Apache shows them. */
-const SECRET = /^(\s*[^#!=:\s]*(?:password|passwd|superDigest|secret)[^=:\s]*\s*[=:]?).*$/gim;
+/** Matches a zoo.cfg key whose value is redacted, at the start of a line. Apache does not redact them. */
+const SECRET = /^\s*([^=:\s]*(?:password|passwd|superDigest|secret)[^=:\s]*)/im;
 
-/** Returns the text of zoo.cfg without passwords. As in Apache, members of an ensemble have none. */
+function redacted(key: string, written: string): string {
+  const end = /[\r\n]*$/.exec(written)?.[0] ?? '';
+  const secretKey = SECRET.exec(key)?.[1];
+  // Check the value too: a trailing backslash, as in `dataDir=C:\zk\`, joins a secret's line to the previous key.
+  const isSecret = secretKey !== undefined || SECRET.test(written);
+  return isSecret ? `${secretKey ?? key}=(hidden)${end}` : written;
+}
+
+/** Returns the text of zoo.cfg with passwords redacted; null on an ensemble member, as in Apache. */
 function initialConfiguration({ config: { file, ensemble } }: AdminContext): JsonObject {
   if (file === null || ensemble !== null) return { initial_configuration: null };
   try {
-    return { initial_configuration: readFileSync(file, 'latin1').replace(SECRET, '$1(hidden)') };
+    return { initial_configuration: replaceProperties(readPlainText(file).text, redacted) };
   } catch {
     return { initial_configuration: null };
   }

@@ -19,6 +19,7 @@ export class MalformedEscape extends Error {
 interface LogicalLine {
   readonly text: string;
   readonly line: number;
+  readonly lastLine: number;
 }
 
 const BLANK = /[ \t\f]/;
@@ -42,6 +43,22 @@ export function parseProperties(text: string): Property[] {
   });
 }
 
+/**
+ * Replaces each property by the result of `replace`, which gets its key and all its lines as written, with their line
+ * ends. Keeps comments and blank lines.
+ *
+ * @throws MalformedEscape
+ */
+export function replaceProperties(text: string, replace: (key: string, written: string) => string): string {
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
+  for (const { text: joined, line, lastLine } of logicalLines(text)) {
+    const written = lines.slice(line - 1, lastLine).join('');
+    lines[line - 1] = replace(withoutEscapes(joined.slice(0, endOfKey(joined)), line), written);
+    lines.fill('', line, lastLine);
+  }
+  return lines.join('');
+}
+
 /** Joins continued lines and removes comments and blank lines. A comment cannot be continued. */
 function logicalLines(text: string): LogicalLine[] {
   const lines: LogicalLine[] = [];
@@ -52,7 +69,7 @@ function logicalLines(text: string): LogicalLine[] {
     const continued = endsWithOddBackslashes(stripped);
     const body = continued ? stripped.slice(0, -1) : stripped;
     const before = continuing ? lines.pop() : undefined;
-    lines.push({ text: (before?.text ?? '') + body, line: before?.line ?? index + 1 });
+    lines.push({ text: (before?.text ?? '') + body, line: before?.line ?? index + 1, lastLine: index + 1 });
     continuing = continued;
   }
   return lines.filter((line) => line.text !== '');

@@ -6,7 +6,7 @@ import { lineLogger } from '../../src/server/logger.ts';
 import type { RunningServer } from '../../src/server/running-server.ts';
 import { startServer } from '../../src/server/start-server.ts';
 
-/** Keys of an AdminServer on any free port. */
+/** zoo.cfg settings that start an AdminServer on any free port. */
 export const ADMIN_KEYS = {
   'admin.enableServer': 'true',
   'admin.serverPort': '0',
@@ -16,15 +16,18 @@ export const ADMIN_KEYS = {
 export interface AdminFixture {
   readonly server: RunningServer;
   readonly log: readonly string[];
-  /** Address of the commands. */
+  /** Base URL of the AdminServer's commands. */
   readonly url: string;
   /** Returns the answer to a command. */
   ask(command: string): Promise<Readonly<Record<string, unknown>>>;
   end(): Promise<void>;
 }
 
-/** Starts a standalone server with an AdminServer. */
-export async function startWithAdmin(keys: Readonly<Record<string, string>> = {}): Promise<AdminFixture> {
+/** Starts a standalone server with an AdminServer. `file` is the zoo.cfg that it reports as its own. */
+export async function startWithAdmin(
+  keys: Readonly<Record<string, string>> = {},
+  file: string | null = null,
+): Promise<AdminFixture> {
   const folder = mkdtempSync(join(tmpdir(), 'admin-'));
   const log: string[] = [];
   const config = zooConfigFrom({
@@ -34,7 +37,7 @@ export async function startWithAdmin(keys: Readonly<Record<string, string>> = {}
     ...ADMIN_KEYS,
     ...keys,
   });
-  const server = await startServer(config, { logger: lineLogger((line) => log.push(line)) });
+  const server = await startServer({ ...config, file }, { logger: lineLogger((line) => log.push(line)) });
   const url = `http://127.0.0.1:${server.adminPort}/commands`;
   return {
     server,
