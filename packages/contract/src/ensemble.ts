@@ -23,7 +23,7 @@ export const voteView = Type.Object(
 );
 export type VoteView = Static<typeof voteView>;
 
-/** State of a member. Its values stay when it stops answering; `polledAtMs` shows their age. */
+/** State of a member. If it stops answering, the last known values are kept; `polledAtMs` shows their age. */
 export const memberView = Type.Object(
   {
     id: Type.Integer(),
@@ -31,14 +31,14 @@ export const memberView = Type.Object(
     address: Type.String(),
     embedded: Type.Boolean(),
     state: Type.Union([Type.Literal('unknown'), Type.Literal('up'), Type.Literal('down')]),
-    /** Why it is down, in English and as data; null while up. */
+    /** Why the member is down, as English text (`cause`) and as structured data (`reason`); null while it is up. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
     mode: orNull(modeView),
     version: orNull(Type.String()),
     zxid: orNull(hex64),
     connections: orNull(Type.Integer()),
-    /** Null if the member does not report it (`srvr` does not). */
+    /** Number of sessions; null if the member does not report it (`srvr` does not). */
     sessions: orNull(Type.Integer()),
     outstanding: orNull(Type.Integer()),
     /** Uptime at the last poll; null if the member does not report it. */
@@ -49,7 +49,7 @@ export const memberView = Type.Object(
     received: orNull(Type.Integer()),
     sent: orNull(Type.Integer()),
     latencyMs: orNull(Type.Object({ min: Type.Number(), avg: Type.Number(), max: Type.Number() }, closed)),
-    /** Time of the last answer; null before the first. */
+    /** When the member last answered a status poll; null if it never has. */
     polledAtMs: orNull(wallMs),
     /** Role in the configuration; null if unknown. */
     role: orNull(Type.Union([Type.Literal('voter'), Type.Literal('observer')])),
@@ -57,7 +57,7 @@ export const memberView = Type.Object(
     epoch: orNull(Type.Integer()),
     /** Number of committed transactions that the leader has and this member lacks; null without a leader. */
     lagTxns: orNull(Type.Integer()),
-    /** Step of joining an epoch; null if it is only polled. */
+    /** The member's current Zab phase; null if the member is only polled, which does not reveal the phase. */
     phase: orNull(
       Type.Union([
         Type.Literal('election'),
@@ -66,9 +66,9 @@ export const memberView = Type.Object(
         Type.Literal('broadcast'),
       ]),
     ),
-    /** Its vote during an election; null otherwise. */
+    /** The member's vote during an election; null otherwise. */
     vote: orNull(voteView),
-    /** How its leader synchronized it last; `txns` is 0 for a snapshot. */
+    /** How the leader last synchronized this member, and how many transactions it sent (0 for a snapshot). */
     sync: orNull(
       Type.Object(
         {
@@ -79,7 +79,7 @@ export const memberView = Type.Object(
         closed,
       ),
     ),
-    /** Its thread in this process; null for members that run elsewhere. */
+    /** State of the thread that runs an embedded member; null for external members. */
     thread: orNull(
       Type.Union([
         Type.Literal('starting'),
@@ -88,9 +88,9 @@ export const memberView = Type.Object(
         Type.Literal('killed'),
       ]),
     ),
-    /** When a pause ends by itself; null if it lasts until resumed. */
+    /** When a paused member resumes automatically; null if it must be resumed by hand. */
     pausedUntilMs: orNull(wallMs),
-    /** Whether all its links to other members are cut. */
+    /** Whether all network links between this member and the others are cut. */
     isolated: Type.Boolean(),
   },
   closed,
@@ -118,10 +118,7 @@ const silentMember = Type.Object(
   closed,
 );
 
-/**
- * State of the whole ensemble, with the facts from which the page builds a sentence. `needed` voters are a
- * quorum.
- */
+/** Overall health of the ensemble, as data that the page renders as a sentence. `needed` is the quorum size. */
 export const verdictView = Type.Union([
   Type.Object({ kind: Type.Literal('unknown') }, closed),
   Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, closed),
@@ -180,8 +177,8 @@ export type CutLink = Static<typeof cutLink>;
 const seen = {
   seenBy: Type.Array(Type.Integer()),
   /**
-   * Source of the finding: members of this process, extra lines of our members behind `srvr`, or conclusions
-   * from `conf` of the members or from /zookeeper/config.
+   * How the configuration problem was detected: from members in this process, the extra lines that Vivarium members
+   * append to `srvr`, or inference from the members' `conf` or from /zookeeper/config.
    */
   means: Type.Optional(
     Type.Union([
@@ -198,16 +195,14 @@ const seen = {
  * members that report it, or whose configurations show it.
  */
 export const reasonView = Type.Union([
-  /** This number of voters survives no more failures than one voter fewer. */
+  /** The number of voters is even, which tolerates no more failures than one voter fewer. */
   Type.Object({ kind: Type.Literal('evenVoters'), voters: Type.Integer(), ...seen }, closed),
   /** Two servers use the same server id; the address is what the second one reports. */
   Type.Object(
     { kind: Type.Literal('sidTwice'), sid: Type.Integer(), address: orNull(Type.String()), ...seen },
     closed,
   ),
-  /**
-   * Member `by` and those that see it have different lines for server `sid`; null where the line is missing.
-   */
+  /** Member `by` and the members in `seenBy` have different `server.<sid>` lines; null where the line is missing. */
   Type.Object(
     {
       kind: Type.Literal('listsDiffer'),
@@ -220,8 +215,8 @@ export const reasonView = Type.Union([
     closed,
   ),
   /**
-   * The members in `seenBy` have no connection with the one at this address, because one side does not accept the
-   * certificate or the login of the other.
+   * The members in `seenBy` have no connection with the member at the address `at`, because one side does not accept
+   * the certificate or the login of the other.
    */
   Type.Object(
     {
@@ -236,11 +231,11 @@ export const reasonView = Type.Union([
 ]);
 export type ReasonView = Static<typeof reasonView>;
 
-/** Facts about the ensemble as a whole. */
+/** Status of the ensemble as a whole: health, leader, epoch, cut links and write outage. */
 export const standingView = Type.Object(
   {
     verdict: verdictView,
-    /** Problems in its configuration, independent of the verdict. */
+    /** Configuration problems of the ensemble. They do not affect `verdict`. */
     reasons: Type.Array(reasonView),
     /** Highest established epoch; null if unknown. */
     epoch: orNull(Type.Integer()),
@@ -266,19 +261,29 @@ export const standingView = Type.Object(
 );
 export type StandingView = Static<typeof standingView>;
 
+/** The numbers in the English label of the embedded ensemble, from which the page builds a translated label. */
+export const embeddedSize = Type.Object({ voters: Type.Integer(), observers: Type.Integer() }, closed);
+
 export const ensembleView = Type.Object(
   {
     label: Type.String(),
+    embeddedSize: Type.Optional(embeddedSize),
     embedded: Type.Boolean(),
     /**
-     * How and how often members are polled, which limits the precision of their figures. `stratumMs` is the
-     * length of one bar of the transaction timeline if it differs from the interval.
+     * How and how often members are polled, which limits the precision of their figures. `stratumMs` is the length of
+     * one bar of the transaction timeline if it differs from `intervalMs`.
      */
     poll: Type.Object(
-      { command: Type.String(), intervalMs: Type.Integer(), stratumMs: Type.Optional(Type.Integer()) },
+      {
+        command: Type.String(),
+        /** The four-letter commands that `command` lists in English. */
+        commands: Type.Optional(Type.Array(Type.String())),
+        intervalMs: Type.Integer(),
+        stratumMs: Type.Optional(Type.Integer()),
+      },
       closed,
     ),
-    /** How changes of the tree arrive. */
+    /** How the dashboard is notified of znode changes. */
     treeMeans: Type.Union([Type.Literal('recursive watch'), Type.Literal('watches on what is open')]),
     members: Type.Array(memberView),
     standing: standingView,
@@ -290,7 +295,7 @@ export const ensembleView = Type.Object(
 );
 export type EnsembleView = Static<typeof ensembleView>;
 
-/** Transactions between two polls: one bar of the transaction timeline. `txns` is null without an answer. */
+/** Transactions between two polls: one bar of the transaction timeline. `txns` is null if the poll failed. */
 export const stratum = Type.Object(
   {
     atMs: wallMs,
@@ -298,8 +303,8 @@ export const stratum = Type.Object(
     txns: orNull(Type.Integer()),
     zxid: orNull(hex64),
     /**
-     * How they were counted: one by one as they commit, or as the difference of two polls; absent if neither
-     * works.
+     * Data source of `txns`, which either counts each commit or takes the difference between two polls; absent if
+     * neither is possible.
      */
     means: Type.Optional(meansName),
   },
@@ -313,7 +318,7 @@ export const znodeChange = Type.Union([
   Type.Literal('changed'),
   /** The list of children changed; the reader must list them again. */
   Type.Literal('children'),
-  /** A new stat of a node on the screen. */
+  /** The stat of a znode that the page displays has changed. */
   Type.Literal('stat'),
 ]);
 export type ZnodeChange = Static<typeof znodeChange>;
@@ -333,13 +338,13 @@ export const eventView = Type.Object(
       Type.Literal('sessionOpened'),
       Type.Literal('sessionLost'),
       Type.Literal('changesMissed'),
-      /** More changes happened in a second than are listed. */
+      /** Some events were omitted because too many znodes changed within one second. */
       Type.Literal('eventsThinned'),
     ]),
     path: orNull(znodePath),
     member: orNull(Type.String()),
     detail: orNull(Type.String()),
-    /** Why a member is down, and the new mode of a member: `detail` as data. */
+    /** Structured form of `detail`: why a member is down (`reason`), or a member's new mode (`mode`). */
     reason: Type.Optional(reasonData),
     mode: Type.Optional(modeView),
     /** Number of similar events that this line stands for. */

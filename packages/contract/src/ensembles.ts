@@ -1,40 +1,41 @@
 import Type, { type Static } from 'typebox';
 import { alertView } from './alerts.ts';
 import { reachResult } from './connection.ts';
-import { modeView, verdictView } from './ensemble.ts';
+import { embeddedSize, modeView, verdictView } from './ensemble.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
-/** One ensemble in the list of all. The page has the sentences. */
+/** Summary of one ensemble for the list of ensembles. The page turns the data into text. */
 export const ensembleCard = Type.Object(
   {
-    /** Name in addresses. */
+    /** Name used in URLs. */
     name: Type.String(),
     title: Type.String(),
-    /** Such as PROD; null without one. */
+    embeddedSize: Type.Optional(embeddedSize),
+    /** Short label of the ensemble, such as PROD; null if it has none. */
     tag: orNull(Type.String()),
     state: Type.Union([
-      /** Nothing can be written. */
+      /** The ensemble has no quorum, so writes fail. */
       Type.Literal('noQuorum'),
       /** No member has answered for some time. */
       Type.Literal('unknown'),
-      /** It works, but something is wrong. */
+      /** The ensemble works, but has a problem that needs attention. */
       Type.Literal('attention'),
-      /** It works, but something is about to end. */
+      /** The ensemble works, but a certificate expires soon. */
       Type.Literal('soon'),
       Type.Literal('well'),
     ]),
-    /** Since when it is in this state; null if that is unknown. */
+    /** When the ensemble entered this state; null if unknown. */
     sinceMs: orNull(wallMs),
     verdict: verdictView,
     members: Type.Array(
       Type.Object(
         {
           name: Type.String(),
-          /** Null while it does not answer. */
+          /** Leader, follower and so on; null while the member does not answer. */
           mode: orNull(modeView),
-          /** Null if it never answered. */
+          /** Null while the member's state is not known yet. */
           isDown: orNull(Type.Boolean()),
           isBehind: Type.Boolean(),
         },
@@ -43,18 +44,18 @@ export const ensembleCard = Type.Object(
     ),
     /** Name of the leader; null without one. */
     leader: orNull(Type.String()),
-    /** The member that lacks most of the leader's transactions; null without a leader. */
+    /** The member that is furthest behind the leader; null without a leader. */
     lag: orNull(Type.Object({ member: Type.String(), txns: count }, closed)),
     writesPerSecond: orNull(Type.Number()),
     /** Client connections, as last reported. */
     connections: count,
-    /** Problems that last, the most important first. */
+    /** Active alerts, the most important first. */
     alerts: Type.Array(alertView),
-    /** Kinds of applications that use it, as far as they are known. */
+    /** Kinds of applications detected on this ensemble, such as Kafka. */
     uses: Type.Array(Type.String()),
-    /** Other people who have it open; only while it needs attention. */
+    /** Names of other users who are viewing this ensemble; sent only to operators, while it is unhealthy. */
     openBy: Type.Array(Type.String()),
-    /** Whether it was added on the page, and can be removed there. */
+    /** Whether the ensemble was added in the web UI, and so can be removed there. */
     isAdded: Type.Boolean(),
   },
   closed,
@@ -65,21 +66,27 @@ export type EnsembleState = EnsembleCard['state'];
 export const ensembleList = Type.Object(
   {
     nowMs: wallMs,
-    /** The ensembles that the person may see, in the order of their start. */
+    /** The ensembles that the user may see, in the order in which the dashboard started monitoring them. */
     ensembles: Type.Array(ensembleCard),
     /** Whether this person may add ensembles on the page. */
     canAdd: Type.Boolean(),
-    /** The mistake in the configuration file, with its line, for which its last content still applies. Only for admins. */
+    /**
+     * Error in the configuration file, with its line number; the last valid configuration stays in effect. Only sent to
+     * admins.
+     */
     configFault: orNull(Type.String()),
   },
   closed,
 );
 export type EnsembleList = Static<typeof ensembleList>;
 
-/** Writes per second in each minute of the last hour, oldest first, by the name of the ensemble. Null: unknown. */
+/**
+ * Write rate of each ensemble, keyed by its name: writes per second in each minute of the last hour, oldest first; null
+ * where unknown.
+ */
 export const ensembleHours = Type.Object(
   {
-    /** End of the last minute. */
+    /** End time of the newest one-minute interval in `hours`. */
     toMs: wallMs,
     hours: Type.Record(Type.String(), Type.Array(orNull(Type.Number()))),
   },
@@ -87,17 +94,17 @@ export const ensembleHours = Type.Object(
 );
 export type EnsembleHours = Static<typeof ensembleHours>;
 
-/** An ensemble to add on the page of `vivarium up`. */
+/** Request to add an ensemble from the web UI of `vivarium up`. */
 export const addEnsembleBody = Type.Object(
   {
     /** A connect string, or the text of a zoo.cfg. */
     servers: Type.String({ minLength: 1, maxLength: 32_768 }),
-    /** Empty for the first server. */
+    /** Display name of the ensemble. If empty, the address of the first server is used. */
     title: Type.String({ maxLength: 80 }),
     tag: orNull(Type.String({ pattern: '^[A-Za-z0-9_-]{1,20}$' })),
     /** `user:password` for the scheme digest. */
     login: orNull(Type.String({ pattern: '^[^:]+:.+$', maxLength: 1_000 })),
-    /** PEM: certificates of the CA, and the own certificate with its key; empty for none. Null without TLS. */
+    /** In PEM: the CA certificates, and the client certificate with its key; empty for none. Null without TLS. */
     tls: orNull(
       Type.Object(
         { ca: Type.String({ maxLength: 32_768 }), own: Type.String({ maxLength: 32_768 }) },
@@ -109,7 +116,7 @@ export const addEnsembleBody = Type.Object(
 );
 export type AddEnsembleBody = Static<typeof addEnsembleBody>;
 
-/** Each server with its tests. The name is null if none passed, so that nothing was added. */
+/** Results of the connection test for each server. If no server passed, nothing was added and `name` is null. */
 export const addEnsembleResult = Type.Object(
   { name: orNull(Type.String()), hosts: reachResult.properties.hosts },
   closed,

@@ -9,18 +9,20 @@ import type { CreateKind } from './write.ts';
 export const AUDIT_PAGE = 200;
 /** States in the list of all ensembles, worst first. */
 export const ENSEMBLE_STATES: readonly EnsembleState[] = ['noQuorum', 'unknown', 'attention', 'soon', 'well'];
-/** Header with the second secret of a page's session; the browser keeps it under the same name. */
+/** Header with the secret that must accompany the session cookie; the browser stores it under KEY_STORED. */
 export const KEY_HEADER = 'x-vivarium-key';
 export const KEY_STORED = 'vivarium.key';
+/** A znode's data or child list counts as large from this fraction of `jute.maxbuffer`. */
+export const LARGE_ZNODE_SHARE = 0.75;
 /** Deleting more znodes than this requires typing the node's name. */
 export const TYPED_NAME_ABOVE = 20;
-/** Durations of a pause, ms; null pauses until resumed. */
+/** Durations for which the page offers to pause a member, ms. */
 export const PAUSES_MS: readonly number[] = [5_000, 15_000, 60_000];
-/** Writes per second of all demo actors together, without the large ones. */
+/** Combined rate limit of the demo actors, in writes per second. Excludes the large simulated products. */
 export const DEMO_WRITES_PER_SECOND_MAX = 10;
-/** Number of facts kept per actor and per scenario. */
+/** Number of client events kept per demo actor and per demo scenario. */
 export const DEMO_FACTS_KEPT = 50;
-/** Actors that start with the demo. The large ones start only on request. */
+/** Actors that start with the demo. The large simulated products, such as Kafka, start only on request. */
 export const DEMO_ACTORS: readonly DemoActorId[] = [
   'locks',
   'masters',
@@ -38,48 +40,48 @@ export const SCENARIOS: readonly ScenarioId[] = [
 ];
 /** Number of recorded elections that are kept. */
 export const FAILOVERS_KEPT = 20;
-/** Number of marks kept per election; later ones are only counted. */
+/** Maximum number of events (marks) kept per election; later ones are only counted. */
 export const FAILOVER_MARKS_MAX = 2_000;
 /** Time until an unlocked connection is locked again, ms. */
 export const UNLOCKED_MS = 900_000;
-/** Least number of characters in the reason for unlocking an ensemble of a team. */
+/** Minimum length, in characters, of the reason that a user must give to unlock an ensemble shared by a team. */
 export const REASON_MIN = 10;
-/** Time in which a second person can approve a plan, ms. */
+/** How long a job that needs a second person's approval waits for it, ms. */
 export const APPROVAL_MS = 1_800_000;
-/** How long the offer to undo is shown after an action, ms. Later it is in the audit log. */
+/** How long the Undo button is shown after an action, ms. After that, undo is available from the audit log. */
 export const UNDO_OFFER_MS = 10_000;
-/** Size of the data kept to undo one action. Above it there is no undo, and the plan says so. */
+/** Maximum bytes stored to undo one action. A larger action cannot be undone, and its plan warns about that. */
 export const UNDO_BYTES_MAX = 10_485_760;
 /** Number of jobs kept with their results. */
 export const JOBS_KEPT = 100;
 /** Number of listed items in the result of a job; further ones are only counted. */
 export const JOB_ITEMS_MAX = 10_000;
-/** Number of items per page. */
+/** Page size of a job's list of results. */
 export const JOB_ITEMS_PAGE = 500;
 /** Interval at which messages between members are counted, ms. */
 export const LINK_COUNTS_MS = 50;
 /** Number of children per page. */
 export const PAGE_ROWS = 500;
-/** Number of participants, items, members or versions listed in one view; `total` and `depth` count all. */
+/** Maximum number of participants, items, members or versions listed per recipe; `total` and `depth` are not capped. */
 export const RECIPE_ROWS_MAX = 200;
-/** Number of reigns, joins and versions kept per recipe. */
+/** Number of leadership terms, joins and versions kept per recipe. */
 export const RECIPE_HISTORY_MAX = 100;
-/** Number of recipes that one page may follow at a time (`look` of the stream). */
+/** Maximum number of recipes that one page may subscribe to with the stream's `look` message. */
 export const RECIPES_FOLLOWED_MAX = 8;
-/** Number of znodes examined in a search for recipes. If there are more, the answer says so. */
+/** Maximum number of znodes examined in a search for recipes. If there are more, the response has `isPartial`. */
 export const RECIPE_SEARCH_NODES_MAX = 10_000;
 export const RECIPE_KINDS: readonly RecipeKind[] = ['lock', 'election', 'queue', 'group', 'configuration'];
-/** Number of paths listed per session; `ephemeralCount` and `watchCount` count all. */
+/** Maximum number of paths listed per session; `ephemeralCount` and `watchCount` are not capped. */
 export const SESSION_PATHS_MAX = 1_000;
-/** Interval at which changes are sent, ms. */
+/** Interval at which the server sends batched changes to the browser, ms. */
 export const BATCH_MS = 50;
-/** Longest interval at which a page may get figures, ms. */
+/** Longest interval between metric updates that a page may request, ms. */
 export const FIGURES_MS_MAX = 60_000;
 /** Longest time between two messages to a page, ms. After two missed ones the page says "stale". */
 export const HEARTBEAT_MS = 5_000;
-/** Unsent bytes of a socket above which it gets a reset instead of its queue. */
+/** If a socket has more unsent bytes than this, it gets a `reset` message instead of its queued changes. */
 export const QUEUE_BYTES_MAX = 524_288;
-/** Number of open folders that one page may watch. */
+/** Maximum number of expanded tree nodes that one page may watch. */
 export const OPEN_PATHS_MAX = 200;
 /** Largest message from a page, in bytes. */
 export const MESSAGE_BYTES_MAX = 262_144;
@@ -95,34 +97,34 @@ export const YAML_BYTES_MAX = 4_194_304;
 export const IMPORT_FAILURES = [
   /** The line is not in the format of the file. */
   'SYNTAX',
-  /** A field is missing or has another type. */
+  /** A field is missing or has the wrong type. */
   'FIELD',
   'PATH',
   'OUTSIDE_ROOT',
   'BASE64',
   'ACL',
   'REPEATED',
-  /** zkui exports this text instead of values whose name looks like a password. */
+  /** The value is the placeholder that zkui exports for properties whose name looks like a password. */
   'HIDDEN_VALUE',
-  /** A node above it is skipped. */
+  /** An ancestor of the node was skipped. */
   'PARENT',
 ] as const;
-/** Other contents of a file that an import ignores or changes. */
+/** Warnings about contents of a file that an import ignores or converts. */
 export const IMPORT_NOTES = [
   'UNKNOWN_FIELD',
-  /** A list in a plain tree becomes JSON text. */
+  /** A list in a plain JSON or YAML tree is imported as JSON text. */
   'LIST',
-  /** A line of zkui that deletes a node. */
+  /** A line in a zkui file that asks to delete a node. */
   'DELETES',
-  /** Below `/zookeeper`. */
+  /** The file contains ZooKeeper's own nodes, below `/zookeeper`. */
   'SYSTEM_NODES',
-  /** The export could not read these. */
+  /** The file names znodes that could not be read when it was exported. */
   'NOT_EXPORTED',
 ] as const;
 export const UPLOAD_TYPE = 'application/x-ndjson';
-/** Number of listed watches. */
+/** Maximum number of watches listed in one response. */
 export const WATCH_ROWS_MAX = 2_000;
-/** Four-letter commands that the page may send: all that only read. */
+/** Four-letter commands that the page may send: all read-only ones. */
 export const WORDS = [
   'srvr',
   'stat',
@@ -149,25 +151,25 @@ export const CREATE_KINDS: readonly CreateKind[] = [
   'ttl',
   'ttl-sequential',
 ];
-/** Largest number of znodes in the background of the overview. */
+/** Maximum number of znodes in the tree drawing behind the overview page. */
 export const PLANT_NODES_MAX = 140;
-/** Largest number of drawn children per znode; the others are drawn as a bud. */
+/** Largest number of drawn children per znode; the rest are collapsed into one symbol. */
 export const PLANT_SIBLINGS_MAX = 7;
-/** Up to this number of znodes, the overview draws each of them. Above, it draws their parts. */
+/** Up to this number of znodes, the overview draws each of them. Larger trees are summarized by subtree. */
 export const OUTLINE_NODES_MAX = 150;
-/** Number of applications in the outline of the tree. */
+/** Maximum number of applications in the overview's summary of the tree. */
 export const OUTLINE_APPLICATIONS_MAX = 24;
-/** Important events are kept for a week, ms, and at most this many lines. */
+/** Retention of important events: maximum age in ms (one week), and maximum number of entries. */
 export const NOTICES_KEPT_MS = 604_800_000;
 export const NOTICES_KEPT = 200;
-/** Writes are counted in intervals of this length, ms, for the last minute. */
+/** Bucket length of the overview's histogram of writes in the last minute, ms. */
 export const OUTLINE_STEP_MS = 3_000;
 
-/** Longest time that a request for output of the shell's watches may wait, ms. */
+/** Timeout of the long poll that fetches watch events for the page's shell, ms. */
 export const SHELL_WAIT_MS = 20_000;
-/** Longest duration of a command in the page's shell, ms. */
+/** Timeout of a read command in the page's shell, ms. */
 export const SHELL_READ_MS = 20_000;
-/** The same for commands that write, which should be able to finish. */
+/** Timeout of a write command in the page's shell, ms. It is longer so that writes can finish. */
 export const SHELL_WRITE_MS = 120_000;
 /** Largest number of lines in one answer of the shell; further ones are cut. */
 export const SHELL_LINES_MAX = 2_000;

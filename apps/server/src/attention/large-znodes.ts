@@ -1,29 +1,28 @@
 import type { SubtreeCounts } from '@vivarium/observe';
+import { DEFAULT_MAX_BUFFER_BYTES } from '../ensemble/inside.ts';
 import type { Check } from './check.ts';
 
-/** Default of `jute.maxbuffer`. Embedded members have it, and others report theirs nowhere. */
-const LIMIT_BYTES = 1_048_575;
 const SHOWN_MAX = 5;
 
 /**
  * Finds znodes and lists of children that approach the size that ZooKeeper refuses.
- * @param areOurs whether the members are embedded, so that their limit is known
+ * @param limitBytes `jute.maxbuffer` of embedded members; null for others, which do not report it
  */
 export function largeZnodeCheck(
   counted: () => Pick<SubtreeCounts, 'ready' | 'large'> | null,
-  areOurs: boolean,
+  limitBytes: number | null,
 ): Check {
   return {
     everyMs: 5_000,
-    // The whole tree is counted at the first run.
+    // Run only while a page shows the result, because the first run scans the whole tree.
     needsPage: () => true,
     async run() {
       const counts = counted();
       await counts?.ready();
       const large = counts?.large() ?? [];
-      // Data that the members have accepted prove a higher limit, which is then unknown.
+      // A znode larger than the default `jute.maxbuffer` proves that the limit was raised, to an unknown value.
       const accepted = Math.max(0, ...large.filter(({ what }) => what === 'data').map(({ bytes }) => bytes));
-      const isHigher = accepted > LIMIT_BYTES;
+      const isHigher = limitBytes === null && accepted > DEFAULT_MAX_BUFFER_BYTES;
       return large
         .filter(({ bytes }) => !isHigher || bytes > accepted)
         .slice(0, SHOWN_MAX)
@@ -32,8 +31,8 @@ export function largeZnodeCheck(
           path,
           what,
           bytes,
-          limitBytes: Math.max(LIMIT_BYTES, accepted),
-          ...(areOurs ? {} : { isLimitAssumed: true }),
+          limitBytes: limitBytes ?? Math.max(DEFAULT_MAX_BUFFER_BYTES, accepted),
+          ...(limitBytes === null ? { isLimitAssumed: true } : {}),
         }));
     },
   };

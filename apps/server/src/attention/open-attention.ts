@@ -15,10 +15,10 @@ import { longLockCheck } from './long-locks.ts';
 import { memberCheck } from './members.ts';
 import { silentSessionCheck } from './silent-sessions.ts';
 
-/** Reads per run of a check: of the replica, or of the ensemble. */
+/** Read budgets for one run of a check: when reading the replica, and when reading the ensemble. */
 const FREE_READS = 50_000;
 const ASKED_READS = 200;
-/** Time for which a list of sessions serves several checks, ms. */
+/** Time for which the session list is cached and shared between checks, ms. */
 const SESSIONS_KEPT_MS = 2_000;
 
 export interface AttentionPorts {
@@ -41,7 +41,7 @@ export function openAttention(ports: AttentionPorts): Attention {
     sample: () => new LimitedSample(watch.client, watch.replica, isFree() ? FREE_READS : ASKED_READS),
     isFree,
   };
-  // A paused demo holds its locks because somebody wants it to.
+  // Ignore recipes while the demo is paused, because it then holds its locks on purpose.
   const running = (): readonly RecipeView[] => (demo.view().isPaused ? [] : recipes.latestBelow('/'));
   return new Attention(hub, [
     memberCheck(picture),
@@ -55,7 +55,7 @@ export function openAttention(ports: AttentionPorts): Attention {
     longLockCheck(running),
     growingQueueCheck(running),
     hostConnectionCheck({ sessions, nameOf: picture.nameOf }),
-    largeZnodeCheck(() => (isFree() ? watch.inside.counts : null), areOurs),
+    largeZnodeCheck(() => (isFree() ? watch.inside.counts : null), watch.inside.maxBufferBytes),
   ]);
 }
 

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Identity } from '@vivarium/client';
+import { LARGE_ZNODE_SHARE } from '@vivarium/contract';
 import {
   type Discovery,
   ElectionProbe,
@@ -16,13 +17,13 @@ import {
 import { because, type EnsembleView, type Reason, type TimelineEvent } from '@vivarium/timeline';
 import type { AgedReplica, Replica } from '../replica/replica.ts';
 
-/** Range of our own server ids: above any configured one, and exact as a JavaScript number. */
+/** Range of the server id that probe and tap use: above any configured id, and exact as a JavaScript number. */
 const SID_MIN = 2 ** 40;
 const SID_MAX = SID_MIN + 2 ** 47;
 /** A replica is still used this long after it lost its leader. */
 const STALE_AFTER_MS = 3_000;
-/** Znodes and lists of children from this size on are remembered: three quarters of ZooKeeper's limit. */
-const LARGE_BYTES = 786_432;
+/** Default of `jute.maxbuffer`. */
+export const DEFAULT_MAX_BUFFER_BYTES = 1_048_575;
 
 /** Data sources that are wanted in addition to the status poll. */
 export interface InsideOptions {
@@ -30,6 +31,8 @@ export interface InsideOptions {
   readonly tap: boolean;
   /** Folder for the history of this ensemble and for our server id. */
   readonly directory: string;
+  /** The members' `jute.maxbuffer`, if it is known. */
+  readonly maxBufferBytes?: number;
 }
 
 export interface InsidePorts {
@@ -69,7 +72,7 @@ export class Inside {
     this.#ports = ports;
   }
 
-  /** Starts probe and tap for members whose ports are known. `isNamed`: events may use their server ids. */
+  /** Starts the election probe and the observer tap. `isNamed`: whether the polled members' server ids are known. */
   async start(
     { members }: Pick<Discovery, 'members'>,
     isNamed: boolean,
@@ -119,8 +122,8 @@ export class Inside {
   }
 
   /**
-   * Returns null if nothing can be written there: without a history the tap would request whole copies again
-   * and again.
+   * Opens the transaction history; null if its folder is not writable. The tap must not run without a history, because
+   * it would request full snapshots again and again.
    */
   async #open(options: TreeHistoryOptions): Promise<TreeHistory | null> {
     try {
@@ -137,9 +140,7 @@ export class Inside {
     }
   }
 
-  /**
-   * Receives the view after each event, because an observation of one source makes the others ask more often.
-   */
+  /** Call after each event. Speeds up the probe during a failover, and notifies the tap of a new leader. */
   look(view: EnsembleView): void {
     const isAfoot = view.gap !== null || view.failovers.at(-1)?.state === 'running';
     if (isAfoot) this.#probe?.hurry();
@@ -173,9 +174,14 @@ export class Inside {
       this.#counts = new SubtreeCounts(
         this.#replica.tree,
         () => idsOf(this.#ports.identities()),
-        LARGE_BYTES,
+        Math.ceil(LARGE_ZNODE_SHARE * (this.maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES)),
       );
     return this.#counts;
+  }
+
+  /** The members' `jute.maxbuffer`; null if it is unknown. */
+  get maxBufferBytes(): number | null {
+    return this.#options.maxBufferBytes ?? null;
   }
 
   get history(): TreeHistory | null {
@@ -187,7 +193,7 @@ export class Inside {
     return this.#replica?.tree.tree ?? null;
   }
 
-  /** Requests votes more often for a while. */
+  /** Makes the election probe poll the members' votes more often for a while. */
   hurry(): void {
     this.#probe?.hurry();
   }
@@ -256,7 +262,7 @@ export class Inside {
     const kept = Number(await readFile(file, 'utf8').catch(() => ''));
     if (Number.isSafeInteger(kept) && kept >= SID_MIN) return kept;
     const sid = SID_MIN + randomInt(SID_MAX - SID_MIN);
-    // Without a file the server id is used until the end of this process.
+    // Ignore write errors; the server id then lasts only until this process exits.
     await mkdir(directory, { recursive: true, mode: 0o700 })
       .then(() => writeFile(file, String(sid), { mode: 0o600 }))
       .catch(() => undefined);

@@ -15,13 +15,14 @@ import { Strata } from './strata.ts';
 
 export interface PictureOptions {
   readonly label: string;
+  readonly embeddedSize?: EnsembleForPage['embeddedSize'];
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
   /** Length of a bar of the transaction timeline. Default: the poll's interval. */
   readonly stratumMs?: number;
 }
 
-/** Largest number of marks in one message. */
+/** Maximum number of election events (`FailoverMark`) in one message to pages. */
 const MARKS_AT_ONCE = 200;
 
 /** Converts the view of the ensemble for pages, and finds what has changed. */
@@ -54,14 +55,17 @@ export class EnsemblePicture {
     this.#view.members.find((member) => member.id === id)?.name ?? String(id);
 
   view(): EnsembleForPage {
-    const { label, embedded, pollIntervalMs: intervalMs, stratumMs } = this.#options;
+    const { label, embeddedSize, embedded, pollIntervalMs: intervalMs, stratumMs } = this.#options;
     const { members, failovers } = this.#view;
     const isTold = members.length > 0 && members.every(({ sessions }) => sessions === null);
+    const commands = isTold ? ['srvr'] : ['srvr', 'mntr'];
     return {
       label,
+      ...(embeddedSize === undefined ? {} : { embeddedSize }),
       embedded,
       poll: {
-        command: isTold ? 'srvr' : 'srvr and mntr',
+        command: commands.join(' and '),
+        commands,
         intervalMs,
         ...(stratumMs === undefined ? {} : { stratumMs }),
       },
@@ -77,7 +81,7 @@ export class EnsemblePicture {
     return standingForPage(this.#view, this.#derived);
   }
 
-  /** Replaces the configuration problems that were found by comparison. */
+  /** Replaces the list of problems found by comparing the members' configurations. */
   derive(reasons: readonly ReasonView[]): void {
     if (JSON.stringify(reasons) !== JSON.stringify(this.#derived)) this.#derived = reasons;
   }

@@ -28,29 +28,31 @@ const TELL_MS = 50;
 const NOTHING_WANTED: InsideOptions = { probe: false, tap: false, directory: '' };
 
 export interface WatchedEnsemble {
-  /** At least one. */
+  /** The members to poll; at least one. */
   readonly members: readonly PolledMember[];
   /** Creates all clients. Default: plain clients of the members. */
   readonly clients?: EnsembleClients;
   readonly label: string;
+  /** The numbers in the label of the embedded ensemble. */
+  readonly embeddedSize?: { readonly voters: number; readonly observers: number };
   readonly pollIntervalMs: number;
-  /** HTTP ports at which members answer what they refuse otherwise; not used if missing. */
+  /** HTTP admin ports, used as a fallback for four-letter commands that members refuse. Default: no fallback. */
   readonly adminPorts?: AdminPorts;
   /**
-   * Interval of polls during an election. If set, the members get only one four-letter command per interval,
-   * and a session is held at each of them, over which reads are not logged. Missing for embedded members,
-   * which are polled steadily.
+   * Poll interval during an election, ms. If set, a member gets only one four-letter command per regular poll, and a
+   * session is kept open to each member, because reads over a session are not logged. Missing for embedded members,
+   * which are polled at a constant rate.
    */
   readonly busyPollMs?: number;
   /** Length of a bar of the transaction timeline. Default: the poll's interval. */
   readonly stratumMs?: number;
   /** Audit logs of the members, which name the addresses of their clients. Default: none. */
   readonly auditLogs?: readonly string[];
-  /** Whether the canary writes from the start. */
+  /** Whether the canary, a periodic test write that measures latency, is enabled at startup. */
   readonly canary: boolean;
-  /** Receives each state of the dashboard's own session. */
+  /** Verifies for each new session of the dashboard that the servers still hold the same tree. */
   readonly check?: TreeCheck | null;
-  /** Whether the members belong to this dashboard, whoever started them. */
+  /** Whether to treat the members as the dashboard's own rather than external. Tests set it without `ensemble`. */
   readonly embedded: boolean;
   /** The embedded ensemble, if the members run in this process. */
   readonly ensemble?: EmbeddedEnsemble;

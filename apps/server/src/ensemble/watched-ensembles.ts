@@ -3,20 +3,20 @@ import type { EmbeddedEnsemble } from '@vivarium/host';
 import type { ConnectedEnsemble } from '../connection/connected-ensemble.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
-/** Interval for embedded members. They are polled often, because nobody reads their log. */
+/** Poll intervals for embedded members, ms. They can be short, because nobody reads the log lines that polls cause. */
 const SINGLE_POLL_MS = 250;
 const EMBEDDED_POLL_MS = 500;
-/** Apache's default, and the port in ClickHouse's documentation, which has no default. */
+/** HTTP admin ports: Apache ZooKeeper's default, and the one in ClickHouse Keeper's docs (Keeper has no default). */
 const ADMIN_PORTS = { zookeeper: 8080, keeper: 9182 };
 /**
  * Apache's servers log a line for each four-letter command: send at most one in 5 s, even if a timer is late.
  */
 const CONNECTED_POLL_MS = 6_000;
 const CONNECTED_BUSY_POLL_MS = 50;
-/** Interval at which the sessions held at members read their newest transaction. */
+/** Interval of reading each external member's newest zxid over the session kept open to it, ms. */
 const CONNECTED_STRATUM_MS = 1_000;
 
-/** Describes the members of this process to their observers; `history` is the folder for what the tap sees. */
+/** Returns the settings for observing the embedded ensemble. `history` is the folder for the transaction history. */
 export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): WatchedEnsemble {
   const members = ensemble.members.map(({ sid, role, clientPort }) => ({
     id: sid,
@@ -25,26 +25,24 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
     port: clientPort,
     role,
   }));
+  const { maxBufferBytes } = ensemble;
   const isAlone = members.length === 1;
+  const observers = members.filter(({ role }) => role === 'observer').length;
+  const voters = members.length - observers;
   return {
     members,
-    label: `local · ${countOf(members)} embedded`,
+    label: `local · ${observers === 0 ? voters : `${voters}+${observers}`} embedded`,
+    embeddedSize: { voters, observers },
     pollIntervalMs: isAlone ? SINGLE_POLL_MS : EMBEDDED_POLL_MS,
     canary: !isAlone,
     embedded: true,
     ensemble,
-    // A standalone server has no ports for other members.
-    ...(isAlone ? {} : { inside: { probe: true, tap: true, directory: history } }),
+    // A standalone server has no election or quorum port for the probe and the tap to connect to.
+    ...(isAlone ? {} : { inside: { probe: true, tap: true, directory: history, maxBufferBytes } }),
   };
 }
 
-/** Returns the number of voters, and of observers after a plus sign. */
-function countOf(members: readonly { readonly role: 'voter' | 'observer' }[]): string {
-  const observers = members.filter(({ role }) => role === 'observer').length;
-  return observers === 0 ? `${members.length}` : `${members.length - observers}+${observers}`;
-}
-
-/** Connects to a running ensemble. Without a request nothing is written to it, so the canary is off. */
+/** Describes how to observe an external ensemble. The canary is off, so nothing is written unless a user asks. */
 export function connectedWatch(
   { clients, label, memberNames, pollMs, probe, tap, auditLogs, isPinned = false }: ConnectedEnsemble,
   adminPort: number | undefined,

@@ -1,27 +1,27 @@
 import type { AlertView, EnsembleCard, EnsembleView, MemberView, Stratum } from '@vivarium/contract';
 
-/** A member that answers within this time is not reported as unknown, ms. */
+/** An unreachable ensemble is shown as unknown after this long without an answer, ms. */
 const SILENT_MS = 20_000;
-/** A member that lacks fewer transactions is not behind, but between two polls. */
+/** A lag of fewer transactions is ignored, because members are polled at different moments. */
 const LAG_MIN = 500;
 /** Time over which writes are counted, ms. */
 const RATE_MS = 10_000;
-/** Alerts about something that ends in some days. */
+/** Alerts that warn of an upcoming expiry instead of a current problem. */
 const SOON: ReadonlySet<AlertView['rule']> = new Set(['certificate']);
 
 export interface CardFacts {
   readonly nowMs: number;
   readonly ensemble: Pick<EnsembleView, 'members' | 'standing' | 'failovers'>;
-  /** The last intervals in which transactions were counted. */
+  /** The latest bars of the transaction timeline, each with the transaction count of one interval. */
   readonly strata: readonly Stratum[];
-  /** Problems that last. */
+  /** The alerts that are firing. */
   readonly alerts: readonly AlertView[];
 }
 
-/** State of one ensemble in the list of all. */
+/** State shown on an ensemble's card in the list of ensembles. */
 export type CardState = Omit<
   EnsembleCard,
-  'name' | 'title' | 'tag' | 'uses' | 'openBy' | 'isAdded' | 'alerts'
+  'name' | 'title' | 'embeddedSize' | 'tag' | 'uses' | 'openBy' | 'isAdded' | 'alerts'
 > & { readonly alerts: AlertView[] };
 
 export function cardState({ nowMs, ensemble, strata, alerts }: CardFacts): CardState {
@@ -83,7 +83,7 @@ function stateOf(
   return { state: 'well', sinceMs: wellSince(nowMs, members, failovers) };
 }
 
-/** Returns when the last change ended: an election, or the start of the member that started last. */
+/** Returns since when the ensemble has been stable: the end of the last election or the latest member start. */
 function wellSince(
   nowMs: number,
   members: readonly MemberView[],

@@ -8,9 +8,9 @@ import { LastHour } from './last-hour.ts';
 
 /** Time for which the list of applications is reused, because a search reads many znodes, ms. */
 const USES_MS = 600_000;
-/** After a failed search, ms. */
+/** Retry delay after a failed search, ms. */
 const RETRY_MS = 30_000;
-/** Number of intervals from which the present rate is computed: ten seconds, also if they are short. */
+/** Number of timeline bars read for the current write rate: enough for ten seconds even with the shortest bars. */
 const STRATA = 40;
 
 export interface SummaryPorts {
@@ -24,7 +24,7 @@ export interface SummaryPorts {
   readonly wallMs: () => number;
 }
 
-/** Summary of an ensemble for the list of all. Making it does not ask the members. */
+/** Summarises an ensemble for the list of ensembles, without polling the members. */
 export class EnsembleSummary {
   readonly #ports: SummaryPorts;
   readonly #hour: LastHour;
@@ -40,13 +40,22 @@ export class EnsembleSummary {
     return this.#ports.name;
   }
 
-  /** The list adds what the server knows: who has it open, and whether it was added on the page. */
+  /** Returns the ensemble's card for the list of ensembles. The caller adds `openBy` and `isAdded`. */
   card(): Omit<EnsembleCard, 'openBy' | 'isAdded'> {
     const { name, title, tag, watch, alerts, wallMs } = this.#ports;
     const { picture } = watch;
     this.#search();
     const facts = { nowMs: wallMs(), strata: picture.strata(STRATA), alerts: alerts.view().firing };
-    return { name, title, tag, ...cardState({ ...facts, ensemble: picture.view() }), uses: [...this.#uses] };
+    const ensemble = picture.view();
+    const { embeddedSize } = ensemble;
+    return {
+      name,
+      title,
+      ...(embeddedSize === undefined ? {} : { embeddedSize }),
+      tag,
+      ...cardState({ ...facts, ensemble }),
+      uses: [...this.#uses],
+    };
   }
 
   /** Writes per second in each minute of the last hour, oldest first. */

@@ -13,7 +13,9 @@ import { SteadyWriter } from '../steady-writer.ts';
 
 /** Allowed difference between the outage on the page and that of an independent client, ms. */
 const GAP_TOLERANCE_MS = 50;
-/** Other load lengthens both outages by different times, so only `npm run release-check` compares them. */
+/** Tolerance for comparing timestamps, ms: members and clients read separate clocks at slightly different times. */
+const CLOCKS_MS = 10;
+/** Only `npm run release-check` compares the two outages, because load on the machine lengthens them unequally. */
 const isMachineIdle = process.env.VIVARIUM_COMPARE_OUTAGE === '1';
 
 let dataDir: string;
@@ -82,16 +84,15 @@ describe('embedded ensemble', () => {
     expect(summary.toLeader).not.toBe(leader);
     const { gapSinceMs, gapMs } = summary;
     if (gapSinceMs === null || gapMs === null) throw new Error('no outage was recorded');
-    // The two clocks of an event are read one after the other, so allow a few ms.
-    expect(gapSinceMs).toBeLessThanOrEqual(afterKillMs + 10);
-    expect(gapSinceMs + gapMs).toBeGreaterThanOrEqual(beforeKillMs - 10);
+    expect(gapSinceMs).toBeLessThanOrEqual(afterKillMs + CLOCKS_MS);
+    expect(gapSinceMs + gapMs).toBeGreaterThanOrEqual(beforeKillMs - CLOCKS_MS);
     const measured = writer.longestGaps;
     if (isMachineIdle)
       expect(Math.abs(gapMs - measured.gapMs), JSON.stringify({ gapMs, measured })).toBeLessThan(
         GAP_TOLERANCE_MS + 2 * measured.blurMs,
       );
     expect(summary.electionMs).toBeGreaterThan(0);
-    expect(summary.electionMs).toBeLessThanOrEqual(gapMs);
+    expect(summary.electionMs).toBeLessThanOrEqual(gapMs + CLOCKS_MS);
     expect(lanes).toHaveLength(4);
     const kinds = new Set(marks.map(({ kind }) => kind));
     for (const kind of [

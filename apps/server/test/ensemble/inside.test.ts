@@ -61,7 +61,7 @@ describe('election probe and observer tap', () => {
     await client.create('/open', 'before');
     await client.create('/listed', 'before');
     page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/open', plant: true }));
-    // The server sends the plant once it knows that the page shows it.
+    // The first `plant` change shows that the server has processed the `look` message.
     await page.change(({ kind }) => kind === 'plant');
     await client.setData('/open', 'after');
     const open = await page.change(isStatOf('/open'));
@@ -156,14 +156,18 @@ describe('election probe and observer tap', () => {
     await client.create('/heavy', null);
     await client.create('/heavy/one', 'x'.repeat(50_000));
     for (let n = 0; n < 40; n++) await client.create(`/heavy/one/${n}`, null);
-    const largest = async () => get<LargestNodes>('/api/tree/largest');
-    await expect
-      .poll(async () => (await largest()).nodes?.[0], { timeout: 30_000 })
-      .toEqual({ path: '/heavy/one', bytes: 50_000 });
-    expect((await largest()).subtrees?.slice(0, 2)).toEqual([
-      { path: '/heavy', bytes: 50_000, nodes: 42 },
-      { path: '/heavy/one', bytes: 50_000, nodes: 41 },
-    ]);
+    const largest = async () => {
+      const { nodes, subtrees } = await get<LargestNodes>('/api/tree/largest');
+      return { node: nodes?.[0], subtrees: subtrees?.slice(0, 2) };
+    };
+    // Poll: the answer is cached for ten seconds, and the replica may not have had the last create at first.
+    await expect.poll(largest, { timeout: 30_000 }).toEqual({
+      node: { path: '/heavy/one', bytes: 50_000 },
+      subtrees: [
+        { path: '/heavy', bytes: 50_000, nodes: 42 },
+        { path: '/heavy/one', bytes: 50_000, nodes: 41 },
+      ],
+    });
   });
 
   it('find a lock below containers, which have an owner in the replica', async () => {

@@ -2,7 +2,7 @@ import { ConfigError } from './config-error.ts';
 import { javaInteger } from './java-integer.ts';
 import { SAVE_PLAIN } from './plain-text.ts';
 
-/** A value with its source, for messages. */
+/** A configuration value and where it was set, for error messages. */
 export interface Setting {
   readonly value: string;
   /** For example "zoo.cfg line 3" or "SERVER_JVMFLAGS". */
@@ -11,7 +11,7 @@ export interface Setting {
 
 interface IntegerRange {
   readonly min?: number;
-  /** Alternative to `min`: smaller numbers are allowed and count as this one. */
+  /** Alternative to `min`: smaller values are clamped to this one instead of being rejected. */
   readonly floor?: number;
   readonly max?: number;
   /** Unit for messages: "ms", "bytes", "a port". */
@@ -33,6 +33,8 @@ const SECRET = /password|passwd|superDigest|secret/i;
  */
 export class Settings {
   readonly warnings: string[] = [];
+  /** The warnings about unknown keys, each with the place where the key was set. Filled by `warnUnknown`. */
+  readonly unknownKeys: { readonly place: string; readonly warning: string }[] = [];
   private readonly byKey: Map<string, Setting>;
   private readonly asked = new Set<string>();
 
@@ -159,10 +161,11 @@ export class Settings {
         this.warnings.push(
           `${place}: a byte-order mark hides ${plainKey(key)}, which has no effect; ${SAVE_PLAIN}`,
         );
-      else
-        this.warnings.push(
-          `${place}: unknown key ${key} has no effect${meant === undefined ? '' : `; it is spelled ${meant}`}`,
-        );
+      else {
+        const warning = `${place}: unknown key ${key} has no effect${meant === undefined ? '' : `; it is spelled ${meant}`}`;
+        this.warnings.push(warning);
+        this.unknownKeys.push({ place, warning });
+      }
     }
   }
 

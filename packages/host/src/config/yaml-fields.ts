@@ -64,7 +64,7 @@ export class YamlFields {
 
   /** @throws ConfigError if the node is not a mapping */
   constructor(file: YamlFile, node: Node | null, path: string) {
-    if (!isMap(node)) throw file.wrong(node, path, 'keys with values are wanted here, as in "name: prod"');
+    if (!isMap(node)) throw file.wrong(node, path, 'must be keys with values, as in "name: prod"');
     this.file = file;
     this.map = node;
     this.path = path;
@@ -93,7 +93,7 @@ export class YamlFields {
     const node = this.node(key);
     if (node === null) return null;
     const value = SWITCH[this.textOf(node, key).toLowerCase()];
-    if (value === undefined) throw this.wrong(key, 'true or false is wanted');
+    if (value === undefined) throw this.wrong(key, 'must be true or false');
     return value;
   }
 
@@ -123,13 +123,13 @@ export class YamlFields {
     return Number(digits) * (UNIT_MS[unit as string] as number);
   }
 
-  /** Returns a path; a relative one begins at `folder`, that of the configuration file. */
+  /** Reads a file path. A relative one is resolved against `folder`, the configuration file's directory. */
   filePath(key: string, folder: string): string | null {
     const text = this.text(key);
     return text === null ? null : resolve(folder, text);
   }
 
-  /** Returns where a secret is. Text is refused. */
+  /** Reads a reference to a secret, `{ file: … }` or `{ env: … }`. Rejects an inline value. */
   secret(key: string, folder: string): SecretSource | null {
     const node = this.node(key);
     if (node === null) return null;
@@ -200,7 +200,7 @@ export class YamlFields {
 
   private textOf(node: Node, key: string): string {
     if (!isScalar(node))
-      throw this.file.wrong(node, this.pathOf(key), 'one value is wanted, no list and no keys');
+      throw this.file.wrong(node, this.pathOf(key), 'must be a single value, not a list or a mapping');
     const { value, source } = node as Scalar;
     // Keep the original text, so that 007 and 1.10 stay as written.
     return typeof value === 'string' ? value : (source ?? String(value));

@@ -1,9 +1,10 @@
 import { buildZooConfig } from '../config/build-zoo-config.ts';
 import { ConfigError } from '../config/config-error.ts';
+import { readMemberConfig } from '../config/member-settings.ts';
 import { withoutPrefix } from '../config/read-zoo-config.ts';
 import { type Setting, Settings } from '../config/settings.ts';
 
-/** Keys whose values follow from the layout of the ensemble, with the flag of `vivarium up` that chooses them. */
+/** zoo.cfg keys that Vivarium sets itself, each with a hint such as the `vivarium up` flag to use instead. */
 const DECIDED: readonly (readonly [key: RegExp, remedy: string])[] = [
   [/^(dataDir|dataLogDir)$/, 'each member has its own folder; use --data'],
   [/^clientPort$/, 'each member has its own port; use --client-port'],
@@ -38,12 +39,23 @@ export function checkChosenSettings(chosen: Readonly<Record<string, string>>): v
     if (decided !== undefined) throw new ConfigError(`${PLACE}: ${key} cannot be set: ${decided[1]}`);
     settings.set(key, { value: value.trim(), place: PLACE });
   }
-  const { warnings } = buildZooConfig(new Settings(settings), null, () => new Map(), 1);
-  const unknown = warnings.find((warning) => warning.startsWith(`${PLACE}: unknown key`));
-  if (unknown !== undefined) throw new ConfigError(unknown);
+  const checked = new Settings(settings);
+  buildZooConfig(checked, null, () => new Map(), 1);
+  const unknown = checked.unknownKeys.find(({ place }) => place === PLACE);
+  if (unknown !== undefined) throw new ConfigError(unknown.warning);
 }
 
-/** Ports that every member opens for itself, with the key of their address and the port that is usual. */
+/** Returns the `jute.maxbuffer` of members with these settings, bytes. */
+export function maxBufferBytesOf(chosen: Readonly<Record<string, string>>): number {
+  const settings = new Map<string, Setting>();
+  for (const [written, value] of Object.entries(chosen)) {
+    const key = withoutPrefix(written);
+    if (key === 'jute.maxbuffer') settings.set(key, { value: value.trim(), place: PLACE });
+  }
+  return readMemberConfig(new Settings(settings)).maxBufferBytes;
+}
+
+/** Optional per-member ports: the keys of the port and its address, the key that enables it, and the default port. */
 const OWN_PORTS = [
   { port: 'secureClientPort', host: 'secureClientPortAddress', needs: 'secureClientPort', usual: '' },
   {
@@ -52,13 +64,13 @@ const OWN_PORTS = [
     needs: 'metricsProvider.className',
     usual: '7000',
   },
-  // The page has port 8080.
+  // 8081 because the dashboard uses 8080.
   { port: 'admin.serverPort', host: 'admin.serverAddress', needs: 'admin.enableServer', usual: '8081' },
 ] as const;
 
 /**
- * Returns the chosen settings of one member. Ports in them are those of the first member; the others use the next ones,
- * because all run on one machine. They listen on loopback unless an address is chosen.
+ * Adapts the user's settings to one member. Adds the member's index to each port number, because all members run on one
+ * machine. These ports listen on loopback unless an address is chosen.
  *
  * @param at index of the member, from 0 on
  */
@@ -71,7 +83,7 @@ export function settingsOfMember(
   for (const each of OWN_PORTS) {
     if (own[each.needs] === undefined) continue;
     const first = own[each.port] ?? each.usual;
-    // 0 is any free port, and the configuration refuses what is no number.
+    // Leave 0 (any free port) unchanged, and also invalid values, which validation rejects later.
     if (/^[1-9][0-9]*$/.test(first)) own[each.port] = String(Number(first) + at);
     own[each.host] ??= host;
   }

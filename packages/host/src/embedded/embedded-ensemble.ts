@@ -4,6 +4,7 @@ import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
 import type { MemberThread } from '../thread/member-thread.ts';
 import { startMemberThread } from '../thread/start-member-thread.ts';
+import { maxBufferBytesOf } from './chosen-settings.ts';
 import { EventMerge } from './event-merge.ts';
 import { type EnsembleSize, type LaidOutMember, layOut } from './layout.ts';
 import { memberConfig } from './member-config.ts';
@@ -16,18 +17,18 @@ type CutLink = LinksChanged['cuts'][number];
 
 export interface EmbeddedEnsembleOptions {
   readonly dataDir: string;
-  /** Null uses the size in the directory, or 3 voters and 1 observer for a new one. */
+  /** Number of voters and observers. Null uses the size stored in `dataDir`, or else 3 voters and 1 observer. */
   readonly size: EnsembleSize | null;
   /** Use any free client ports instead of those from 2181 on. */
   readonly anyPorts: boolean;
   /** Client port of the first member; the others use the next ones. */
   readonly clientPort?: number;
-  /** First port between members; each uses the next two. Default: free ports. */
+  /** First of the consecutive quorum and election ports, two per member. Default: any free ports. */
   readonly quorumPort?: number;
-  /** Called for each client port that a member would have used if no other program had it. */
+  /** Called for each client port that is skipped because another program uses it. */
   readonly portTaken?: (port: number) => void;
   readonly logger: Logger;
-  /** zoo.cfg keys that override those of embedded members. */
+  /** zoo.cfg settings that override the defaults of embedded members. */
   readonly settings?: Readonly<Record<string, string>>;
 }
 
@@ -49,7 +50,7 @@ interface Place {
   readonly member: LaidOutMember;
   state: ThreadState;
   thread: MemberThread | null;
-  /** The last command, so that commands to one member run one after another. */
+  /** Promise of the last queued command. The next command to this member waits for it. */
   turn: Promise<unknown>;
 }
 
@@ -92,6 +93,11 @@ export class EmbeddedEnsemble {
     return this.places.map(({ member }) => member);
   }
 
+  /** The members' `jute.maxbuffer`. */
+  get maxBufferBytes(): number {
+    return maxBufferBytesOf(this.options.settings ?? {});
+  }
+
   get cuts(): readonly CutLink[] {
     return this.cutLinks;
   }
@@ -121,7 +127,7 @@ export class EmbeddedEnsemble {
     return () => this.listeners.delete(listener);
   }
 
-  /** Adds an event of this thread to the feed, in order of time. */
+  /** Adds an event from the calling thread to the members' event feed, sorted by time. */
   publish(event: MemberEvent): void {
     this.merge.add([event]);
   }
@@ -197,8 +203,8 @@ export class EmbeddedEnsemble {
   }
 
   /**
-   * Cuts exactly these links: resets their connections and refuses new ones, in both directions. For a member
-   * that is paused or stopped, this takes effect when it continues.
+   * Replaces the set of cut links between members: resets their connections and refuses new ones, in both directions.
+   * For a member that is paused or stopped, this takes effect when it continues.
    *
    * @param about the member that is isolated or rejoins, 0 for a single link
    */
@@ -206,7 +212,7 @@ export class EmbeddedEnsemble {
     this.cutLinks = cuts;
     this.emit(about, { type: 'linksChanged', cuts, cause });
     for (const { member, thread } of this.places) {
-      // A thread that has ended meanwhile gets the cuts when it restarts.
+      // Ignore the error from a thread that has just ended: the cuts are applied again when the member restarts.
       void thread?.cutFrom(this.cutsOf(member.sid)).catch(() => {});
     }
   }

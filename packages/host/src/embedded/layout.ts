@@ -18,13 +18,13 @@ export interface EnsembleSize {
   readonly observers: number;
 }
 
-/** Choice of the ports. */
+/** Ports that the user asked for. */
 interface ChosenPorts {
   /** Client port of the first member; the others use the next ones. */
   readonly clientPort?: number;
-  /** First port between members; each uses two of them. */
+  /** First of the consecutive quorum and election ports, two per member. */
   readonly quorumPort?: number;
-  /** Called for each port that a member would have used if no other program had it. */
+  /** Called for each port that is skipped because another program uses it. */
   readonly portTaken?: (port: number) => void;
 }
 
@@ -80,9 +80,9 @@ function sizeOf(members: readonly LaidOutMember[]): EnsembleSize {
 
 function checkSize({ voters, observers }: EnsembleSize): void {
   if (voters < 1 || voters > VOTERS_MAX)
-    throw new StartError(`${voters} members: a number from 1 to ${VOTERS_MAX} is wanted`);
+    throw new StartError(`${voters} members: must be a number from 1 to ${VOTERS_MAX}`);
   if (observers < 0 || observers > OBSERVERS_MAX)
-    throw new StartError(`${observers} observers: a number from 0 to ${OBSERVERS_MAX} is wanted`);
+    throw new StartError(`${observers} observers: must be a number from 0 to ${OBSERVERS_MAX}`);
   if (voters === 1 && observers > 0)
     throw new StartError('one member is a standalone server, which takes no observers: use --observers 0');
 }
@@ -110,7 +110,7 @@ function blank({ voters, observers }: EnsembleSize): LaidOutMember[] {
   }));
 }
 
-/** Reads the stored layout. A directory from before ensembles has a standalone member and no layout file. */
+/** Reads the stored layout. A legacy directory with a member folder but no layout file counts as standalone. */
 function readLayout(dataDir: string): LaidOutMember[] | null {
   const file = join(dataDir, LAYOUT_FILE);
   if (!existsSync(file))

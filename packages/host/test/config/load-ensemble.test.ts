@@ -118,7 +118,7 @@ describe('an ensemble in a configuration file', () => {
     ['name: a\nname: b\n', /^2:1: this key stands twice/],
     ['name: [a\n', /^\d+:\d+: a bracket or quote/],
     ['', '1:1: no ensemble stands here: write name: and connect:'],
-    ['just text', '1:1: keys with values are wanted here, as in "name: prod"'],
+    ['just text', '1:1: must be keys with values, as in "name: prod"'],
   ])('is refused with the position of the error: %j', async (text, expected) => {
     const mistake = await mistakeIn(text);
     if (typeof expected === 'string') expect(mistake).toBe(expected);

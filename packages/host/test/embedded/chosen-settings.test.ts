@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { settingsOfMember } from '../../src/embedded/chosen-settings.ts';
+import { maxBufferBytesOf, settingsOfMember } from '../../src/embedded/chosen-settings.ts';
 import { memberConfig } from '../../src/embedded/member-config.ts';
 import { newFolder } from './ensemble-fixture.ts';
 
@@ -42,4 +42,9 @@ it('keeps a port that means any free one, and an address that was chosen', () =>
   };
   expect(settingsOfMember(chosen, 2, '127.0.0.1')).toEqual(chosen);
   expect(settingsOfMember({}, 2, '127.0.0.1')).toEqual({});
+});
+
+it('reads the jute.maxbuffer of embedded members from the chosen settings', () => {
+  expect(maxBufferBytesOf({})).toBe(1_048_575);
+  expect(maxBufferBytesOf({ 'jute.maxbuffer': '4096' })).toBe(4_096);
 });

@@ -74,9 +74,9 @@ describe('the layout of an embedded ensemble', () => {
   });
 
   it.each([
-    [{ voters: 0, observers: 0 }, '0 members: a number from 1 to 9 is wanted'],
-    [{ voters: 10, observers: 0 }, '10 members: a number from 1 to 9 is wanted'],
-    [{ voters: 3, observers: 10 }, '10 observers: a number from 0 to 9 is wanted'],
+    [{ voters: 0, observers: 0 }, '0 members: must be a number from 1 to 9'],
+    [{ voters: 10, observers: 0 }, '10 members: must be a number from 1 to 9'],
+    [{ voters: 3, observers: 10 }, '10 observers: must be a number from 0 to 9'],
     [{ voters: 1, observers: 1 }, 'takes no observers'],
   ])('refuses the size %j', async (size, message) => {
     await expect(layOut(newFolder(), size, true)).rejects.toThrow(message);

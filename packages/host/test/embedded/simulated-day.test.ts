@@ -7,22 +7,24 @@ import { storageFolders } from '../../src/storage/data-directory.ts';
 import { purgeDirectory } from '../../src/storage/purge-directory.ts';
 import { endEnsembles, newFolder, startEnsemble } from './ensemble-fixture.ts';
 
-/** `npm run release-check` simulates a whole day. A shorter one has fewer writes, and snapshots after fewer writes. */
+/** `npm run release-check` simulates 24 hours. Shorter runs scale down the number of writes and snapCount. */
 const HOURS = Number(process.env.VIVARIUM_DAY_HOURS ?? 0.1);
 const PART_OF_DAY = HOURS / 24;
 const SNAP_COUNT = Math.round(100_000 * PART_OF_DAY);
-/** Writes of the demo and of the canary: 18 a second. */
+/** Based on the write rate of the demo clients and the canary together: 18 per second. */
 const WRITES_BETWEEN_PURGES = 18 * 3_600 * PART_OF_DAY;
 const KEPT = 3;
 const WINDOW = 250;
 const DATA_BYTES = 550;
-/** A write in the log: its data and at most 100 bytes more. */
+/** Upper bound for the size of a log entry: its data plus 100 bytes of overhead. */
 const ENTRY_BYTES = DATA_BYTES + 100;
-/** The logs after the oldest kept snapshot, of which the first begins before it. */
-const LOGS_MAX_BYTES = (KEPT + 1) * SNAP_COUNT * ENTRY_BYTES;
+/** The snapshots that a purge keeps, and one that the member may be writing meanwhile. */
+const SNAPSHOTS_MAX = KEPT + 1;
+/** Upper bound for the logs needed by these snapshots, including the log that starts before the oldest one. */
+const LOGS_MAX_BYTES = (SNAPSHOTS_MAX + 1) * SNAP_COUNT * ENTRY_BYTES;
 const ZNODES = 200;
-const SNAPSHOTS_MAX_BYTES = KEPT * ZNODES * ENTRY_BYTES;
-/** The preallocated end of the newest log, and the next one. */
+const SNAPSHOTS_MAX_BYTES = SNAPSHOTS_MAX * ZNODES * ENTRY_BYTES;
+/** Space preallocated at the end of the newest log, and in the prepared next log. */
 const PREALLOCATED_KIB = 64;
 
 afterEach(endEnsembles);
@@ -54,7 +56,7 @@ it(`keeps the folder of an embedded member small for ${HOURS} simulated hours of
     }
     await purgeDirectory(folders, KEPT);
     const sizes = readdirSync(folders.logDirectory).map(
-      (name) => statSync(join(folders.logDirectory, name)).size,
+      (name) => statSync(join(folders.logDirectory, name), { throwIfNoEntry: false })?.size ?? 0,
     );
     mostBytes = Math.max(
       mostBytes,
