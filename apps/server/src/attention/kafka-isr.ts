@@ -1,73 +1,142 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { ApplicationView, AttentionItem } from '@vivarium/contract';
-import type { TreeSample } from '../znodes/tree-sample.ts';
+import type { LimitedSample, TreeSample } from '../znodes/tree-sample.ts';
 import { below } from '../znodes/znode-path.ts';
 import type { Check } from './check.ts';
-import { Lasting } from './lasting.ts';
 
-/** Replicas fall behind and catch up all the time. A restart of a broker takes less than this, ms. */
+/** Time for which an ISR must stay shrunk before it is reported, ms. This ignores routine lag and broker restarts. */
 const SHRUNK_MS = 300_000;
 const TOPICS_NAMED = 3;
+/** Without a local copy of the tree, stop rechecking after this many still-shrunk partitions, to save read budget. */
+const RECHECKED_MAX = 50;
+
+type Sample = Pick<LimitedSample, 'node' | 'names' | 'isSpent'>;
+
+interface Topic {
+  readonly root: string;
+  readonly topic: string;
+}
+
+interface Partition extends Topic {
+  readonly partition: string;
+}
+
+interface Shrunk extends Partition {
+  /** Times of the first and the latest read that found the partition's ISR shrunk. */
+  readonly sinceMs: number;
+  readonly seenMs: number;
+}
 
 export interface ApplicationReads {
   readonly applications: () => Promise<readonly ApplicationView[]>;
-  /** Returns a limited number of reads for one run. */
-  readonly sample: () => TreeSample;
-  /** Whether reads cost the ensemble nothing. */
+  /** Creates a tree reader with the read budget for one run. */
+  readonly sample: () => Sample;
+  /** Whether reads come from the local replica of the tree, and so put no load on the ensemble. */
   readonly isFree: () => boolean;
 }
 
 /** Finds Kafka partitions whose in-sync replicas have been fewer than the assigned ones for several minutes. */
 export function kafkaIsrCheck({ applications, sample, isFree }: ApplicationReads): Check {
-  const shrunk = new Lasting();
+  const scan = new IsrScan();
   return {
     everyMs: 60_000,
     needsPage: () => !isFree(),
     async run(nowMs) {
-      const found: { readonly key: string; readonly root: string; readonly topic: string }[] = [];
-      const tree = sample();
-      for (const { root, facts } of await applications()) {
-        if (facts.kind !== 'kafka') continue;
-        for (const { topic, partition } of await shrunkBelow(root, tree))
-          found.push({ key: `${root} ${topic} ${partition}`, root, topic });
-      }
-      const since = shrunk.note(
-        found.map(({ key }) => key),
+      const roots = (await applications()).flatMap(({ root, facts }) => (facts.kind === 'kafka' ? root : []));
+      const shrunk = await scan.run(
+        roots,
+        sample(),
+        isFree() ? Number.POSITIVE_INFINITY : RECHECKED_MAX,
         nowMs,
       );
-      const lasting = found.filter(({ key }) => nowMs - (since.get(key) ?? nowMs) >= SHRUNK_MS);
-      return [...new Set(lasting.map(({ root }) => root))].map((root): AttentionItem => {
+      const lasting = shrunk.filter(({ sinceMs, seenMs }) => seenMs - sinceMs >= SHRUNK_MS);
+      return [...new Set(lasting.map(({ root }) => root))].sort().map((root): AttentionItem => {
         const own = lasting.filter((each) => each.root === root);
         return {
           code: 'shrunkIsr',
           root,
           partitions: own.length,
-          topics: [...new Set(own.map(({ topic }) => topic))].slice(0, TOPICS_NAMED),
-          sinceMs: Math.min(...own.map(({ key }) => since.get(key) ?? nowMs)),
+          topics: [...new Set(own.map(({ topic }) => topic))].sort().slice(0, TOPICS_NAMED),
+          sinceMs: Math.min(...own.map(({ sinceMs }) => sinceMs)),
         };
       });
     },
   };
 }
 
-/** Compares the replicas in `/brokers/topics/TOPIC` with the `isr` in the state of each partition. */
-async function shrunkBelow(root: string, tree: TreeSample): Promise<{ topic: string; partition: string }[]> {
-  const topicsPath = below(root, 'brokers/topics');
-  const topics = await tree.names(topicsPath);
-  const found: { topic: string; partition: string }[] = [];
-  for (const topic of typeof topics === 'string' ? [] : topics) {
-    const path = below(topicsPath, topic);
-    const partitions = fieldOf(await dataOf(tree, path), 'partitions');
-    if (typeof partitions !== 'object' || partitions === null) continue;
-    for (const [partition, replicas] of Object.entries(partitions)) {
-      const isr = fieldOf(await dataOf(tree, `${path}/partitions/${partition}/state`), 'isr');
-      if (Array.isArray(isr) && Array.isArray(replicas) && isr.length < replicas.length)
-        found.push({ topic, partition });
+/** Reads all partitions in turn, over as many runs as the read budget requires. */
+class IsrScan {
+  /** Partitions with a shrunk ISR, keyed by the path of their state znode, least recently read first. */
+  readonly #shrunk = new Map<string, Shrunk>();
+  /** Topics that the current pass has not finished, each with the number of partitions already read. */
+  readonly #pending = new Map<Topic, number>();
+  #ranAtMs = 0;
+
+  /** Rechecks shrunk partitions, continues the pass, and returns those that were shrunk at their latest read. */
+  async run(roots: readonly string[], tree: Sample, recheckedMax: number, nowMs: number): Promise<Shrunk[]> {
+    // Partitions may have recovered while no page was open.
+    if (nowMs - this.#ranAtMs > SHRUNK_MS) this.#shrunk.clear();
+    this.#ranAtMs = nowMs;
+    const assigned = assignmentReader(tree);
+    const check = async (each: Partition): Promise<boolean> =>
+      this.#check(each, (await assigned(each)).get(each.partition), tree, nowMs);
+    let confirmed = 0;
+    for (const each of [...this.#shrunk.values()]) {
+      if (await check(each)) confirmed += 1;
+      if (tree.isSpent || confirmed >= recheckedMax) break;
     }
+    if (this.#pending.size === 0) await this.#beginPass(roots, tree);
+    for (const [topic, from] of this.#pending) {
+      const partitions = [...(await assigned(topic)).keys()].slice(from);
+      for (const [at, partition] of partitions.entries()) {
+        await check({ ...topic, partition });
+        if (tree.isSpent) break;
+        this.#pending.set(topic, from + at + 1);
+      }
+      if (tree.isSpent) break;
+      this.#pending.delete(topic);
+    }
+    return [...this.#shrunk.values()].filter(({ root }) => roots.includes(root));
+  }
+
+  async #beginPass(roots: readonly string[], tree: Sample): Promise<void> {
+    for (const root of roots) {
+      const topics = await tree.names(below(root, 'brokers/topics'));
+      for (const topic of typeof topics === 'string' ? [] : topics) this.#pending.set({ root, topic }, 0);
+    }
+  }
+
+  /** Compares the assigned replicas with the `isr` in the partition's state; returns true if it was read as shrunk. */
+  async #check(each: Partition, replicas: unknown, tree: Sample, nowMs: number): Promise<boolean> {
+    const path = `${pathOf(each)}/partitions/${each.partition}/state`;
+    const isr = fieldOf(await dataOf(tree, path), 'isr');
+    if (tree.isSpent) return false;
+    const sinceMs = this.#shrunk.get(path)?.sinceMs ?? nowMs;
+    this.#shrunk.delete(path);
+    const isShrunk = Array.isArray(isr) && Array.isArray(replicas) && isr.length < replicas.length;
+    if (isShrunk) this.#shrunk.set(path, { ...each, sinceMs, seenMs: nowMs });
+    return isShrunk;
+  }
+}
+
+function pathOf({ root, topic }: Topic): string {
+  return below(root, `brokers/topics/${topic}`);
+}
+
+/** Returns a function that reads the replicas of a topic by partition, and parses each topic once. */
+function assignmentReader(tree: TreeSample): (topic: Topic) => Promise<ReadonlyMap<string, unknown>> {
+  const parsed = new Map<string, ReadonlyMap<string, unknown>>();
+  return async (topic) => {
+    const path = pathOf(topic);
+    const known = parsed.get(path);
+    if (known !== undefined) return known;
     // There can be thousands of partitions; let other work run between the topics.
     await pause();
-  }
-  return found;
+    const field = fieldOf(await dataOf(tree, path), 'partitions');
+    const replicas = new Map<string, unknown>(typeof field === 'object' ? Object.entries(field ?? {}) : []);
+    parsed.set(path, replicas);
+    return replicas;
+  };
 }
 
 async function dataOf(tree: TreeSample, path: string): Promise<Uint8Array | null> {

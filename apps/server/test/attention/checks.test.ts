@@ -1,3 +1,4 @@
+import type { ZooKeeper } from '@vivarium/client';
 import type {
   ApplicationView,
   AttentionItem,
@@ -17,7 +18,7 @@ import { longLockCheck } from '../../src/attention/long-locks.ts';
 import { memberCheck } from '../../src/attention/members.ts';
 import { silentSessionCheck } from '../../src/attention/silent-sessions.ts';
 import type { EnsemblePicture } from '../../src/ensemble/picture.ts';
-import type { SampledNode, TreeSample } from '../../src/znodes/tree-sample.ts';
+import { LimitedSample, type SampledNode, type TreeSample } from '../../src/znodes/tree-sample.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -80,6 +81,32 @@ describe('a silent member', () => {
   });
 });
 
+describe('a member that is behind', () => {
+  const lagging = (minutes: number, txnsPerSecond: number, lagAt: (nowMs: number) => number) => {
+    const member = { id: 1, name: 'zk-1', state: 'following', thread: null, lagTxns: 0 };
+    const check = memberCheck({
+      view: () => ({ members: [member], standing: { verdict: { kind: 'led', inStep: 2, needed: 2 } } }),
+      strata: () => [{ txns: txnsPerSecond, spanMs: 1_000 }],
+    } as unknown as EnsemblePicture);
+    return runFor(check, minutes, (nowMs) => {
+      member.lagTxns = lagAt(nowMs);
+    });
+  };
+
+  it('needs attention after it has lacked more than 500 transactions for 30 seconds', async () => {
+    expect((await lagging(0.49, 0, () => 501)).isEverFound).toBe(false);
+    expect((await lagging(0.5, 0, () => 501)).last).toEqual([
+      { code: 'memberBehind', member: 1, name: 'zk-1', txns: 501, sinceMs: 0 },
+    ]);
+  });
+
+  it('needs none within 500 transactions or 10 seconds of writes, or if it catches up in between', async () => {
+    expect((await lagging(2, 0, () => 500)).isEverFound).toBe(false);
+    expect((await lagging(2, 1_000, () => 10_000)).isEverFound).toBe(false);
+    expect((await lagging(2, 0, (nowMs) => nowMs % 20_000)).isEverFound).toBe(false);
+  });
+});
+
 describe('a lock', () => {
   const lock = (waiters: number, heldSinceAt: (nowMs: number) => number) => {
     let facts = {};
@@ -136,7 +163,7 @@ describe('sessions', () => {
     const sessions = [
       session('s-silent', {}),
       session('s-heard', { lastSeenMs: 15_000, expiresMs: 45_000 }),
-      // Nobody could react to this one in time.
+      // Not reported: the timeout is too short for anybody to react.
       session('s-short', { timeoutMs: 6_000, lastSeenMs: 16_000, expiresMs: 22_000 }),
       session('s-own', { own: true }),
     ];
@@ -172,7 +199,7 @@ describe('sessions', () => {
 });
 
 describe('applications', () => {
-  /** A tree of paths with their data, or the number of their children. */
+  /** Creates a tree from a map of paths: a string is the node's data, a number its child count. */
   const sampleOf = (nodes: Readonly<Record<string, string | number>>): TreeSample => ({
     async node(path) {
       const found = nodes[path];
@@ -187,7 +214,7 @@ describe('applications', () => {
   });
   const reads = (kind: string, root: string, nodes: Record<string, string | number>) => ({
     applications: async () => [{ root, facts: { kind } } as unknown as ApplicationView],
-    sample: () => sampleOf(nodes),
+    sample: () => ({ ...sampleOf(nodes), isSpent: false }),
     isFree: () => true,
   });
 
@@ -229,23 +256,82 @@ describe('applications', () => {
   });
 });
 
+describe('Kafka with more partitions than one run may read', () => {
+  /** Creates the check for two topics of 300 partitions each. */
+  const checkOf = (isShrunk: (statePath: string) => boolean) => {
+    const partitions = { ...Array.from({ length: 300 }, () => [1, 2]) };
+    const stat = { ephemeralOwner: 0n, numChildren: 2 };
+    const client = {
+      exists: async () => stat,
+      getChildren: async () => ({ children: ['a', 'b'] }),
+      async getData(path: string) {
+        const value = path.endsWith('/state') ? { isr: isShrunk(path) ? [1] : [1, 2] } : { partitions };
+        return { stat, data: Buffer.from(JSON.stringify(value)) };
+      },
+    } as unknown as ZooKeeper;
+    return kafkaIsrCheck({
+      applications: async () => [{ root: '/', facts: { kind: 'kafka' } } as unknown as ApplicationView],
+      sample: () =>
+        new LimitedSample(
+          () => client,
+          () => null,
+          200,
+        ),
+      isFree: () => false,
+    });
+  };
+
+  it('needs attention for its last partition, until that is in sync again', async () => {
+    let isShrunk = true;
+    const check = checkOf((path) => isShrunk && path.endsWith('/b/partitions/299/state'));
+    expect((await runFor(check, 8)).last).toMatchObject([{ partitions: 1, topics: ['b'] }]);
+    isShrunk = false;
+    expect(await check.run(9 * MINUTE_MS)).toEqual([]);
+  });
+
+  it('has all partitions counted if all are out of sync', async () => {
+    expect(
+      (
+        await runFor(
+          checkOf(() => true),
+          20,
+        )
+      ).last,
+    ).toMatchObject([{ partitions: 600 }]);
+  });
+
+  it('needs no attention for a broker restart', async () => {
+    let isShrunk = true;
+    const { isEverFound } = await runFor(
+      checkOf(() => isShrunk),
+      20,
+      (nowMs) => {
+        isShrunk = nowMs < 5 * MINUTE_MS;
+      },
+    );
+    expect(isEverFound).toBe(false);
+  });
+});
+
 describe('large znodes', () => {
-  const found = (areOurs: boolean, large: readonly LargeNode[]) =>
-    largeZnodeCheck(() => ({ ready: async () => undefined, large: () => large }), areOurs).run(0);
+  const found = (limitBytes: number | null, large: readonly LargeNode[]) =>
+    largeZnodeCheck(() => ({ ready: async () => undefined, large: () => large }), limitBytes).run(0);
   const data = { path: '/config', what: 'data', bytes: 900_000 } as const;
 
   it('are compared with the limit of embedded members, and with the usual one of others', async () => {
     const item = { code: 'largeZnode', ...data, limitBytes: 1_048_575 };
-    expect(await found(true, [data])).toEqual([item]);
-    expect(await found(false, [data])).toEqual([{ ...item, isLimitAssumed: true }]);
+    expect(await found(1_048_575, [data])).toEqual([item]);
+    expect(await found(null, [data])).toEqual([{ ...item, isLimitAssumed: true }]);
+  });
+
+  it('are compared with a configured limit, even if they were written before it was lowered', async () => {
+    expect(await found(4_096, [data])).toEqual([{ code: 'largeZnode', ...data, limitBytes: 4_096 }]);
   });
 
   it('need no attention if the members accept larger ones', async () => {
     const accepted = { path: '/model', what: 'data', bytes: 3_000_000 } as const;
     const children = { path: '/jobs', what: 'children', bytes: 4_000_000 } as const;
-    expect(await found(false, [accepted, data])).toEqual([]);
-    expect(await found(false, [children, accepted])).toMatchObject([
-      { path: '/jobs', limitBytes: 3_000_000 },
-    ]);
+    expect(await found(null, [accepted, data])).toEqual([]);
+    expect(await found(null, [children, accepted])).toMatchObject([{ path: '/jobs', limitBytes: 3_000_000 }]);
   });
 });
