@@ -32,9 +32,9 @@ export interface PastState {
 }
 
 /**
- * Builds the state after `zxid`, or after the last transaction before it: one snapshot, and the log behind it up to that
- * transaction. Returns null for a moment that the files do not cover: before the first snapshot, or between the end of a
- * log and a whole copy of the tree that the tap received later. Throws LogError and SnapshotError.
+ * Builds the state after `zxid`, or after the last transaction before it: one snapshot, and the log after it up to that
+ * transaction. Returns null for a moment that the files do not cover: before the first snapshot, or between the end of
+ * a log and a whole copy of the tree that the tap received later. Throws LogError and SnapshotError.
  */
 export async function stateAt(directory: string, zxid: Zxid, hashSeed: number): Promise<PastState | null> {
   const names = await readdir(directory);
@@ -45,17 +45,20 @@ export async function stateAt(directory: string, zxid: Zxid, hashSeed: number): 
   const { tree, sessions } = base;
   const replay = new Replay(tree, sessions, base.zxid);
   let isOver = false;
+  let nextLogged = Number.POSITIVE_INFINITY;
   for (const { name } of logsAfter(logs, base.zxid ?? ZERO_ZXID)) {
     await readEntries(directory, name, (entry, at, offset) => {
       isOver = at.zxid > zxid;
-      if (!isOver) replay.accept(entry, name, offset);
+      if (isOver) nextLogged = at.zxid;
+      else replay.accept(entry, name, offset);
       return !isOver;
     });
     if (isOver) break;
   }
   tree.lastProcessedZxid = replay.lastZxid;
-  const copied = snapshots.findLast((each) => each.zxid > replay.lastZxid);
-  const isInGap = !isOver && zxid > replay.lastZxid && copied !== undefined;
+  // A snapshot whose zxid is in no log comes from a full sync: the transactions before it were missed.
+  const isCopyNext = snapshots.some((each) => each.zxid > replay.lastZxid && each.zxid < nextLogged);
+  const isInGap = zxid > replay.lastZxid && isCopyNext;
   return isInGap ? null : { tree, sessions, zxid: replay.lastZxid };
 }
 
@@ -91,10 +94,10 @@ export async function timeOfTxn(directory: string, zxid: Zxid): Promise<TxnTime 
   return last;
 }
 
-/** Whether a transaction is wanted; gets the bytes of its entry. */
+/** Predicate that selects transactions by the raw bytes of their log entry. */
 export type EntryFilter = (entry: Uint8Array) => boolean;
 
-/** Returns the first kept transaction after a zxid that is wanted; null if there is none. */
+/** Returns the first kept transaction after `zxid` that matches the filter; null if there is none. */
 export async function txnAfter(
   directory: string,
   zxid: Zxid,
@@ -111,7 +114,7 @@ export async function txnAfter(
   return null;
 }
 
-/** Returns the last kept transaction before a zxid that is wanted; null if there is none. */
+/** Returns the last kept transaction before `zxid` that matches the filter; null if there is none. */
 export async function txnBefore(
   directory: string,
   zxid: Zxid,

@@ -19,7 +19,7 @@ afterEach(() => rmSync(directory, { recursive: true }));
 
 const empty = () => new TreeReplica({ tree: new DataTree(1), sessions: new Map(), lastZxid: ZERO_ZXID });
 
-/** Stores transactions with a snapshot after every few of them, and opens their past. */
+/** Writes the transactions to a history with frequent snapshots, and opens PastTrees on that history. */
 async function kept(logged: readonly Logged[], segmentBytes = 400, identities: readonly AuthId[] = []) {
   const history = await TreeHistory.open({
     directory,
@@ -40,7 +40,7 @@ async function kept(logged: readonly Logged[], segmentBytes = 400, identities: r
     for (const { zxid, entry } of entries) {
       replica.apply(zxid, entry);
       history.append(zxid, entry, replica);
-      // The history writes what has gathered since its last write: with this wait, one transaction at a time.
+      // The history batches writes. Wait for each flush, so that every batch holds one transaction.
       await history.scan(zxid, () => false);
     }
   };
@@ -114,7 +114,7 @@ describe('the tree at an earlier transaction', () => {
 
   it('is unknown while the tap did not observe the ensemble', async () => {
     const entries = new Entries();
-    const { past, history, replica, close } = await kept([entries.create('/a'), entries.create('/b')]);
+    const { past, history, replica, take, close } = await kept([entries.create('/a'), entries.create('/b')]);
     for (let missed = 0; missed < 5; missed += 1) {
       const { zxid, entry } = entries.create(`/missed${missed}`);
       replica.apply(zxid, entry);
@@ -123,6 +123,14 @@ describe('the tree at an earlier transaction', () => {
     expect(await past.at(FIRST + 3)).toBeNull();
     expect((await past.at(FIRST + 1))?.reader.names('/')).toContain('b');
     expect((await past.at(FIRST + 6))?.reader.names('/')).toContain('missed4');
+    await take([entries.create('/later')]);
+    expect((await past.at(FIRST + 4))?.zxid).toBeUndefined();
+    await close();
+  });
+
+  it('is the last one of its epoch for a zxid between two epochs', async () => {
+    const { history, close } = await kept([new Entries(1).create('/a'), new Entries(2).create('/b')], 1);
+    expect((await history.stateAt((FIRST + 5) as Zxid))?.zxid).toBe(FIRST);
     await close();
   });
 });
