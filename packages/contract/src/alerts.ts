@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull, wallMs } from './scalars.ts';
 
-/** Rules of the alerts, by the names that a configuration file uses. */
+/** Names of the alert rules, as written in the configuration file. */
 export const alertRule = Type.Union([
   Type.Literal('no-leader'),
   Type.Literal('two-leaders'),
@@ -14,28 +14,53 @@ export const alertRule = Type.Union([
   Type.Literal('znodes'),
   Type.Literal('certificate'),
   Type.Literal('audit'),
-  /** An admin wrote to a whole subtree without the second person that a configuration file demands. */
+  /** An admin changed a whole subtree without the second person's approval that the configuration file requires. */
   Type.Literal('no-approval'),
 ]);
 export type AlertRule = Static<typeof alertRule>;
 
-/** One problem, from its begin to its end. */
+/** One alert, active or resolved. */
 export const alertView = Type.Object(
   {
     rule: alertRule,
-    /** Name of the member or server that it is about; null for the whole ensemble. */
+    /** Name of the member or server that the alert is about; null for the whole ensemble. */
     about: orNull(Type.String()),
-    /** Latest figure that the rule compares with its limit; null if the rule has none. */
+    /** Latest value that the rule compares with its threshold; null if the rule has none. */
     value: orNull(Type.Number()),
     sinceMs: wallMs,
-    /** Null while it lasts. */
+    /** When the alert was resolved; null while it is firing. */
     endedMs: orNull(wallMs),
   },
   closed,
 );
 export type AlertView = Static<typeof alertView>;
 
-/** State of a message at one destination. */
+/** Why an alert message did not arrive, as data that the page translates. */
+const deliveryReason = Type.Union([
+  Type.Object(
+    {
+      code: Type.Union([
+        Type.Literal('stopped'),
+        Type.Literal('noConnection'),
+        Type.Literal('queueFull'),
+        Type.Literal('destinationRemoved'),
+      ]),
+    },
+    closed,
+  ),
+  Type.Object(
+    { code: Type.Union([Type.Literal('rejected'), Type.Literal('redirected')]), status: Type.Integer() },
+    closed,
+  ),
+  Type.Object({ code: Type.Literal('timedOut'), seconds: Type.Number() }, closed),
+  /** The destination's URL is unreadable or invalid. `place` is its location in the configuration file. */
+  Type.Object({ code: Type.Literal('badAddress'), place: Type.String(), error: Type.String() }, closed),
+  /** An error of the operating system or of Node.js, such as ECONNREFUSED. */
+  Type.Object({ code: Type.Literal('quoted'), text: Type.String() }, closed),
+]);
+export type DeliveryReason = Static<typeof deliveryReason>;
+
+/** Delivery status of one alert message at one destination, such as a webhook. */
 export const alertDelivery = Type.Object(
   {
     /** Index of the destination. */
@@ -43,6 +68,8 @@ export const alertDelivery = Type.Object(
     state: Type.Union([Type.Literal('waiting'), Type.Literal('sent'), Type.Literal('failed')]),
     /** Reason why the last attempt failed; null if none did. */
     cause: orNull(Type.String()),
+    /** `cause` as data. Messages stored by earlier versions have only the text. */
+    reason: Type.Optional(deliveryReason),
   },
   closed,
 );
@@ -73,9 +100,9 @@ export const alertsView = Type.Object(
       Type.Object(
         {
           rule: alertRule,
-          /** Time for which the problem must last. */
+          /** How long the problem must last before the alert fires. */
           forMs: Type.Number(),
-          /** Limit of its figure; null if it has none. */
+          /** Threshold; null if the rule has none. */
           limit: orNull(Type.Number()),
         },
         closed,
@@ -88,10 +115,12 @@ export const alertsView = Type.Object(
       Type.Object(
         {
           kind: alertDestinationKind,
-          /** Host and port. The rest of the address may be a secret. */
+          /** Host and port of the destination's URL. The rest of the URL is omitted because it may contain a secret. */
           host: Type.String(),
-          /** Reason why it cannot be reached; null while all is well. */
+          /** Why the destination cannot be reached; null if there is no problem. */
           fault: orNull(Type.String()),
+          /** `fault` as data. */
+          reason: Type.Optional(deliveryReason),
         },
         closed,
       ),
@@ -104,5 +133,8 @@ export type AlertsView = Static<typeof alertsView>;
 export const alertTestBody = Type.Object({ to: Type.Integer({ minimum: 0, maximum: 100 }) }, closed);
 
 /** Result of a test message; `cause` is null if it arrived. */
-export const alertTestResult = Type.Object({ cause: orNull(Type.String()) }, closed);
+export const alertTestResult = Type.Object(
+  { cause: orNull(Type.String()), reason: Type.Optional(deliveryReason) },
+  closed,
+);
 export type AlertTestResult = Static<typeof alertTestResult>;

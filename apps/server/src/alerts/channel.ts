@@ -1,20 +1,21 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { AlertDelivery } from '@vivarium/contract';
+import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
 import { type DeclaredDestination, destinationAddress } from '@vivarium/host';
+import { deliveryOutcome } from './delivery-outcome.ts';
 import { postOnce } from './post-once.ts';
 
-/** Pauses before the attempts to send a message, ms. After the last one it is given up. */
+/** Delay before each delivery attempt, ms. The message is dropped if the last attempt fails. */
 const ATTEMPTS_AFTER_MS = [0, 10_000, 60_000, 300_000, 1_800_000];
-/** Messages that wait at most; the oldest one is given up for a new one. */
+/** Maximum queue length. When the queue is full, the oldest waiting message is dropped. */
 const WAITING_MAX = 50;
 
-/** A message on its way. */
+/** A message in the delivery queue. */
 interface Letter {
   readonly body: () => unknown;
-  readonly report: (result: Pick<AlertDelivery, 'state' | 'cause'>) => void;
+  readonly report: (result: Omit<AlertDelivery, 'to'>) => void;
 }
 
-/** Sends messages to one destination, one after another, so that an end never arrives before its begin. */
+/** Sends messages to one destination in order, so that the end of an alert never arrives before its start. */
 export class Channel {
   readonly kind: DeclaredDestination['kind'];
   readonly #destination: DeclaredDestination;
@@ -22,7 +23,7 @@ export class Channel {
   readonly #stop = new AbortController();
   readonly #letters: Letter[] = [];
   #sending: Promise<void> | null = null;
-  #fault: string | null = null;
+  #fault: DeliveryReason | null = null;
 
   constructor(destination: DeclaredDestination, attemptsAfterMs: readonly number[] = ATTEMPTS_AFTER_MS) {
     this.kind = destination.kind;
@@ -30,7 +31,7 @@ export class Channel {
     this.#attemptsAfterMs = attemptsAfterMs;
   }
 
-  /** Host and port; a place in the file if the address cannot be read. */
+  /** Host and port of the destination; its location in the configuration file if the URL cannot be read. */
   get host(): string {
     try {
       return destinationAddress(this.#destination).host;
@@ -40,11 +41,11 @@ export class Channel {
   }
 
   /** Reason why the last attempt failed; null if it did not. */
-  get fault(): string | null {
+  get fault(): DeliveryReason | null {
     return this.#fault;
   }
 
-  /** Whether no message is on its way. */
+  /** Whether no message is queued or being sent. */
   get isIdle(): boolean {
     return this.#letters.length === 0;
   }
@@ -52,29 +53,29 @@ export class Channel {
   /** Queues a message. `body` is called for each attempt, and `report` after each one. */
   post(body: Letter['body'], report: Letter['report']): void {
     if (this.#letters.length >= WAITING_MAX)
-      this.#letters.splice(1, 1)[0]?.report({ state: 'failed', cause: 'too many messages wait' });
+      this.#letters.splice(1, 1)[0]?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
     this.#letters.push({ body, report });
     this.#sending ??= this.#sendAll();
   }
 
-  /** Sends a message once, now. Returns why it did not arrive; null if it did. */
-  async try(body: unknown): Promise<string | null> {
+  /** Makes one delivery attempt, bypassing the queue. Returns the reason for a failure; null on success. */
+  async try(body: unknown): Promise<DeliveryReason | null> {
     try {
       this.#fault = await postOnce(destinationAddress(this.#destination), body, this.#stop.signal);
     } catch (error) {
-      this.#fault = (error as Error).message;
+      this.#fault = { code: 'badAddress', place: this.#destination.place, error: (error as Error).message };
     }
     return this.#fault;
   }
 
-  /** Gives up what is on its way. */
+  /** Stops sending the queued messages. */
   async close(): Promise<void> {
     this.#stop.abort();
     await this.#sending;
   }
 
   async #sendAll(): Promise<void> {
-    // The first one stays in the list while it is sent.
+    // A message stays at the head of the queue while it is being sent.
     for (let [letter] = this.#letters; letter !== undefined; [letter] = this.#letters) {
       await this.#send(letter);
       this.#letters.shift();
@@ -88,12 +89,12 @@ export class Channel {
     for (const [at, afterMs] of this.#attemptsAfterMs.entries()) {
       await delay(afterMs, null, { signal, ref: false }).catch(() => undefined);
       if (signal.aborted) return;
-      const cause = await this.try(body());
-      // After a restart of Vivarium the message is sent again.
+      const reason = await this.try(body());
+      // On shutdown leave the message pending, so that it is sent again after a restart.
       if (signal.aborted) return;
       const isLast = at === this.#attemptsAfterMs.length - 1;
-      report({ state: cause === null ? 'sent' : isLast ? 'failed' : 'waiting', cause });
-      if (cause === null) return;
+      report({ state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting', ...deliveryOutcome(reason) });
+      if (reason === null) return;
     }
   }
 }

@@ -1,19 +1,19 @@
 import type { AlertDestinationKind, AlertView } from '@vivarium/contract';
 import { alertText } from './alert-text.ts';
 
-/** Names in every message. */
+/** Identifies the ensemble and its dashboard in every alert message. */
 export interface Sender {
   /** Stable name of the ensemble. */
   readonly ensemble: string;
-  /** Its name on the page. */
+  /** Display name of the ensemble. */
   readonly title: string;
-  /** Address of the page. */
+  /** URL of the dashboard, for links in messages. */
   readonly pageUrl: string;
 }
 
 /** Time for which Alertmanager keeps a problem that is not sent again, ms. */
 const ALERTMANAGER_KEEPS_MS = 300_000;
-/** Time that the linked page shows before and after the begin of a problem, ms. */
+/** Time range that an alert's link to the Metrics page shows before and after the alert's start, ms. */
 const BEFORE_MS = 1_800_000;
 const AFTER_MS = 600_000;
 
@@ -84,7 +84,7 @@ export function testMessageFor(kind: AlertDestinationKind, sender: Sender, nowMs
 function slackText(text: string, { sinceMs, endedMs }: AlertView, title: string, url: string): string {
   const minutes = endedMs === null ? 0 : Math.max(1, Math.round((endedMs - sinceMs) / 60_000));
   const what =
-    endedMs === null ? `:red_circle: ${escaped(text)}` : `:white_check_mark: Over: ${escaped(text)}`;
+    endedMs === null ? `:red_circle: ${escaped(text)}` : `:white_check_mark: Resolved: ${escaped(text)}`;
   const lasted = endedMs === null ? `since ${iso(sinceMs)}` : `after ${minutes} min`;
   return `${what} (${escaped(title)}, ${lasted}). <${url}|Open Vivarium>`;
 }
@@ -94,7 +94,7 @@ function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }
 
-/** Returns the part of the time axis around a moment, as the Metrics page reads it from its address. */
+/** Returns the query string that makes the Metrics page show the time range around `atMs`. */
 function momentOf(atMs: number): string {
   return `from=${atMs - BEFORE_MS}&to=${atMs + AFTER_MS}&cursor=${atMs}`;
 }

@@ -1,29 +1,37 @@
-import type { AlertDelivery, AlertMessage, AlertRule, AlertsView, AlertView } from '@vivarium/contract';
+import type {
+  AlertDelivery,
+  AlertMessage,
+  AlertRule,
+  AlertsView,
+  AlertView,
+  DeliveryReason,
+} from '@vivarium/contract';
 import type { RecordPorts } from '../record-ports.ts';
 import type { Series } from '../series/open-series.ts';
 import { type ActiveRule, AlertBook } from './alert-book.ts';
 import { Channel } from './channel.ts';
+import { deliveryOutcome } from './delivery-outcome.ts';
 import { FactSource } from './fact-source.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { rulesFor } from './rules-for.ts';
 import { AlertsFile, type StoredAlerts } from './stored-alerts.ts';
 
 const LOOK_MS = 1_000;
-/** Alertmanager wants to hear of a lasting problem again and again; it decides itself when to notify. */
+/** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
 const RENEW_MS = 60_000;
 /** Interval of writing the number of znodes to disk, ms. */
 const SAVE_MS = 3_600_000;
 const MESSAGES_KEPT = 50;
 
-/** Watches the rules of the alerts and sends messages about them. */
+/** Evaluates the alert rules and sends notifications. */
 export interface Alerts {
   /** Returns the rules, the present problems and the last messages. */
   view(): AlertsView;
-  /** Sends a test message. Returns why it did not arrive, null if it did, and undefined without such a destination. */
-  test(to: number): Promise<string | null | undefined>;
-  /** Sends a message about something that has just happened and does not last. */
+  /** Sends a test message to destination `to`. Returns why it failed, null on success, undefined for a bad `to`. */
+  test(to: number): Promise<DeliveryReason | null | undefined>;
+  /** Sends a one-off alert for an event that has no duration, such as a skipped approval. */
   report(rule: AlertRule, about: string): void;
-  /** Calls `listener` with each problem that begins or ends. Returns a function that ends it. */
+  /** Calls `listener` whenever an alert fires or resolves. Returns a function that unsubscribes. */
   onAlert(listener: (alert: AlertView) => void): () => void;
   close(): Promise<void>;
 }
@@ -71,11 +79,14 @@ class AlertService implements Alerts {
       rules: [...this.#rules],
       firing: this.#book.firing.map(({ toldMs: _, ...alert }) => alert),
       messages: [...this.#messages],
-      destinations: this.#channels.map(({ kind, host, fault }) => ({ kind, host, fault })),
+      destinations: this.#channels.map(({ kind, host, fault }) => {
+        const { cause, ...rest } = deliveryOutcome(fault);
+        return { kind, host, fault: cause, ...rest };
+      }),
     };
   }
 
-  async test(to: number): Promise<string | null | undefined> {
+  async test(to: number): Promise<DeliveryReason | null | undefined> {
     const channel = this.#channels[to];
     return channel?.try(testMessageFor(channel.kind, this.#sender, this.#ports.wallMs()));
   }
@@ -123,13 +134,13 @@ class AlertService implements Alerts {
     this.#send(message);
   }
 
-  /** Sends a message to the destinations for which it waits. */
+  /** Sends a message to each destination whose delivery is still pending. */
   #send({ id, alert, deliveries }: AlertMessage): void {
     for (const { to, state } of deliveries) {
       const channel = this.#channels[to];
       if (state !== 'waiting') continue;
       if (channel === undefined)
-        this.#note(id, { to, state: 'failed', cause: 'the destination was removed' });
+        this.#note(id, { to, state: 'failed', ...deliveryOutcome({ code: 'destinationRemoved' }) });
       else
         channel.post(
           () => messageFor(channel.kind, alert, this.#sender, this.#ports.wallMs()),

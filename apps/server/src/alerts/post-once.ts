@@ -1,11 +1,16 @@
-/** Longest time for an answer, ms. */
-const ANSWER_MS = 5_000;
+import type { DeliveryReason } from '@vivarium/contract';
+
+const DELIVERY_TIMEOUT_MS = 5_000;
 
 /**
- * Sends JSON to an address of the configuration file. Redirects are not followed, because they could lead to another
- * server. Returns why it did not arrive, without the address, which may be secret; null if it arrived.
+ * Posts JSON to a configured URL. Redirects are not followed, because they could lead to another server. Returns null
+ * on success, else a reason that omits the URL, which may be secret.
  */
-export async function postOnce(address: URL, body: unknown, stopped: AbortSignal): Promise<string | null> {
+export async function postOnce(
+  address: URL,
+  body: unknown,
+  stopped: AbortSignal,
+): Promise<DeliveryReason | null> {
   const { username, password } = address;
   const bare = new URL(address);
   bare.username = '';
@@ -20,17 +25,17 @@ export async function postOnce(address: URL, body: unknown, stopped: AbortSignal
       },
       body: JSON.stringify(body),
       redirect: 'manual',
-      signal: AbortSignal.any([stopped, AbortSignal.timeout(ANSWER_MS)]),
+      signal: AbortSignal.any([stopped, AbortSignal.timeout(DELIVERY_TIMEOUT_MS)]),
     });
     await response.body?.cancel();
     if (response.ok) return null;
     const { status } = response;
-    return status >= 300 && status < 400 ? `HTTP ${status}: redirects are not followed` : `HTTP ${status}`;
+    return { code: status >= 300 && status < 400 ? 'redirected' : 'rejected', status };
   } catch (error) {
-    if (stopped.aborted) return 'Vivarium was stopped';
+    if (stopped.aborted) return { code: 'stopped' };
     const { name, cause } = error as Error & { readonly cause?: Error & { readonly code?: string } };
-    return name === 'TimeoutError'
-      ? `no answer within ${ANSWER_MS / 1_000} s`
-      : (cause?.code ?? cause?.message ?? 'no connection');
+    if (name === 'TimeoutError') return { code: 'timedOut', seconds: DELIVERY_TIMEOUT_MS / 1_000 };
+    const text = cause?.code ?? cause?.message;
+    return text === undefined ? { code: 'noConnection' } : { code: 'quoted', text };
   }
 }

@@ -1,8 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { alertMessage, alertView } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { fits } from '../fits.ts';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const VERSION = 1;
@@ -25,21 +25,20 @@ export class AlertsFile {
     this.#path = join(folder, 'alerts.json');
   }
 
-  /** Returns nothing stored if there is no file, or one that this version cannot read. */
+  /** Returns an empty state if the file is missing or this version cannot parse it. */
   async read(): Promise<StoredAlerts> {
     const none = { firing: [], messages: [], znodes: [] };
+    const text = await readStored(this.#path);
+    if (text === null) return none;
     try {
-      const { version, ...stored } = JSON.parse(await readFile(this.#path, 'utf8')) as Record<
-        string,
-        unknown
-      >;
+      const { version, ...stored } = JSON.parse(text) as Record<string, unknown>;
       return version === VERSION && fits(shape, stored) ? stored : none;
     } catch {
       return none;
     }
   }
 
-  /** Without a writable folder, alerts are known until the end of this process. */
+  /** Saves the alert state. Write errors are ignored; the state is then lost when the process exits. */
   async write(stored: StoredAlerts): Promise<void> {
     await replaceFile(this.#path, JSON.stringify({ version: VERSION, ...stored })).catch(() => undefined);
   }

@@ -1,5 +1,6 @@
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import { alertsView, alertTestBody, alertTestResult } from '@vivarium/contract';
+import { deliveryOutcome } from '../alerts/delivery-outcome.ts';
 import type { Deps } from '../deps.ts';
 import { refuse } from '../faults.ts';
 
@@ -15,9 +16,9 @@ export const alertsRoutes =
       '/test',
       { config: { right: 'operate' }, schema: { body: alertTestBody, response: { 200: alertTestResult } } },
       async (request) => {
-        const cause = await alerts.test(request.body.to);
-        if (cause === undefined) throw refuse('NOT_FOUND');
-        return { cause };
+        const reason = await alerts.test(request.body.to);
+        if (reason === undefined) throw refuse('NOT_FOUND');
+        return deliveryOutcome(reason);
       },
     );
   };

@@ -32,7 +32,7 @@ const test = (to: number) =>
 
 it('sends one message when the ensemble stops and one when it is back', async () => {
   expect(await read()).toMatchObject({ firing: [], rules: [{ rule: 'no-leader', forMs: 1_000 }] });
-  // The end of an ensemble that was never seen to serve is reported a minute later.
+  // Wait until the dashboard has seen the member serve; otherwise a startup grace period of a minute delays the alert.
   const page = await PageClient.enter(dashboard.serving);
   await page.until(() => page.ensemble?.standing.verdict.kind === 'standalone');
   await page.close();
@@ -53,8 +53,10 @@ it('sends a test message to a declared destination only, and says why it did not
   expect((await test(0)).json()).toEqual({ cause: null });
   expect(receiver.received[before]).toMatchObject({ path: 'POST /hook', body: { state: 'test' } });
   receiver.status = 404;
-  expect((await test(0)).json()).toEqual({ cause: 'HTTP 404' });
-  expect((await read()).destinations).toMatchObject([{ kind: 'webhook', fault: 'HTTP 404' }]);
+  expect((await test(0)).json()).toEqual({ cause: 'HTTP 404', reason: { code: 'rejected', status: 404 } });
+  expect((await read()).destinations).toMatchObject([
+    { kind: 'webhook', fault: 'HTTP 404', reason: { code: 'rejected', status: 404 } },
+  ]);
   expect((await test(1)).status).toBe(404);
   const elsewhere = { to: 0, url: receiver.url };
   const refused = await send(`${dashboard.base}/api/alerts/test`, {

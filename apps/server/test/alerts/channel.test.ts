@@ -62,9 +62,10 @@ describe('a destination', () => {
   it('is given up after the last attempt, with the reason but not the address', async () => {
     const channel = channelTo(`${receiver.url}/secret`);
     receiver.status = 500;
-    expect(await post(channel, 'one')).toEqual({ state: 'failed', cause: 'HTTP 500' });
+    const reason = { code: 'rejected', status: 500 };
+    expect(await post(channel, 'one')).toEqual({ state: 'failed', cause: 'HTTP 500', reason });
     expect(receiver.received).toHaveLength(3);
-    expect([channel.fault, channel.host]).toEqual(['HTTP 500', receiver.url.slice('http://'.length)]);
+    expect([channel.fault, channel.host]).toEqual([reason, receiver.url.slice('http://'.length)]);
   });
 
   it('does not follow redirects', async () => {
@@ -89,7 +90,7 @@ describe('a destination', () => {
     await channel.close();
     const closed = await Receiver.start();
     await closed.close();
-    expect(await channelTo(closed.url).try('two')).toBe('ECONNREFUSED');
+    expect(await channelTo(closed.url).try('two')).toEqual({ code: 'quoted', text: 'ECONNREFUSED' });
   });
 });
 
@@ -119,7 +120,7 @@ describe('a message', () => {
   it('is one text for Slack, with its markup escaped', () => {
     const { text } = messageFor('slack', ended, SENDER, SINCE) as { readonly text: string };
     expect(text).toBe(
-      ':white_check_mark: Over: zk-2 does not answer (Payments &lt;1&gt; · PROD, after 5 min). ' +
+      ':white_check_mark: Resolved: zk-2 does not answer (Payments &lt;1&gt; · PROD, after 5 min). ' +
         `<${PAGE}|Open Vivarium>`,
     );
   });

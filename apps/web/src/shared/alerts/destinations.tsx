@@ -6,9 +6,10 @@ import { Button } from '../ui/button.tsx';
 import { faultOf } from '../wire/call.ts';
 import { alertsApi } from './alerts-api.ts';
 import css from './alerts-pane.module.css';
+import { deliveryCauseText } from './delivery-cause.ts';
 import { useAlertTexts } from './en.ts';
 
-/** Lists where messages are sent, with a button to test each. */
+/** Lists the destinations of alert notifications, with a button to test each. */
 export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>) {
   const at = useAlertTexts();
   return (
@@ -35,7 +36,7 @@ interface DestinationProps {
   readonly destination: AlertsView['destinations'][number];
 }
 
-function Destination({ to, destination: { kind, host, fault } }: DestinationProps) {
+function Destination({ to, destination: { kind, host, fault, reason } }: DestinationProps) {
   const at = useAlertTexts();
   const faultText = useFaultText();
   const queries = useQueryClient();
@@ -63,7 +64,7 @@ function Destination({ to, destination: { kind, host, fault } }: DestinationProp
         {at(isSending ? 'testing' : 'test')}
       </Button>
       <span role="status" className={css.result} data-failed={fault !== null}>
-        {fault === null ? result : at('fault', { cause: fault })}
+        {fault === null ? result : at('fault', { cause: deliveryCauseText(fault, reason, at) })}
       </span>
     </li>
   );

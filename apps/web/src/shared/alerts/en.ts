@@ -4,7 +4,7 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Alerts',
-  caption: 'what Vivarium watches',
+  caption: 'what Vivarium monitors',
   rules: 'Problems that are reported',
   'time.s': ({ n }) => `${n} s`,
   'time.min': ({ n }) => `${n} min`,
@@ -17,31 +17,31 @@ export const en = {
   'rule.member-silent': ({ time }) => `A member does not answer for ${time}`,
   'rule.leader-changes': ({ limit }) => `More than ${limit} leader changes in 10 min`,
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
-  'rule.fsync': ({ time, limit }) => `Writing the log takes more than ${limit} ms for ${time}`,
+  'rule.fsync': ({ time, limit }) => `Writing the transaction log takes more than ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
   'rule.lag': ({ time, limit }) =>
-    `A member is more than ${count(limit)} transactions behind, and the lag grows for ${time}`,
+    `A member is more than ${count(limit)} transactions behind, and the lag has been growing for ${time}`,
   'rule.znodes': ({ limit }) => `${limit} % more znodes than a day ago`,
-  'rule.certificate': ({ limit }) => `A certificate ends in less than ${limit} days`,
+  'rule.certificate': ({ limit }) => `A certificate expires in less than ${limit} days`,
   'rule.audit': 'The audit log cannot be written',
-  'rule.no-approval': 'An admin writes to a subtree without the required second person',
+  'rule.no-approval': 'An admin writes to a subtree without the required approval',
 
   'alert.no-leader': 'No leader can be reached',
-  'alert.two-leaders': ({ value }) => `${value} members say that they lead`,
+  'alert.two-leaders': ({ value }) => `${value} members claim to be leader`,
   'alert.member-silent': ({ about }) => `${about} does not answer`,
   'alert.leader-changes': ({ value }) => `${value} leader changes in 10 min`,
   'alert.outstanding': ({ about, value }) => `${about} has ${count(value)} outstanding requests`,
-  'alert.fsync': ({ about, value }) => `${about} needs ${count(value)} ms to write its log to disk`,
+  'alert.fsync': ({ about, value }) => `${about} takes ${count(value)} ms to write its log to disk`,
   'alert.open-files': ({ about, value }) => `${about} uses ${value} % of its file descriptors`,
   'alert.lag': ({ about, value }) =>
-    `${about} is ${count(value)} transactions behind the leader, and the lag grows`,
+    `${about} is ${count(value)} transactions behind the leader, and the lag is growing`,
   'alert.znodes': ({ value }) => `The number of znodes grew by ${count(value)} % in a day`,
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0
       ? `The certificate of ${about} has expired`
-      : `The certificate of ${about} ends in ${value} ${Number(value) === 1 ? 'day' : 'days'}`,
+      : `The certificate of ${about} expires in ${value} ${Number(value) === 1 ? 'day' : 'days'}`,
   'alert.audit': 'The audit log cannot be written, so Vivarium refuses all writes',
-  'alert.no-approval': ({ about }) => `Written without a second person: ${about}`,
+  'alert.no-approval': ({ about }) => `Written without approval: ${about}`,
 
   destinations: 'Messages go to',
   noDestinations:
@@ -52,13 +52,21 @@ export const en = {
   test: 'Send a test',
   testing: 'Sending…',
   testSent: 'The test message arrived',
+  'cause.rejected': ({ status }) => `HTTP ${status}`,
+  'cause.redirected': ({ status }) => `HTTP ${status}: redirects are not followed`,
+  'cause.destinationRemoved': 'the destination was removed',
+  'cause.badAddress': ({ place }) => `the address is unreadable or invalid; check ${place}`,
+  'cause.stopped': 'Vivarium was stopped',
+  'cause.timedOut': ({ seconds }) => `no answer within ${seconds} s`,
+  'cause.noConnection': 'could not connect',
+  'cause.queueFull': 'too many messages are queued',
   fault: ({ cause }) => `last attempt failed: ${cause}`,
 
-  messages: 'Last messages',
-  noMessages: 'No message yet.',
-  over: ({ text }) => `Over: ${text}`,
+  messages: 'Recent messages',
+  noMessages: 'No messages yet.',
+  over: ({ text }) => `Resolved: ${text}`,
   'delivery.sent': ({ kind }) => `${kind}: sent`,
-  'delivery.waiting': ({ kind }) => `${kind}: on its way`,
+  'delivery.waiting': ({ kind }) => `${kind}: sending`,
   'delivery.retrying': ({ kind, cause }) => `${kind}: ${cause}, trying again`,
   'delivery.failed': ({ kind, cause }) => `${kind}: not sent, ${cause}`,
 } satisfies Catalogue;

@@ -2,18 +2,19 @@ import type { AlertDelivery, AlertsView } from '@vivarium/contract';
 import { formatStamp } from '../i18n/format.ts';
 import { alertSentence } from './alert-sentence.ts';
 import css from './alerts-pane.module.css';
+import { deliveryCauseText } from './delivery-cause.ts';
 import { useAlertTexts } from './en.ts';
 
 const SHOWN = 10;
 
-/** Lists the last messages, and whether they arrived. */
+/** Lists recent alert notifications and whether they were delivered. */
 export function Messages({ messages, destinations }: Pick<AlertsView, 'messages' | 'destinations'>) {
   const at = useAlertTexts();
-  const deliveryText = ({ to, state, cause }: AlertDelivery): string => {
+  const deliveryText = ({ to, state, cause, reason }: AlertDelivery): string => {
     const destination = destinations[to];
     const kind = destination === undefined ? `${to + 1}` : at(`kind.${destination.kind}`);
     const what = state === 'waiting' && cause !== null ? 'retrying' : state;
-    return at(`delivery.${what}`, { kind, cause: cause ?? '' });
+    return at(`delivery.${what}`, { kind, cause: deliveryCauseText(cause ?? '', reason, at) });
   };
   return (
     <section aria-label={at('messages')} className={css.section}>

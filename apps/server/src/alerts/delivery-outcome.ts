@@ -1,0 +1,29 @@
+import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
+
+/** Returns the reason of a failed delivery together with its English text. Pass null for a successful one. */
+export function deliveryOutcome(reason: DeliveryReason | null): Pick<AlertDelivery, 'cause' | 'reason'> {
+  return reason === null ? { cause: null } : { cause: englishText(reason), reason };
+}
+
+function englishText(reason: DeliveryReason): string {
+  switch (reason.code) {
+    case 'rejected':
+      return `HTTP ${reason.status}`;
+    case 'redirected':
+      return `HTTP ${reason.status}: redirects are not followed`;
+    case 'timedOut':
+      return `no answer within ${reason.seconds} s`;
+    case 'stopped':
+      return 'Vivarium was stopped';
+    case 'noConnection':
+      return 'no connection';
+    case 'queueFull':
+      return 'too many messages wait';
+    case 'destinationRemoved':
+      return 'the destination was removed';
+    case 'badAddress':
+      return reason.error;
+    case 'quoted':
+      return reason.text;
+  }
+}

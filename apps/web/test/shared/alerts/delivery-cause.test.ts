@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { deliveryCauseText } from '../../../src/shared/alerts/delivery-cause.ts';
+import { zh } from '../../../src/shared/alerts/zh.ts';
+
+it.each([
+  [{ code: 'redirected', status: 307 }, 'HTTP 307：不跟随重定向'],
+  [{ code: 'timedOut', seconds: 5 }, '5 秒内没有应答'],
+  [{ code: 'queueFull' }, '排队的消息过多'],
+  [
+    { code: 'badAddress', place: 'alerts.to[0]', error: 'no such file' },
+    '地址无法读取或无效，请检查 alerts.to[0]',
+  ],
+  [{ code: 'quoted', text: 'ECONNREFUSED' }, 'ECONNREFUSED'],
+  [undefined, 'stored text'],
+] as const)('shows the failed alert delivery %j on the Chinese page as "%s"', (reason, expected) => {
+  const text = deliveryCauseText('stored text', reason, (key, fill = {}) => {
+    const message = zh[key];
+    return typeof message === 'function' ? message(fill) : message;
+  });
+  expect(text).toBe(expected);
+});
