@@ -10,11 +10,13 @@ import { memberActions } from './ensemble/member-actions.ts';
 import { Observation } from './ensemble/observation.ts';
 import type { EnsembleWatch } from './ensemble/watch-ensemble.ts';
 import { EnsembleSummary } from './ensembles/ensemble-summary.ts';
+import { refuse } from './faults.ts';
 import { folderMeter } from './files/folder-use.ts';
 import { CanaryPermit } from './guard/canary-permit.ts';
 import { RequestMeter } from './metrics/request-meter.ts';
 import { MemberNotices } from './notices/member-notices.ts';
 import { openOverview } from './overview.ts';
+import { pastClient } from './past/past-client.ts';
 import { Plant } from './plant/plant.ts';
 import { soilOf } from './plant/soil.ts';
 import { RecipeBook } from './recipes/recipe-book.ts';
@@ -37,7 +39,7 @@ export interface AssembleOptions
     DeskOptions,
     'dataDir' | 'state' | 'describe' | 'watched' | 'safeMode' | 'protectedPrefixes' | 'log'
   > {
-  /** Name in addresses. Default: that of its state. */
+  /** Name of the ensemble in URLs. Default: `state.name`. */
   readonly name?: string;
   readonly separate?: Separate;
   /** Alerts that a configuration file declares. Without them the default rules apply, and nothing is sent. */
@@ -48,7 +50,7 @@ export interface AssembleOptions
   readonly tag?: string;
 }
 
-/** The connected parts of a dashboard. */
+/** The services of one ensemble's dashboard, wired together, and a function that closes them. */
 export interface Assembled {
   readonly deps: Deps;
   close(): Promise<void>;
@@ -166,7 +168,7 @@ function openSessions(parts: SessionParts): SessionBook {
   });
 }
 
-/** Creates what recognises recipes and applications by their znodes. */
+/** Creates the services that recognise recipes and applications by their znodes. */
 function openBooks(
   watch: EnsembleWatch,
   observation: Observation,
@@ -176,21 +178,20 @@ function openBooks(
 ) {
   const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
-  const recipeReader = new RecipeReader({
-    client: watch.client,
-    replica: watch.replica,
-    aliasOf,
-    wallMs,
-    endOf,
-  });
+  const ports = { replica: watch.replica, aliasOf, wallMs, endOf };
+  const recipeReader = new RecipeReader({ ...ports, client: watch.client });
+  const replicaClient = () => {
+    const { reader } = watch.inside;
+    if (reader === null) throw refuse('CONNECTIONLOSS');
+    return pastClient(reader);
+  };
+  const background = isOurs ? recipeReader : new RecipeReader({ ...ports, client: replicaClient });
   const applications = new ApplicationBook({ ensemble: watch, aliasOf, wallMs });
-  const recipes = new RecipeBook(watch.hub, recipeReader, () => applications.owned(), isOurs);
+  const recipes = new RecipeBook(watch.hub, recipeReader, () => applications.owned(), background);
   return { recipes, applications };
 }
 
-/**
- * Returns the connected session that reads and writes the tree, and the sessions held to watch the members.
- */
+/** Returns the dashboard's own session ids: the one for reads and writes, and those that monitor the members. */
 function ownSessions(watch: EnsembleWatch): bigint[] {
   const { session } = watch.picture.view().client;
   return [...(session === null ? [] : [session]), ...watch.linkSessions()].map(BigInt);

@@ -215,7 +215,7 @@ export const FAULT_TEXTS = {
   },
   APPROVAL_NEEDED: {
     meaning: 'A second person has to approve this within 30 minutes.',
-    next: 'Ask somebody who may write here to open Jobs and approve it. In an emergency an admin can go alone.',
+    next: 'Ask somebody who may write here to open Jobs and approve it. In an emergency an admin can use "Skip approval…".',
   },
   APPROVAL_LATE: {
     meaning: 'Nobody approved this within 30 minutes. Nothing was written.',
@@ -223,7 +223,7 @@ export const FAULT_TEXTS = {
   },
   OWN_PLAN: {
     meaning: 'You started this, so somebody else has to approve it.',
-    next: 'Ask somebody who may write here. In an emergency an admin can go alone.',
+    next: 'Ask somebody who may write here. In an emergency an admin can use "Skip approval…".',
   },
   SUBTREE_BY_JOB: {
     meaning: 'Writing to a whole subtree of this ensemble needs a second person, whom the shell cannot ask.',

@@ -56,6 +56,7 @@ export {
   alertTestBody,
   alertTestResult,
   alertView,
+  type DeliveryReason,
 } from './alerts.ts';
 export {
   type ApplicationClient,
@@ -267,6 +268,7 @@ export {
   JOBS_KEPT,
   KEY_HEADER,
   KEY_STORED,
+  LARGE_ZNODE_SHARE,
   LINK_COUNTS_MS,
   MESSAGE_BYTES_MAX,
   NOTICES_KEPT,
@@ -388,6 +390,7 @@ export {
   quotaView,
 } from './quota.ts';
 export { reasonData } from './reason.ts';
+export { withSummary } from './recipe-summary.ts';
 export {
   type ConfigurationFacts,
   type ConfigurationVersion,

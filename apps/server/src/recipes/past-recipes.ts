@@ -1,9 +1,14 @@
-import type { FoundRecipe, FoundRecipes, RecipeKind, RecipeView } from '@vivarium/contract';
+import {
+  type FoundRecipe,
+  type FoundRecipes,
+  type RecipeKind,
+  type RecipeView,
+  withSummary,
+} from '@vivarium/contract';
 import { refuse } from '../faults.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import { RecipeReader, type RecipeReaderPorts } from './recipe-reader.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
-import { summaryOf } from './summary.ts';
 
 /** Number of recipes per kind that are summarised in the list. */
 const SUMMARISED_MAX = 200;
@@ -55,7 +60,6 @@ export class PastRecipes {
   }
 
   async #summarised(recipe: FoundRecipe): Promise<FoundRecipe> {
-    const summary = summaryOf(await this.view(recipe.path, null));
-    return summary === null ? recipe : { ...recipe, summary };
+    return withSummary(recipe, await this.view(recipe.path, null));
   }
 }

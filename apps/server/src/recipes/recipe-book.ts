@@ -7,27 +7,27 @@ import {
   RECIPE_KINDS,
   type RecipeKind,
   type RecipeView,
+  withSummary,
 } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import { refuse } from '../faults.ts';
 import type { Hub } from '../stream/hub.ts';
 import { Kept } from '../znodes/kept.ts';
 import { parentOf } from '../znodes/znode-path.ts';
-import { CLAIM_SUFFIXES } from './claims-path.ts';
+import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
-import { summaryOf } from './summary.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
-/** Interval of updates for recipes on a screen, ms: their rates fall while nothing happens. */
+/** Refresh interval for recipes that a page shows, ms. Their rates decay even while nothing changes. */
 const REFRESH_MS = 2_000;
-/** Shortest time between two searches in an embedded ensemble, ms, after its tree changed. */
+/** Shortest time between two background searches, ms, after the tree changed. */
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
-/** Results are reused for so many times as long as the search took, so that searching stays a small load. */
+/** Search results are cached for this multiple of the search's duration, to keep the load low. */
 const REST = 5;
 /** Number of recipes whose history is kept. */
 const REMEMBERED_MAX = 500;
@@ -36,7 +36,9 @@ const REMEMBERED_MAX = 500;
 interface Remembered {
   readonly recipe: FollowedRecipe;
   readonly memory: RecipeMemory;
-  /** Null until it was read. */
+  /** Reader for this recipe: the background reader at first, the regular one once a user requests the recipe. */
+  reader: RecipeReader;
+  /** Latest state of the recipe; null before the first read. */
   view: RecipeView | null;
 }
 
@@ -45,7 +47,7 @@ const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
 /**
  * Finds recipes by the shape of their nodes, reads them on request, and sends changes to the pages that show them.
  * Every recipe that was found or requested is then read after each change, so that its history has no gaps. An embedded
- * ensemble is searched from the start; others are not read until somebody opens the recipes.
+ * ensemble is searched from the start; of others only the replica is read until somebody opens the recipes.
  */
 export class RecipeBook {
   readonly #hub: Hub;
@@ -55,7 +57,7 @@ export class RecipeBook {
   readonly #memories = new Map<string, Remembered>();
   readonly #dirty = new Set<string>();
   readonly #unfollow: () => void;
-  /** Searches of the whole tree, and with a limit. */
+  /** Cached search results: `all` for the whole tree, `some` for a size-limited search. */
   readonly #found: { readonly all: Kept<FoundRecipes>; readonly some: Kept<FoundRecipes> };
   #reading: ReturnType<typeof setTimeout> | undefined;
   readonly #refreshing: ReturnType<typeof setInterval>;
@@ -64,24 +66,34 @@ export class RecipeBook {
   #isOverlooked = true;
   readonly #searching: ReturnType<typeof setInterval>;
 
-  constructor(hub: Hub, reader: RecipeReader, owned: () => Promise<readonly string[]>, isOurs: boolean) {
+  /** @param background reader for unrequested recipes: `reader` itself for embedded members, else replica-only */
+  constructor(
+    hub: Hub,
+    reader: RecipeReader,
+    owned: () => Promise<readonly string[]>,
+    background: RecipeReader,
+  ) {
     this.#owned = owned;
     this.#hub = hub;
     this.#reader = reader;
     const keptMs = (tookMs: number) => Math.max(FOUND_FOR_MS, REST * tookMs);
-    const search = (isAll: boolean) =>
-      new Kept({ keptMs, nowMs: () => hub.nowMs, read: () => this.#search(isAll || reader.hasReplica) });
-    this.#found = { all: search(true), some: search(false) };
+    const search = (by: RecipeReader, isAll: boolean) =>
+      new Kept({ keptMs, nowMs: () => hub.nowMs, read: () => this.#search(by, isAll || by.hasReplica) });
+    this.#found = { all: search(reader, true), some: search(reader, false) };
+    const unrequested = background === reader ? this.#found.some : search(background, true);
     this.#refreshing = setInterval(() => this.look(), REFRESH_MS);
     this.#searching = setInterval(() => {
-      if (isOurs && this.#isOverlooked) this.found(null).catch(() => undefined);
+      // The replica may have been behind the watch event that caused the last read.
+      for (const [key, known] of this.#memories) if (known.reader !== reader) this.#dirty.add(key);
+      if (!this.#isOverlooked || !this.#canRead(background)) return;
+      Promise.all([unrequested.get(), owned()]).catch(() => {
+        this.#isOverlooked = true;
+      });
     }, SEARCH_MS);
     this.#unfollow = hub.follow((changes) => this.#follow(changes));
   }
 
-  /**
-   * Sends the current state of recipes on a screen, because a page started to follow one or time has passed.
-   */
+  /** Rereads and sends the recipes that pages show. Called periodically, and when a page subscribes to a recipe. */
   look(): void {
     for (const recipe of this.#hub.followedRecipes()) {
       this.#remember(recipe);
@@ -128,18 +140,24 @@ export class RecipeBook {
 
   #summarised(recipe: FoundRecipe): FoundRecipe {
     const view = this.#memories.get(keyOf({ path: recipe.path, as: null }))?.view ?? null;
-    const summary = view === null ? null : summaryOf(view);
-    return summary === null ? recipe : { ...recipe, summary };
+    return withSummary(recipe, view);
   }
 
-  #remember(recipe: FollowedRecipe): RecipeMemory {
+  #canRead(reader: RecipeReader): boolean {
+    return reader === this.#reader || reader.hasReplica;
+  }
+
+  #remember(recipe: FollowedRecipe, reader = this.#reader): RecipeMemory {
     const key = keyOf(recipe);
     const known = this.#memories.get(key);
-    if (known !== undefined) return known.memory;
+    if (known !== undefined) {
+      if (reader === this.#reader) known.reader = reader;
+      return known.memory;
+    }
     const oldest = this.#memories.keys().next();
     if (this.#memories.size >= REMEMBERED_MAX && !oldest.done) this.#memories.delete(oldest.value);
     const memory = new RecipeMemory(this.#hub.nowMs);
-    this.#memories.set(key, { recipe, memory, view: null });
+    this.#memories.set(key, { recipe, memory, reader, view: null });
     return memory;
   }
 
@@ -154,6 +172,7 @@ export class RecipeBook {
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
     let isKnown = change.change === 'changed';
     for (const path of concerned(change.path)) {
+      if (isIdleLine(path)) isKnown = true;
       for (const as of [null, ...RECIPE_KINDS]) {
         const key = keyOf({ path, as });
         if (!this.#memories.has(key)) continue;
@@ -185,8 +204,12 @@ export class RecipeBook {
       for (const key of keys) {
         const known = this.#memories.get(key);
         if (known === undefined) continue;
+        if (!this.#canRead(known.reader)) {
+          known.view = null;
+          continue;
+        }
         const { path, as } = known.recipe;
-        const view = await this.#reader.read(path, as, known.memory);
+        const view = await known.reader.read(path, as, known.memory);
         known.view = view;
         if (view === null && !followed.has(key)) this.#memories.delete(key);
         if (!followed.has(key)) continue;
@@ -203,12 +226,12 @@ export class RecipeBook {
     }
   }
 
-  async #search(isAll: boolean): Promise<FoundRecipes> {
+  async #search(reader: RecipeReader, isAll: boolean): Promise<FoundRecipes> {
     this.#isOverlooked = false;
-    const found = await searchRecipes(this.#reader, isAll, {
+    const found = await searchRecipes(reader, isAll, {
       recognisedAt: (path) => this.#memories.get(keyOf({ path, as: null }))?.memory.recognised ?? null,
       onFound: (path, recognised) => {
-        this.#remember({ path, as: null }).recognised = recognised;
+        this.#remember({ path, as: null }, reader).recognised = recognised;
         this.#dirty.add(keyOf({ path, as: null }));
       },
     });

@@ -4,20 +4,22 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { inParallel } from '../znodes/in-parallel.ts';
 import { isSession } from '../znodes/node-kind.ts';
 import { below, parentOf } from '../znodes/znode-path.ts';
+import { isIdleLine } from './claims-path.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import type { Recognised } from './shape.ts';
 
+/** Deepest level that a search with a limit examines. */
 const DEPTH_MAX = 12;
 const LOOKS_IN_FLIGHT = 16;
 /** Number of children per node that a search with a limit examines. */
 const WIDTH_MAX = 200;
 
-/** Nodes of the servers and of the dashboard. */
+/** Internal znodes of ZooKeeper and of the dashboard, which the search skips. */
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
 
-/** Memory of the recipes between two searches. */
+/** Remembers recognised recipes from one search to the next. */
 export interface SearchMemory {
-  /** Returns what was recognised at a path before: an empty line or queue has no shape. */
+  /** Returns what was recognised at a path before, because an empty lock, election or queue is not recognisable. */
   recognisedAt(path: string): Recognised | null;
   onFound(path: string, recognised: Recognised): void;
 }
@@ -40,7 +42,7 @@ export async function searchRecipes(
   let looked = 0;
   let isPartial = false;
   let level = ['/'];
-  for (let depth = 0; level.length > 0 && depth <= DEPTH_MAX; depth += 1) {
+  for (let depth = 0; level.length > 0 && (isAll || depth <= DEPTH_MAX); depth += 1) {
     const most = isAll ? level.length : RECIPE_SEARCH_NODES_MAX - looked;
     if (level.length > most) isPartial = true;
     const paths = level.slice(0, most);
@@ -55,7 +57,7 @@ export async function searchRecipes(
       for (const path of sight.below) level.push(path);
     }
   }
-  return { recipes, looked, isPartial };
+  return { recipes, looked, isPartial: isPartial || level.length > 0 };
 }
 
 /** Searches one node: the recipe there, and where to continue. */
@@ -69,19 +71,19 @@ async function look(
   if (seen === null) return null;
   const { names, stat } = seen;
   const recognised = seen.recognised ?? memory.recognisedAt(path);
-  // Any leaf with changed data could be a configuration.
+  // Do not list merely possible configurations, because any leaf with changed data would qualify.
   const isListed =
     recognised !== null && !(recognised.kind === 'configuration' && recognised.confidence === 'possible');
   if (isListed) memory.onFound(path, recognised);
   const size = recognised?.kind === 'configuration' ? 0 : names.length;
   const found = isListed ? { path, ...recognised, size } : null;
-  // Below a line or a queue there are only its items.
+  // Do not descend into a recognised recipe such as a lock or a queue, which contains only its items.
   const isEnd = recognised !== null && recognised.confidence !== 'possible';
   if (isEnd || isSession(stat.ephemeralOwner)) return { found, below: [], isCut: false };
   const children = names.slice(0, widthMax).map((name) => below(path, name));
   return {
     found,
-    below: children.filter((child) => !NOT_SEARCHED.has(child)),
+    below: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)),
     isCut: names.length > widthMax,
   };
 }

@@ -204,6 +204,25 @@ it('finds the recipes in the tree', async () => {
   await member.leave();
 });
 
+it('does not list the line of idle consumers of a work queue as a lock', async () => {
+  const zk = await client();
+  const queue = new WorkQueue(zk, '/post/mails');
+  const claiming = queue.claim();
+  const idle = async () => (await zk.exists(`${queue.claimsPath}/idle`))?.numChildren;
+  await expect.poll(idle, { timeout: 60_000 }).toBe(1);
+  const lease = await new Lock(zk, '/post/locks/idle').acquire();
+  const locks = async () => {
+    const { recipes } = (await page.get('/api/recipes/found?kind=lock')).json<FoundRecipes>();
+    return recipes.map(({ path }) => path).filter((path) => path.startsWith('/post/'));
+  };
+  // The result of an earlier search may be reused for a while.
+  await expect.poll(locks, { timeout: 60_000 }).toContain('/post/locks/idle');
+  expect(await locks()).toEqual(['/post/locks/idle']);
+  await queue.put('one');
+  await (await claiming).finish();
+  await lease.release();
+});
+
 it('finds a lock behind hundreds of siblings only in a search of the whole tree', async () => {
   const zk = await client();
   await zk.create('/wide');

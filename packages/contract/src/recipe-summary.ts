@@ -1,7 +1,22 @@
-import type { RecipeParticipant, RecipeSummary, RecipeView } from '@vivarium/contract';
+import type { FoundRecipe, RecipeParticipant, RecipeSummary, RecipeView } from './recipes.ts';
 
-/** Returns the few figures of a recipe that a list of all shows; null if nothing was recognised. */
-export function summaryOf({ facts }: RecipeView): RecipeSummary | null {
+type Facts = Exclude<RecipeView['facts'], { kind: 'none' }>;
+
+/**
+ * Returns a listed recipe with the size and the summary of a view, so that both describe the same moment. Ignores a
+ * view of another path or kind.
+ */
+export function withSummary(recipe: FoundRecipe, view: RecipeView | null): FoundRecipe {
+  if (view === null || view.path !== recipe.path || view.facts.kind !== recipe.kind) return recipe;
+  return { ...recipe, size: sizeOf(view.facts), summary: summaryOf(view.facts) };
+}
+
+function sizeOf(facts: Facts): number {
+  if (facts.kind === 'configuration') return 0;
+  return facts.kind === 'queue' ? facts.depth : facts.total;
+}
+
+function summaryOf(facts: Facts): RecipeSummary {
   switch (facts.kind) {
     case 'lock':
       return inLine(facts.holders[0], facts.total - facts.holders.length);
@@ -22,8 +37,6 @@ export function summaryOf({ facts }: RecipeView): RecipeSummary | null {
       return { by: null, session: null, sinceMs: null, waiting: facts.total, perSecond: null };
     case 'configuration':
       return { by: null, session: null, sinceMs: facts.current.atMs, waiting: 0, perSecond: null };
-    default:
-      return null;
   }
 }
 

@@ -1,0 +1,68 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { RecipeBook } from '../../src/recipes/recipe-book.ts';
+import type { RecipeReader } from '../../src/recipes/recipe-reader.ts';
+import type { Hub } from '../../src/stream/hub.ts';
+
+const DEEP_LOCK = '/a'.repeat(14);
+const hub = { nowMs: 0, follow: () => () => undefined, followedRecipes: () => [] } as unknown as Hub;
+let book: RecipeBook;
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+
+afterEach(() => {
+  book.close();
+  vi.useRealTimers();
+});
+
+/** Creates a `RecipeBook` for an external ensemble with one lock. Returns its mock ensemble and replica readers. */
+function open(hasReplica: boolean) {
+  const reader = () => ({
+    hasReplica,
+    look: vi.fn(async (path: string) => ({
+      names: ['a'],
+      stat: { ephemeralOwner: 0n },
+      recognised: path === DEEP_LOCK ? { kind: 'lock', confidence: 'certain', evidence: [] } : null,
+    })),
+    read: vi.fn(async (path: string) => ({ path, facts: { kind: 'lock', holders: [], total: 0 } })),
+  });
+  const [ensemble, replica] = [reader(), reader()];
+  book = new RecipeBook(
+    hub,
+    ensemble as unknown as RecipeReader,
+    async () => [],
+    replica as unknown as RecipeReader,
+  );
+  return { ensemble, replica };
+}
+
+it('finds and reads the locks of a connected ensemble in its replica, for as long as there is one', async () => {
+  const { ensemble, replica } = open(true);
+  await vi.advanceTimersByTimeAsync(35_000);
+  expect(book.latestBelow('/')).toMatchObject([{ path: DEEP_LOCK }]);
+  replica.hasReplica = false;
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(book.latestBelow('/')).toEqual([]);
+  expect(ensemble.look).not.toHaveBeenCalled();
+  expect(ensemble.read).not.toHaveBeenCalled();
+});
+
+it('does not search a connected ensemble for recipes in the background without a replica', async () => {
+  const { ensemble, replica } = open(false);
+  await vi.advanceTimersByTimeAsync(35_000);
+  for (const { look } of [ensemble, replica]) expect(look).not.toHaveBeenCalled();
+});
+
+it('marks a recipe search that stops at the depth limit as partial, and scans all levels on request', async () => {
+  open(false);
+  expect(await book.found(null)).toMatchObject({ recipes: [], isPartial: true });
+  expect(await book.found(null, true)).toMatchObject({ recipes: [{ path: DEEP_LOCK }], isPartial: false });
+});
+
+it('lists a recipe with the size of its latest read, not of the cached search', async () => {
+  open(true);
+  expect((await book.found(null)).recipes).toMatchObject([{ size: 1 }]);
+  await vi.advanceTimersByTimeAsync(500);
+  expect((await book.found(null)).recipes).toMatchObject([{ size: 0, summary: { by: null, waiting: 0 } }]);
+});
