@@ -1,6 +1,6 @@
 /**
- * Returns the text fields of a protobuf message by their numbers, or of the messages in it as bytes. Null if the data are
- * no such message.
+ * Returns the length-delimited fields (strings and nested messages) of a protobuf message by field number; null if the
+ * data are not valid protobuf.
  */
 export function protobufFields(data: Uint8Array): ReadonlyMap<number, Buffer> | null {
   const bytes = Buffer.from(data);
@@ -26,6 +26,10 @@ export function protobufFields(data: Uint8Array): ReadonlyMap<number, Buffer> | 
       if (!(at + length <= bytes.length)) return null;
       fields.set(Math.floor(tag / 8), bytes.subarray(at, at + length));
       at += length;
+    } else if (type === 1 || type === 5) {
+      // Skip fixed64 and fixed32.
+      at += type === 1 ? 8 : 4;
+      if (at > bytes.length) return null;
     } else return null;
   }
   return fields;

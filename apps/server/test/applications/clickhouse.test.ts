@@ -21,11 +21,12 @@ it('recognizes the replicated tables of ClickHouse at any depth', async () => {
 });
 
 it('recognizes the tables of current versions of ClickHouse, whose paths begin with a UUID', async () => {
-  expect(await applicationsIn(RecordedTree.read('clickhouse-25', '/clickhouse'))).toMatchObject([
+  // The tree was recorded from chdb, which registers replicas but cannot activate them.
+  expect(await applicationsIn(RecordedTree.read('clickhouse-26', '/clickhouse'))).toMatchObject([
     {
       root: '/clickhouse',
-      facts: { servers: 2, tables: 1, replicas: 2, inactive: 0, isPartial: false },
-      clients: [{ name: 'ch-1' }, { name: 'ch-2' }],
+      facts: { servers: 0, tables: 1, replicas: 2, inactive: 2, isPartial: false },
+      clients: [],
     },
   ]);
 });

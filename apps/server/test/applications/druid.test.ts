@@ -3,23 +3,25 @@ import { applicationsIn, RecordedTree } from './recorded-tree.ts';
 
 it('recognizes Druid with its servers and the first participant of each election as leader', async () => {
   for (const root of ['/druid', '/prod/druid']) {
-    const [druid] = await applicationsIn(RecordedTree.read('druid', root));
+    const [druid, ...others] = await applicationsIn(RecordedTree.read('druid', root));
+    // Druid also registers with Curator in `discovery`, which must not count as a second application.
+    expect(others).toEqual([]);
     expect(druid).toMatchObject({
       root,
       certainty: 'certain',
       facts: {
         kind: 'druid',
         servers: 5,
-        coordinator: { is: 'held', by: '10.0.0.1:8081' },
-        overlord: { is: 'held', by: '10.0.0.1:8081' },
+        coordinator: { is: 'held', by: '127.0.0.1:6161' },
+        overlord: { is: 'held', by: '127.0.0.1:6161' },
       },
     });
     expect(druid?.clients.map(({ session, role, name }) => `${session} ${role} ${name}`)).toEqual([
-      's-103 broker 10.0.0.3:8082',
-      's-101 coordinator 10.0.0.1:8081',
-      's-102 coordinator 10.0.0.2:8081',
-      's-104 historical 10.0.0.4:8083',
-      's-101 overlord 10.0.0.1:8081',
+      's-101 broker 127.0.0.1:6163',
+      's-104 coordinator 127.0.0.1:6161',
+      's-103 coordinator 127.0.0.1:6162',
+      's-102 historical 127.0.0.1:6164',
+      's-104 overlord 127.0.0.1:6161',
     ]);
   }
 });

@@ -8,13 +8,13 @@ it('recognizes Pulsar with its leader and the bookies that accept writes', async
     expect(pulsar).toMatchObject({
       root: above || '/',
       certainty: 'certain',
-      facts: { kind: 'pulsar', brokers: 2, leader: { is: 'held', by: 'pulsar-2:8080' }, bookies: 1 },
+      facts: { kind: 'pulsar', brokers: 2, leader: { is: 'held', by: '127.0.0.1:6141' }, bookies: 1 },
     });
     expect(pulsar?.clients.map(({ role, name }) => `${role} ${name}`)).toEqual([
-      'broker pulsar-1:8080',
-      'broker pulsar-2:8080',
-      'bookie bookie-1:3181',
-      'bookie bookie-2:3181',
+      'broker 127.0.0.1:6141',
+      'broker 127.0.0.1:6142',
+      'bookie 127.0.0.1:6131',
+      'bookie 127.0.0.1:6132',
     ]);
   }
 });
