@@ -1,14 +1,14 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
 import type { Person } from '../auth/may.ts';
 import { fits } from '../fits.ts';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const SAVE_MS = 60_000;
-/** An open page asks at least this often, ms. */
+/** A person counts as online for this long after a request, ms. An open page makes requests at least this often. */
 const HERE_MS = 30_000;
-/** People who were not here for this long are forgotten, ms. */
+/** People who have not been online for this long are forgotten, ms. */
 const KEPT_MS = 90 * 24 * 3_600_000;
 
 const knownPerson = Type.Object({
@@ -24,16 +24,18 @@ const fileIn = (dataDir: string): string => join(dataDir, 'people.json');
 
 /** Returns the people who signed in, with their groups at that time. */
 export async function readPeople(dataDir: string): Promise<KnownPerson[]> {
+  const text = await readStored(fileIn(dataDir));
+  if (text === null) return [];
   try {
-    const value: unknown = JSON.parse(await readFile(fileIn(dataDir), 'utf8'));
+    const value: unknown = JSON.parse(text);
     return fits(stored, value) ? value.people : [];
   } catch {
-    // Without the file, people are unknown until they sign in again.
+    // If the file is damaged, people are unknown until they sign in again.
     return [];
   }
 }
 
-/** Remembers who signed in and when they were last here, so that others know whom to ask. */
+/** Remembers who signed in and when they were last online, so that others know whom to ask. */
 export class People {
   readonly #dataDir: string;
   readonly #wallMs: () => number;
@@ -77,7 +79,7 @@ export class People {
     this.#savedMs = nowMs;
     for (const { id, seenMs } of this.all) if (nowMs - seenMs > KEPT_MS) this.#byId.delete(id);
     const text = `${JSON.stringify({ version: 1, people: this.all }, null, 2)}\n`;
-    // It only tells people whom to ask, so a full disk must not stop anything else.
+    // Ignore write errors such as a full disk, because the file only helps people find whom to ask.
     this.#saving = this.#saving.then(() => replaceFile(fileIn(this.#dataDir), text)).catch(() => undefined);
   }
 }

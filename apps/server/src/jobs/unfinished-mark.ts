@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import type { ZooKeeper } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const USER = 'vivarium-unfinished';
@@ -25,7 +25,7 @@ export class UnfinishedMark {
 
   /** Reads or creates the password. It is stored, so that a restarted server can finish the nodes. */
   static async open(file: string): Promise<UnfinishedMark> {
-    const kept = await readFile(file, 'utf8').catch(() => '');
+    const kept = (await readStored(file)) ?? '';
     if (PASSWORD.test(kept)) return new UnfinishedMark(kept);
     const password = randomBytes(32).toString('hex');
     await replaceFile(file, password);

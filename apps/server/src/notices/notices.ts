@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   NOTICES_KEPT_MS,
@@ -8,6 +7,7 @@ import {
   type RecipeView,
 } from '@vivarium/contract';
 import { fits } from '../fits.ts';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 import type { Hub } from '../stream/hub.ts';
 import type { MemberNotices } from './member-notices.ts';
@@ -15,7 +15,7 @@ import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
 
 const VERSION = 1;
-/** Interval of comparing recipes, ms. */
+/** Interval at which recipes are checked for changes to report, ms. */
 const LOOK_MS = 5_000;
 /** Shortest time between two writes of the file, ms. */
 const SAVE_MS = 30_000;
@@ -79,15 +79,17 @@ export class Notices {
     clearTimeout(this.#saving);
     this.#saving = undefined;
     const text = JSON.stringify({ version: VERSION, events: this.#list.all });
-    // Without a writable folder the events last until the end of this process. Writes are refused then anyway.
+    // Ignore write errors: the events stay in memory, and an unwritable data folder blocks znode writes anyway.
     await replaceFile(this.#file, text).catch(() => undefined);
   }
 }
 
-/** Returns an empty list if there is no file, or one that this version cannot read. */
+/** Returns an empty list if there is no file, or one that this version cannot parse. */
 async function readNotices(file: string, nowMs: number): Promise<readonly NoticeView[]> {
+  const text = await readStored(file);
+  if (text === null) return [];
   try {
-    const { version, events } = JSON.parse(await readFile(file, 'utf8')) as Record<string, unknown>;
+    const { version, events } = JSON.parse(text) as Record<string, unknown>;
     if (version !== VERSION || !Array.isArray(events)) return [];
     return events.filter(
       (each): each is NoticeView => fits(noticeView, each) && nowMs - each.atMs < NOTICES_KEPT_MS,

@@ -1,24 +1,25 @@
-import { readFile, rename } from 'node:fs/promises';
-import { join } from 'node:path';
+import { rename } from 'node:fs/promises';
+import { join, posix } from 'node:path';
 import type { GrowthView } from '@vivarium/contract';
 import type { SubtreeCounts } from '@vivarium/observe';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 import type { SampleClock } from './sampler.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
-/** One record an hour for the last day, and one a day before that. */
+/** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
 const HOURLY_MS = DAY_MS + HOUR_MS;
 const KEPT_MS = 90 * DAY_MS;
-/** Number of subtrees in a record, and of the largest children that are compared for it. */
+/** Limits for one size record: how many znodes are visited, and how many of the largest children of each. */
 const SUBTREES = 100;
 const BRANCHES = 16;
 const LISTED = 5;
-/** A subtree is left out if one part of it has this share of its growth. */
+/** A growing subtree is not listed if one of its descendants accounts for at least this share of the growth. */
 const SAME_GROWTH = 0.8;
 
-/** Nodes and bytes of data by path. */
+/** Znode count and data bytes of each subtree, by path. */
 type Sizes = Readonly<Record<string, readonly [number, number]>>;
 interface SizeRecord {
   readonly atMs: number;
@@ -28,7 +29,7 @@ interface SizeRecord {
 export interface SubtreeGrowthOptions {
   readonly dir: string;
   readonly clock: SampleClock;
-  /** Null without a replica that is up to date. */
+  /** Returns the replica's subtree sizes; null without an up-to-date replica. */
   readonly counts: () => Pick<SubtreeCounts, 'ready' | 'of' | 'largestBelow'> | null;
   readonly log: (text: string) => void;
 }
@@ -38,10 +39,11 @@ export class SubtreeGrowth {
   readonly #options: SubtreeGrowthOptions;
   readonly #file: string;
   readonly #stop: () => void;
-  #records: readonly SizeRecord[];
+  /** Null while the file cannot be read. Nothing is recorded then, because that would overwrite the history. */
+  #records: readonly SizeRecord[] | null;
   #taking: Promise<void> = Promise.resolve();
 
-  private constructor(options: SubtreeGrowthOptions, file: string, records: readonly SizeRecord[]) {
+  private constructor(options: SubtreeGrowthOptions, file: string, records: readonly SizeRecord[] | null) {
     this.#options = options;
     this.#file = file;
     this.#records = records;
@@ -52,15 +54,19 @@ export class SubtreeGrowth {
 
   static async open(options: SubtreeGrowthOptions): Promise<SubtreeGrowth> {
     const file = join(options.dir, 'subtrees.json');
-    return new SubtreeGrowth(options, file, await readRecords(file, options.log));
+    const records = await readRecords(file, options.log).catch((error: Error) => {
+      options.log(`Recording of subtree sizes is paused: ${error.message}`);
+      return null;
+    });
+    return new SubtreeGrowth(options, file, records);
   }
 
   async view(): Promise<GrowthView> {
     const now = await this.#sizes();
     const atMs = this.#options.clock.wallMs();
     const before =
-      this.#records.findLast((record) => atMs - record.atMs >= DAY_MS) ??
-      this.#records.find((record) => atMs - record.atMs >= HOUR_MS);
+      this.#records?.findLast((record) => atMs - record.atMs >= DAY_MS) ??
+      this.#records?.find((record) => atMs - record.atMs >= HOUR_MS);
     if (now === null || before === undefined) return { sinceMs: null, subtrees: null };
     return { sinceMs: before.atMs, subtrees: growthOf(before.sizes, now, (atMs - before.atMs) / DAY_MS) };
   }
@@ -76,6 +82,9 @@ export class SubtreeGrowth {
   }
 
   async #take(): Promise<void> {
+    // Retry silently: `open` has logged the error.
+    this.#records ??= await readRecords(this.#file, this.#options.log).catch(() => null);
+    if (this.#records === null) return;
     const atMs = this.#options.clock.wallMs();
     const last = this.#records.at(-1);
     if (last !== undefined && atMs >= last.atMs && atMs - last.atMs < HOUR_MS) return;
@@ -114,7 +123,9 @@ export class SubtreeGrowth {
 export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<GrowthView['subtrees']> {
   const grown = Object.entries(now)
     .map(([path, [nodes, bytes]]) => {
-      const [nodesBefore, bytesBefore] = before[path] ?? [0, 0];
+      const nodesBefore = mostNodes(before, path);
+      // Without a recorded size, assume that the average size of a znode has not changed.
+      const bytesBefore = before[path]?.[1] ?? (bytes * nodesBefore) / nodes;
       return {
         path,
         nodes,
@@ -131,7 +142,23 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
     .slice(0, LISTED);
 }
 
-/** Keeps one record a day of those that are older than a day. */
+/**
+ * Returns the largest znode count that a subtree can have had in a record. Records are limited in size, so a missing
+ * subtree counts as 0 only if there was room for it.
+ */
+function mostNodes(sizes: Sizes, path: string): number {
+  const recorded = sizes[path];
+  if (recorded !== undefined) return recorded[0];
+  const parent = posix.dirname(path);
+  const all = Object.entries(sizes);
+  const siblings = all.filter(([each]) => posix.dirname(each) === parent).map(([, [nodes]]) => nodes);
+  if (siblings.length >= BRANCHES) return Math.min(...siblings);
+  const wasParentVisited =
+    parent === '/' || siblings.length > 0 || (parent in sizes && all.length < SUBTREES);
+  return wasParentVisited ? 0 : mostNodes(sizes, parent);
+}
+
+/** Thins size records older than a day to one per day, and drops expired ones. */
 function thinned(records: readonly SizeRecord[], nowMs: number): readonly SizeRecord[] {
   const dayOf = ({ atMs }: SizeRecord): number => Math.floor(atMs / DAY_MS);
   return records.filter((record, at) => {
@@ -141,18 +168,18 @@ function thinned(records: readonly SizeRecord[], nowMs: number): readonly SizeRe
   });
 }
 
-/** A file that cannot be read is set aside. */
+/** Loads the stored size records. A file with invalid content is renamed to `*.unreadable`. */
 async function readRecords(file: string, log: (text: string) => void): Promise<readonly SizeRecord[]> {
-  const text = await readFile(file, 'utf8').catch(() => null);
+  const text = await readStored(file);
   if (text === null) return [];
   try {
     const { version, records } = JSON.parse(text) as { version?: unknown; records?: unknown };
     if (version === 1 && Array.isArray(records) && records.every(isRecord)) return records;
   } catch {
-    // Not JSON.
+    // Invalid JSON is handled below, like any other invalid content.
   }
   const aside = `${file}.unreadable`;
-  await rename(file, aside).catch(() => undefined);
+  await rename(file, aside);
   log(`The sizes of subtrees could not be read. They are kept as ${aside}, and recording begins anew`);
   return [];
 }

@@ -1,13 +1,13 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
+import { readStored } from '../state/read-stored.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const KEY = /^[0-9a-f]{64}$/;
 const ALIAS_CHARS = 8;
 
 /**
- * Creates names for sessions that may be shown. A session's id is a credential, because its password derives
- * from it.
+ * Creates aliases to show in place of session ids. An id is a credential, because the session's password derives from
+ * it.
  */
 export class SessionAliases {
   readonly #key: string;
@@ -19,7 +19,7 @@ export class SessionAliases {
 
   /** Reads or creates the key, so that an alias in a link survives a restart. */
   static async open(file: string): Promise<SessionAliases> {
-    const kept = await readFile(file, 'utf8').catch(() => '');
+    const kept = (await readStored(file)) ?? '';
     if (KEY.test(kept)) return new SessionAliases(kept);
     const key = randomBytes(32).toString('hex');
     await replaceFile(file, key);

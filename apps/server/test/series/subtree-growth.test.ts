@@ -1,8 +1,8 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { SubtreeGrowth } from '../../src/series/subtree-growth.ts';
+import { growthOf, SubtreeGrowth } from '../../src/series/subtree-growth.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
 const HOUR_MS = 3_600_000;
@@ -10,7 +10,7 @@ const HOUR_MS = 3_600_000;
 let dir: string;
 let clock: SteppedClock;
 let logged: string[];
-/** Nodes of each subtree. */
+/** Number of nodes in each subtree. */
 let tree: Record<string, number>;
 
 const counts = {
@@ -41,7 +41,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-/** Lets hours pass; each turn writes a file. */
+/** Advances the clock hour by hour, and waits each time until the file is written. */
 async function pass(growth: SubtreeGrowth, hours: number, each: () => void = () => undefined): Promise<void> {
   for (let hour = 0; hour < hours; hour += 1) {
     clock.pass(HOUR_MS);
@@ -79,4 +79,42 @@ it('sets a file aside that it cannot read', async () => {
   await growth.close();
   expect(logged).toEqual([expect.stringContaining('subtrees.json.unreadable')]);
   expect(await readFile(join(dir, 'subtrees.json.unreadable'), 'utf8')).toContain('"x"');
+});
+
+it('keeps the history during a read error, and continues it afterwards', async () => {
+  const file = join(dir, 'subtrees.json');
+  const first = { atMs: clock.wallMs(), sizes: {} };
+  await writeFile(`${file}.good`, JSON.stringify({ version: 1, records: [first] }));
+  // A link to itself cannot be read, even by root, but can be replaced.
+  await symlink(file, file);
+  const growth = await open();
+  await pass(growth, 1);
+  expect(await readlink(file)).toBe(file);
+  expect(logged).toEqual([expect.stringContaining('ELOOP')]);
+  await rename(`${file}.good`, file);
+  await pass(growth, 1);
+  await growth.close();
+  expect(JSON.parse(await readFile(file, 'utf8')).records).toEqual([first, expect.anything()]);
+});
+
+/** Returns the sizes of `count` children with 1,000 znodes each. */
+const childrenOf = (parent: string, count: number) =>
+  Object.fromEntries(Array.from({ length: count }, (_, i) => [`${parent}/n${i}`, [1000, 0] as const]));
+
+it('counts only the certain growth of a subtree that was too small for the earlier record', () => {
+  expect(growthOf(childrenOf('', 16), { '/late': [1010, 2020], '/late/part': [900, 0] }, 1)).toEqual([
+    { path: '/late', nodes: 1010, nodesPerDay: 10, bytesPerDay: 20 },
+  ]);
+});
+
+it('reports no growth below a subtree that the earlier record did not descend into', () => {
+  const top = childrenOf('', 10);
+  const before = Object.assign({}, top, ...Object.keys(top).map((path) => childrenOf(path, 10)));
+  expect(growthOf(before, { '/n9/n9/deep': [900, 0] }, 1)).toEqual([]);
+});
+
+it.each(['/new', '/n0/new', '/new/part'])('counts the new subtree %s from zero', (path) => {
+  expect(growthOf(childrenOf('', 3), { [path]: [50, 100] }, 1)).toEqual([
+    { path, nodes: 50, nodesPerDay: 50, bytesPerDay: 100 },
+  ]);
 });

@@ -1,0 +1,25 @@
+import { mkdtemp, readlink, rm, symlink } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { People } from '../../src/access/people.ts';
+import { AlertsFile } from '../../src/alerts/stored-alerts.ts';
+import { UnfinishedMark } from '../../src/jobs/unfinished-mark.ts';
+import { Notices, type NoticesPorts } from '../../src/notices/notices.ts';
+import { SessionAliases } from '../../src/sessions/session-aliases.ts';
+
+it.each<[string, (dir: string) => Promise<unknown>]>([
+  ['alias.key', (dir) => SessionAliases.open(join(dir, 'alias.key'))],
+  ['unfinished.key', (dir) => UnfinishedMark.open(join(dir, 'unfinished.key'))],
+  ['people.json', (dir) => People.open(dir, () => 0)],
+  ['alerts.json', (dir) => new AlertsFile(dir).read()],
+  ['events.json', (dir) => Notices.open({ dir, hub: { nowMs: 0 } } as NoticesPorts)],
+])('reports a read error of %s instead of replacing the file', async (name, open) => {
+  const dir = await mkdtemp(join(tmpdir(), 'vivarium-read-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const file = join(dir, name);
+  // A link to itself cannot be read, even by root, but can be replaced.
+  await symlink(file, file);
+  await expect(open(dir)).rejects.toThrow(`${file} cannot be read (ELOOP)`);
+  expect(await readlink(file)).toBe(file);
+});
