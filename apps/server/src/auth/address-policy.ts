@@ -3,7 +3,7 @@ import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 
 /**
- * Addresses that are never contacted for a page: metadata services of clouds, link-local, multicast, reserved and
+ * Addresses that a user can never make the server contact: cloud metadata services, link-local, multicast, reserved and
  * unspecified addresses. A rule for IPv4 also matches the same address mapped into IPv6.
  */
 const REFUSED = new BlockList();
@@ -68,6 +68,11 @@ function matches(list: BlockList, address: string): boolean {
   return family !== 0 && list.check(bare, family === 4 ? 'ipv4' : 'ipv6');
 }
 
+/** Whether a host consists only of dots and of decimal, octal or `0x` numbers. */
+function isNumeric(host: string): boolean {
+  return host.split('.').every((part) => /^(\d*|0x[0-9a-f]*)$/i.test(part));
+}
+
 /**
  * Resolves a name once and returns its first address. Null unless the dashboard may connect to all of its addresses.
  */
@@ -78,7 +83,7 @@ export async function checkedAddress(
   resolve: Resolve = resolveName,
 ): Promise<CheckedAddress | null> {
   // Resolvers accept `0x7f.1` and `2130706433` as addresses, which `isIP` does not know. Refuse such notations.
-  if (/^[0-9a-fx.]+$/i.test(host) && isIP(host) === 0) return null;
+  if (isNumeric(host) && isIP(host) === 0) return null;
   const found = await resolve(host).catch(() => []);
   const [first] = found;
   const areFit = found.every(

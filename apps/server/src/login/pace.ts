@@ -1,22 +1,22 @@
 import { isIPv6 } from 'node:net';
 
-/** Failures that are forgiven before the first pause. */
+/** Number of failed sign-ins that triggers the first lockout: per account, and per IP address. */
 const ACCOUNT_TRIES = 5;
 const ADDRESS_TRIES = 30;
-/** A caller without failures for this long begins anew, ms. */
+/** A caller's failure count is reset after this long without a failure or a lockout, ms. */
 const FORGOTTEN_MS = 15 * 60_000;
-/** The first pause; each further failure doubles it, ms. */
+/** Duration of the first lockout, ms. Each further failure doubles it. */
 const PAUSE_MS = 60_000;
 const PAUSE_MAX_MS = 15 * 60_000;
 const REMEMBERED_MAX = 10_000;
 
 interface Failures {
   count: number;
-  /** End of the pause; in the past without one. */
+  /** Time at which the lockout ends; in the past if there is none. */
   untilMs: number;
 }
 
-/** Slows down whoever guesses passwords: per account, and per address over all accounts. */
+/** Throttles password guessing: per account, and per IP address across all accounts. */
 export class Pace {
   readonly #accounts: Counter;
   readonly #addresses: Counter;
@@ -27,8 +27,8 @@ export class Pace {
   }
 
   /**
-   * Counts a try as a failure until `succeeded`, so that tries at the same moment count too. Returns the time to wait
-   * instead, in ms, and counts nothing during a pause.
+   * Counts an attempt as failed until `succeeded` is called, so that concurrent attempts count too, and returns 0.
+   * During a lockout it counts nothing and returns the remaining time, ms.
    */
   begin(account: string, address: string): number {
     const network = networkOf(address);
@@ -44,7 +44,7 @@ export class Pace {
     this.#addresses.take(networkOf(address));
   }
 
-  /** Returns how many more failures of an account are left before a pause. */
+  /** Returns how many failed attempts an account has left before a lockout. */
   left(account: string): number {
     return this.#accounts.left(account);
   }
@@ -75,14 +75,14 @@ class Counter {
   add(caller: string): void {
     const count = (this.#find(caller)?.count ?? 0) + 1;
     const pauseMs = count < this.#free ? 0 : Math.min(PAUSE_MAX_MS, PAUSE_MS * 2 ** (count - this.#free));
-    // The caller with the latest failure is the last one of the map.
+    // Delete and reinsert, so that the map stays ordered by the time of the last failure.
     this.#failures.delete(caller);
     this.#failures.set(caller, { count, untilMs: this.#nowMs() + pauseMs });
     const [oldest] = this.#failures.keys();
     if (this.#failures.size > REMEMBERED_MAX && oldest !== undefined) this.#failures.delete(oldest);
   }
 
-  /** Takes one failure back. */
+  /** Subtracts one failure from a caller's count and lifts the lockout. */
   take(caller: string): void {
     const found = this.#find(caller);
     if (found === undefined) return;
@@ -102,12 +102,10 @@ class Counter {
   }
 }
 
-/** Returns the network of an address: with IPv6, one customer has 64 bits of addresses. */
+/** Returns the throttling key of an address: for IPv6 its /64 prefix, because one customer has a whole /64. */
 function networkOf(address: string): string {
   if (!isIPv6(address) || address.startsWith('::ffff:')) return address;
-  const [head = '', tail] = address.split('::');
-  const groups = head.split(':').filter((each) => each !== '');
-  const missing =
-    tail === undefined ? 0 : 8 - groups.length - tail.split(':').filter((each) => each !== '').length;
-  return [...groups, ...Array<string>(missing).fill('0')].slice(0, 4).join(':');
+  const [head = [], tail = []] = address.split('::').map((part) => (part === '' ? [] : part.split(':')));
+  const zeros = Array.from({ length: 8 - head.length - tail.length }, () => '0');
+  return [...head, ...zeros, ...tail].slice(0, 4).join(':');
 }

@@ -34,6 +34,13 @@ describe('wrong passwords', () => {
     expect(pace.begin('ada', '2001:db8:0:1::1')).toBe(0);
   });
 
+  it('are counted per IPv6 network if `::` is inside its prefix', () => {
+    const pace = new Pace(() => 0);
+    for (let tries = 0; tries < 30; tries += 1) pace.begin(`name-${tries}`, `fd00::1:a:b:c:${tries}`);
+    expect(pace.begin('ada', 'fd00:0:0:1::1')).toBe(60_000);
+    expect(pace.begin('ada', 'fd00::2:a:b:c:1')).toBe(0);
+  });
+
   it('do not count against the address of somebody who then signs in', () => {
     const pace = new Pace(() => 0);
     for (let tries = 0; tries < 100; tries += 1) {
