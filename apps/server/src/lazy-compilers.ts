@@ -8,7 +8,12 @@ type Factory = NonNullable<NonNullable<FastifyServerOptions['schemaController']>
  * Common type of the compilers: creates, from shared schemas and options, a function that compiles the schema of one
  * route.
  */
-type Build<T> = (schemas: unknown, options: unknown) => (route: unknown) => T;
+type Build<T> = (schemas: unknown, options: unknown) => (route: RouteSchema) => T;
+
+/** The schema of one part of a route, such as its body or one of its responses. */
+interface RouteSchema {
+  readonly schema: object;
+}
 
 interface Validate {
   (data: unknown): unknown;
@@ -20,7 +25,8 @@ type Serialize = (data: unknown) => string;
 
 /**
  * Compiles the schemas of a route at its first request: compiling all of them takes longer than the rest of a
- * start, and most routes are never used.
+ * start, and most routes are never used. Routes and ensembles that use the same schema object share its compiled
+ * function, so all Fastify apps with these compilers must have the same options.
  */
 export const lazyCompilers: Factory = {
   buildValidator: lazily(ajvCompiler() as unknown as Build<Validate>, (compiled) => {
@@ -38,15 +44,18 @@ export const lazyCompilers: Factory = {
 };
 
 function lazily<T>(build: Build<T>, wrap: (compiled: () => T) => T): Build<T> {
+  const bySchema = new WeakMap<object, T>();
   return (schemas, options) => {
-    let compile: ((route: unknown) => T) | undefined;
-    return (route) => {
-      let compiled: T | undefined;
-      return wrap(() => {
-        compile ??= build(schemas, options);
-        compiled ??= compile(route);
+    let compile: ((route: RouteSchema) => T) | undefined;
+    return (route) =>
+      wrap(() => {
+        let compiled = bySchema.get(route.schema);
+        if (compiled === undefined) {
+          compile ??= build(schemas, options);
+          compiled = compile(route);
+          bySchema.set(route.schema, compiled);
+        }
         return compiled;
       });
-    };
   };
 }

@@ -35,11 +35,11 @@ export class DashboardServer {
   added: AddedEnsembles | null = null;
   readonly #front: Front;
   readonly #home: FastifyInstance;
-  /** By name, in the order of their start. */
+  /** The served ensembles by name, in the order in which they were started. */
   readonly #running = new Map<string, Running>();
   readonly #trustedProxies: readonly string[];
   #port = 0;
-  /** Ensembles start and stop one at a time. */
+  /** Promise chain that makes ensembles start and stop one at a time. */
   #turn: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
@@ -67,7 +67,7 @@ export class DashboardServer {
       added: () => server.added,
     };
     const ownApp = await appOf(home(own), trusted);
-    // Open pages learn at once what their users may do.
+    // When the configuration changes, push the write guard's state to open pages, so that they update immediately.
     shared.team?.onChange(() => {
       for (const { deps } of server.ensembles)
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
@@ -93,24 +93,24 @@ export class DashboardServer {
   }
 
   /**
-   * Rejects with EADDRINUSE if the port is taken, and can be called again. Without signing in, only the loopback address
-   * may lead here.
+   * Rejects with EADDRINUSE if the port is taken, and can be called again. A server without sign-in must be reachable
+   * only over loopback.
    */
   async listen(port: number, host = '127.0.0.1'): Promise<void> {
     this.#port = await this.#front.listen(host, port);
   }
 
-  /** Serves an ensemble, whether or not it runs already. */
+  /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */
   add(options: EnsembleOptions): Promise<ServedEnsemble> {
     return this.#inTurn(() => this.#add(options));
   }
 
-  /** Ends the page of an ensemble. */
+  /** Stops serving an ensemble. */
   remove(name: string): Promise<void> {
     return this.#inTurn(() => this.#remove(name));
   }
 
-  /** Ends the page of an ensemble and serves another one instead. Does nothing once the server is closed. */
+  /** Stops serving an ensemble and serves another one instead. Does nothing once the server is closed. */
   replace(name: string, options: EnsembleOptions): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#isClosed) return;
@@ -131,7 +131,7 @@ export class DashboardServer {
     this.#front.arrange(names);
   }
 
-  /** Returns an address with a new token, which works once. Default: all rights. */
+  /** Returns a sign-in URL with a new single-use token. It grants `rights`, by default all. */
   newUrl(rights?: ReadonlySet<Right>): string {
     return entryUrl(this.shared.secrets, addressOf(this.shared), rights);
   }
@@ -184,8 +184,8 @@ export class DashboardServer {
 }
 
 /**
- * Returns an application that is ready to answer, but does not listen. Proxies that it trusts say from which address a
- * request came.
+ * Creates a Fastify app that is ready for requests but does not listen on a port. `trusted` lists the proxies whose
+ * forwarded client addresses are accepted.
  */
 async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Promise<FastifyInstance> {
   const app = Fastify({
@@ -193,6 +193,8 @@ async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Pr
     schemaController: { compilersFactory: lazyCompilers },
     bodyLimit: 131_072,
     ajv: { customOptions: STRICT },
+    // Ajv's optimiser only shortens the generated code, and delays the first response of each route.
+    serializerOpts: { ajv: { code: { optimize: false } } },
   });
   await app.register(plugin);
   await app.ready();
@@ -200,7 +202,7 @@ async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Pr
 }
 
 export interface ServeOptions extends EnsembleOptions, Pick<SharedOptions, 'print'> {
-  /** 0 for any free port. */
+  /** Port to listen on; 0 for any free port. */
   readonly port: number;
   /** Listens on every address. The operator must make sure that only the loopback address leads here. */
   readonly isPublishedOnLoopback: boolean;
@@ -208,10 +210,10 @@ export interface ServeOptions extends EnsembleOptions, Pick<SharedOptions, 'prin
 
 /** A dashboard that is being served. */
 export interface Serving {
-  /** Address with a token that works once. */
+  /** Sign-in URL with a single-use token. */
   readonly url: string;
   readonly port: number;
-  /** Returns another address with a new token, for another browser. Default: all rights. */
+  /** Returns a new single-use sign-in URL, for another browser. It grants `rights`, by default all. */
   newUrl(rights?: ReadonlySet<Right>): string;
   close(): Promise<void>;
 }

@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 const logs: EventLog[] = [];
 
-/** Opens the record of an ensemble in which `/secret` cannot be listed. */
+/** Creates an `ActivityReader` for an ensemble in which `/secret` cannot be listed. */
 async function opened({ hasTap = true, brokers = [] as readonly bigint[] } = {}) {
   const onFault = (cause: string) => expect.fail(cause);
   const wallMs = () => 3 * DAY_MS;
@@ -82,7 +82,7 @@ function lineOf(entry: ActivityEntry): string {
   }
 }
 
-describe('the story of a time', () => {
+describe('the activity of a time range', () => {
   it('folds ordinary writes, and lists what matters between them', async () => {
     const { log, write, story } = await opened();
     write(1_000, 1n, 'create', '/a');

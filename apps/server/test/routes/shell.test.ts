@@ -7,7 +7,8 @@ import type {
   ShellLine,
   ShellResult,
 } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { ShellSession } from '../../src/shell/shell-session.ts';
 import { auditText } from '../audit-text.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { send } from '../send.ts';
@@ -103,22 +104,19 @@ it('the shell writes only what the safe mode allows', async () => {
 
 it('the shell refuses a redo that has become a write since it was sent, and records a known one', async () => {
   const { session } = await run(null, 'create /redone x');
-  const waiting = [
-    post('/api/shell/', { session, line: 'ls -R /' }),
-    post('/api/shell/', { session, line: 'set /redone y' }),
-    post('/api/shell/', { session, line: 'redo 2' }),
-  ];
-  const answers = await Promise.all(waiting);
-  const refused = answers[2]!;
-  // If the requests arrived in another order, the redo names a line that does not exist, which also fails.
-  const isRefused = refused.status === 400 || refused.json<ShellResult>().exitCode !== 0;
-  expect(isRefused, refused.text).toBe(true);
+  // Let a `set` become history entry 1 after the redo was planned and before it runs.
+  const held = vi.spyOn(ShellSession.prototype, 'run');
+  held.mockImplementationOnce(async function (this: ShellSession, line, plan) {
+    held.mockRestore();
+    await run(session, 'set /redone y');
+    return this.run(line, plan);
+  });
+  const refused = await post('/api/shell/', { session, line: 'redo 1' });
+  expect(refused.status, refused.text).toBe(400);
   const writesTo = async (path: string) =>
     (await records()).filter((each) => each.kind === 'write' && each.path === path).length;
   expect(await writesTo('/redone')).toBe(2);
-  const lines = said(await run(session, 'history'));
-  const index = lines.findIndex((line) => line.endsWith('set /redone y'));
-  await run(session, `redo ${index}`);
+  await run(session, 'redo 1');
   expect(await writesTo('/redone')).toBe(3);
 });
 
@@ -156,7 +154,7 @@ it('the shell explains commands that need a terminal, and cuts very long output'
   const left = await run(null, 'quit');
   expect(left).toMatchObject({ terminalOnly: 'quit', exitCode: 1, code: null });
   expect(said(left)).toEqual(['quit works at a terminal only: leave the page instead.']);
-  // The page may write 50 times a second, another client as often as it wants.
+  // Create the nodes with a separate client, because the page is rate-limited to 50 writes a second.
   const client = new ZooKeeper(dashboard.member);
   await client.connect();
   await client.create('/many');
