@@ -3,7 +3,7 @@ import type { Actor } from './actors/part.ts';
 import { type Fact, type FactDetails, type FactKind, FactLog } from './fact.ts';
 import type { Stage } from './stage/stage.ts';
 
-/** Something that the scenario expects did not happen. */
+/** Thrown when something that the scenario expects does not happen. */
 export class PlayFailure extends Error {
   override readonly name = 'PlayFailure';
 }
@@ -20,13 +20,13 @@ export interface PlayOptions {
 /** A running client of a scenario. */
 export interface Player {
   readonly name: string;
-  /** Stops its work, then closes its session. */
+  /** Stops the client's work, then closes its session. */
   leave(): Promise<void>;
   /** Crashes the client. Its later reports are ignored. */
   die(): Promise<void>;
 }
 
-/** One run of a scenario: its clients, the facts that they reported, and the facts that it waits for. */
+/** One run of a scenario: its clients, the events (facts) that they reported, and those that the run waits for. */
 export class Play {
   readonly log: FactLog;
   readonly signal: AbortSignal;
@@ -122,6 +122,6 @@ export class Play {
   private failure(what: string): Error {
     const { reason } = this.signal;
     const why = reason instanceof Error ? reason.message : String(reason);
-    return new PlayFailure(`It did not come about that ${what}: ${why}`);
+    return new PlayFailure(`Stopped while waiting until ${what}: ${why}`);
   }
 }

@@ -32,7 +32,7 @@ describe('scenarios on one member', () => {
       signal: ending.signal,
       disturb,
     });
-    await expect(play).rejects.toThrow('It did not come about that B takes over: enough');
+    await expect(play).rejects.toThrow('Stopped while waiting until B takes over: enough');
   });
 
   it('removeTree deletes the nodes of a scenario', async () => {

@@ -6,7 +6,7 @@ import { serviceClient } from './service-client.ts';
 const ROOT = '/kafka';
 const BROKERS = 12;
 const TOPICS = 288;
-/** With its partitions, a topic has 60 znodes. */
+/** Partitions per topic. With 29, a topic has 60 znodes in total. */
 const PARTITIONS = 29;
 const REPLICAS = 3;
 const ISR_CHANGES = 24;
@@ -27,7 +27,7 @@ export function largeKafka(): DemoActor {
   const roles = numbers(BROKERS, 1).map((id) => {
     const led = TOPIC_NAMES.flatMap((topic, at) =>
       numbers(PARTITIONS)
-        .filter((partition) => replicasOf(at, partition)[0] === id)
+        .filter((partition) => replicaOf(at, partition, 0) === id)
         .map((partition) => ({ topic, at, partition })),
     );
     const actor = serviceClient(tree, {
@@ -89,9 +89,14 @@ function* nodes(): Iterable<TreeNode> {
   }
 }
 
-/** Returns the brokers with a replica, the preferred leader first. */
+/** Returns the ids of the brokers that hold a replica of the partition, the preferred leader first. */
 function replicasOf(topic: number, partition: number): number[] {
-  return numbers(REPLICAS).map((n) => ((topic + partition + n * 5) % BROKERS) + 1);
+  return numbers(REPLICAS).map((n) => replicaOf(topic, partition, n));
+}
+
+/** Returns the broker with a partition's n-th replica. The first one is the preferred leader. */
+function replicaOf(topic: number, partition: number, n: number): number {
+  return ((topic + partition + n * 5) % BROKERS) + 1;
 }
 
 function statePath(topic: string, partition: number): string {

@@ -8,14 +8,14 @@ const BYTES_MAX = 400_000;
 /** Estimated bytes of a create without its path and data. */
 const CREATE_BYTES = 60;
 
-/** Begins the data of each root that the demo created outside of `/demo`. Other roots are never changed or deleted. */
+/** Data prefix that marks the roots the demo created outside `/demo`. Unmarked roots are never changed or deleted. */
 const MARK = 'Created by the demo of Vivarium. "Remove demo data" deletes it.';
 const INCOMPLETE = `${MARK} Not complete yet.`;
 
-/** Path below the root of the tree, and data. Parents come first. */
+/** A znode to create: its path relative to the tree's root, and its data. List parents before their children. */
 export type TreeNode = readonly [path: string, data: Exclude<NodeData, null>];
 
-/** The demo needs a path that somebody else has created. */
+/** Thrown when the demo needs a path that somebody else has created. */
 export class RootTakenError extends Error {
   override readonly name = 'RootTakenError';
   readonly root: string;
@@ -54,26 +54,25 @@ export class LargeTree {
     if (data === MARK) return;
     if (data !== null && !data.startsWith(MARK)) throw new RootTakenError(root);
     if (data !== null) await removeTree(client, root);
-    const sent = [client.createNode(root, INCOMPLETE)];
+    await client.createNode(root, INCOMPLETE);
     let transaction = client.multi();
     let count = 0;
     let bytes = 0;
-    const send = () => {
-      sent.push(transaction.commit().then(() => root));
+    // Wait for each request. On a busy machine, a backlog of them would delay heartbeats until connections time out.
+    const send = async (): Promise<void> => {
+      await transaction.commit();
       transaction = client.multi();
       count = 0;
       bytes = 0;
     };
     for (const [path, content] of this.nodes()) {
       const size = content.length + path.length + CREATE_BYTES;
-      if (count === CREATES_MAX || (count > 0 && bytes + size > BYTES_MAX)) send();
+      if (count === CREATES_MAX || (count > 0 && bytes + size > BYTES_MAX)) await send();
       transaction.create(`${root}${path}`, content);
       count += 1;
       bytes += size;
     }
-    send();
-    // All requests are sent without waiting, because a session's requests are applied in order.
-    await Promise.all(sent);
+    await send();
     await client.setData(root, MARK);
   }
 }
@@ -83,7 +82,7 @@ export async function isMadeByDemo(client: ZooKeeper, root: string): Promise<boo
   return (await rootData(client, root))?.startsWith(MARK) === true;
 }
 
-/** Returns the data as text; null without the node. */
+/** Returns the data of the znode `root` as text; null if it does not exist. */
 async function rootData(client: ZooKeeper, root: string): Promise<string | null> {
   try {
     return new TextDecoder().decode((await client.getData(root)).data ?? new Uint8Array());
