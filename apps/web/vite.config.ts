@@ -1,5 +1,15 @@
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Rolldown } from 'vite';
+
+/** True if the Overview, the first screen, imports this module statically, directly or through other modules. */
+function isOnFirstScreen(id: string, graph: Rolldown.ChunkingContext): boolean {
+  const importers = new Set([id]);
+  for (const each of importers) {
+    if (each.endsWith('/overview-page.tsx')) return true;
+    for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer);
+  }
+  return false;
+}
 
 export default defineConfig({
   plugins: [react()],
@@ -19,6 +29,8 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'frame', tags: ['$initial'] },
+            // Keep these apart, so that the first screen does not load the code of other pages with them.
+            { name: (id, graph) => (isOnFirstScreen(id, graph) ? 'common' : null), minShareCount: 2 },
             { name: 'shared', entriesAware: true, entriesAwareMergeThreshold: 20_000, minShareCount: 2 },
           ],
         },

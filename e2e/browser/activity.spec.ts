@@ -2,12 +2,12 @@ import type { Page } from '@playwright/test';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, found, test, Vivarium } from './vivarium.ts';
 
-/** Formats a time for a field of the page, which has no time zone. */
+/** Formats a time for a date-time input, which takes local time without a zone. */
 function fieldTime(ms: number): string {
   return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 }
 
-/** Returns the number of the leader. */
+/** Returns the server id of the leader, read from the page's heading. */
 const leaderOf = (page: Page) => found(page.getByTestId('verdict'), /(?<=zk-)\d(?= leads)/);
 
 test('says after a restart what changed between two minutes, and who did it', async ({ page }) => {
@@ -36,15 +36,15 @@ test('says after a restart what changed between two minutes, and who did it', as
 
     second = await Vivarium.on(0, first.dataDir, ['--no-demo']);
     await second.open(page, '/c/local/activity');
-    // One click opens the time, one shows it, and one opens the details.
+    // Three clicks: open the time filter, apply it, open the details.
     await page.getByRole('button', { name: /^Time/ }).click();
     await page.getByLabel('From').fill(fieldTime(fromMs));
     await page.getByLabel('To', { exact: true }).fill(fieldTime(fromMs + 180_000));
     await page.getByRole('button', { name: 'Show' }).click();
     const story = page.getByTestId('story');
     await expect(story).toContainText(`zk-${next} took over from zk-${leader}`);
-    await expect(page.getByTestId('activity-heading')).toContainText('/config deleted, with 9 below');
-    await story.getByRole('button', { name: /\/config deleted, with 9 below/ }).click();
+    await expect(page.getByTestId('activity-heading')).toContainText('/config deleted, with 9 descendants');
+    await story.getByRole('button', { name: /\/config deleted, with 9 descendants/ }).click();
     const details = page.getByRole('region', { name: 'Details' }).first();
     await expect(details).toContainText('127.0.0.1:');
     await expect(details).toContainText('not sent through Vivarium');
@@ -83,7 +83,7 @@ test('opens a moment of the timeline, and lists only what a filter fits', async 
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('two');
   await inBothStyles(page, () => expectClean(page));
-  // On a phone, a tap on the timeline opens its time.
+  // On a phone, a tap on the timeline opens Activity at that time.
   await page.setViewportSize(PHONE);
   await vivarium.open(page);
   await expect(page.getByTestId('verdict')).toContainText(/leads|leader/);

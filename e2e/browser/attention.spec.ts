@@ -17,7 +17,7 @@ test('the overview names a stopped member, and what to do without a quorum', asy
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');
   const events = page.getByRole('list', { name: 'Important events' });
-  await expect(events).toContainText(/zk-\d was stopped from Vivarium/);
+  await expect(events).toContainText(/zk-\d was stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
 
   await kill.click();
@@ -25,7 +25,7 @@ test('the overview names a stopped member, and what to do without a quorum', asy
   const todo = page.getByRole('region', { name: 'What to do' });
   await expect(todo).toContainText(/Start zk-\d or zk-\d/);
   await expect(todo).toContainText('One of them is enough: 2 of 3 voters can elect a leader.');
-  // The last known tree stays, with its time.
+  // Without a quorum, the page still shows the last known tree and its timestamp.
   await expect(
     page.getByText(/^As it was at .* Nothing can change until a leader is elected\.$/),
   ).toBeVisible();

@@ -2,7 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { SlowNetwork, startServer } from '../harness/index.ts';
 import { expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
-/** Children of the node whose deletion is cancelled. */
+/** Number of children of the node whose deletion is cancelled. */
 const NODES = 2_000;
 
 test('a subtree is counted, deleted after typing its name, and restored', async ({
@@ -66,14 +66,14 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     await page.getByRole('button', { name: 'Delete' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel(/Type long/).fill('long');
-    // From the first deletion on, each batch takes so long that there is time to cancel the rest.
+    // Add network latency after the first deletion, so that the test has time to cancel the job.
     const slowDown = () => {
       network.latencyMs = 500;
     };
     await other.getChildren('/long', { watch: slowDown });
     await dialog.getByRole('button', { name: 'Delete 2,001 znodes' }).click();
     const job = dialog.getByTestId('job');
-    await expect(job).toContainText(/[1-9][\d,]* of 2,001 deleted. Cancelling keeps the rest/);
+    await expect(job).toContainText(/[1-9][\d,]* of 2,001 deleted. If you cancel, the rest is not deleted/);
     await job.getByRole('button', { name: 'Cancel' }).click();
     await expect(job).toHaveAttribute('data-state', 'cancelled');
     network.latencyMs = 0;

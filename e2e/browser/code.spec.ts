@@ -1,9 +1,9 @@
 import type { Page, Route } from '@playwright/test';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
-const NEWER = 'A newer version of the dashboard is being served.';
+const NEWER = 'A newer version of the dashboard is available.';
 
-/** Makes the server deliver the document of another build until the page is reloaded. */
+/** Simulates an upgrade: intercepts requests and serves the HTML of a newer build until the page is reloaded. */
 async function serveNewer(page: Page, gone: RegExp): Promise<void> {
   let isReloaded = false;
   const unless = (answer: (route: Route) => Promise<void>) => (route: Route) => {

@@ -29,7 +29,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
 }) => {
   const ensemble = await startEnsemble({
     members: ['vivarium', 'vivarium', 'vivarium'],
-    // This is ZooKeeper's default.
+    // Allow only `srvr`, as ZooKeeper does by default.
     config: { '4lw.commands.whitelist': 'srvr' },
     label: 'connected',
   });
@@ -52,7 +52,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await expect(plate.getByRole('button', { name: 'Kill' })).toHaveCount(0);
     await plate.getByRole('button', { name: 'mntr' }).click();
     await expect(page.getByTestId('member-panel')).toContainText(
-      'blocks mntr. To allow it, write in zoo.cfg',
+      'blocks mntr. To allow it, set this in zoo.cfg',
     );
     await expect(page.getByTestId('member-panel')).toContainText('4lw.commands.whitelist=srvr, mntr');
     await page.getByTestId('member-panel').getByRole('button', { name: '4lw' }).click();

@@ -1,19 +1,13 @@
-import { test as base, expect, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { overlappingNames } from './overlaps.ts';
-import { Vivarium } from './vivarium.ts';
+import { expect, test, Vivarium } from './vivarium.ts';
 
-/** One `vivarium up` with its own members for all demo tests in this file. */
-const test = base.extend<object, { readonly playing: Vivarium }>({
-  playing: [
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures used here.
-    async ({}, use) => {
-      const vivarium = await Vivarium.up();
-      await use(vivarium);
-      await vivarium.discard();
-    },
-    { scope: 'worker' },
-  ],
+/** One `vivarium up` with the demo for all tests in this file. A worker fixture would make the file run last, alone. */
+let playing: Vivarium;
+test.beforeAll(async () => {
+  playing = await Vivarium.up();
 });
+test.afterAll(() => playing.discard());
 
 /** Returns the number of clients that the menu shows for an actor, as `running/all`. */
 const clientsOf = (page: Page, actor: string) =>
@@ -22,7 +16,7 @@ const clientsOf = (page: Page, actor: string) =>
     .filter({ hasText: actor })
     .getByText(/^Clients/);
 
-test('the demo’s locks, leaders and waiting clients are shown', async ({ page, playing }) => {
+test('the demo’s locks, leaders and waiting clients are shown', async ({ page }) => {
   await playing.open(page, '/c/local/recipes/locks?path=/demo/locks/orders');
   const recipe = page.getByTestId('recipe');
   await expect(recipe.getByText(/^held for/).first()).toBeVisible();
@@ -44,22 +38,19 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page,
   await expect(recipe.getByRole('link', { name: /^s-/ }).first()).toBeVisible();
 });
 
-test('a scenario runs and lists its events as they happen', async ({ page, playing }) => {
+test('a scenario runs and lists its events as they happen', async ({ page }) => {
   await playing.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const facts = page.getByRole('list', { name: 'What happens' });
   await expect(facts).toContainText('A leads as master-0000');
-  // The page opens the scenario's own election without a click.
+  // The page automatically opens the election znode that the scenario created.
   await expect(page).toHaveURL(/path=\/demo\/scenarios\/masterElection-/);
   await expect(facts).toContainText('A crashes');
   await expect(facts).toContainText('B leads as master-0001');
   await expect(page.getByTestId('scenario-state')).toHaveAttribute('data-state', 'done');
 });
 
-test('a demo client is switched off and on, and the demo is paused and resumed', async ({
-  page,
-  playing,
-}) => {
+test('a demo client is switched off and on, and the demo is paused and resumed', async ({ page }) => {
   await playing.open(page, '/c/local');
   await page.getByRole('button', { name: 'Demo clients' }).click();
   await expect(clientsOf(page, 'Work queue')).toHaveText('Clients 3/3');
@@ -78,16 +69,15 @@ test('a demo client is switched off and on, and the demo is paused and resumed',
 
 test('the overview acquires and releases a lock, and opens a configuration in the editor', async ({
   page,
-  playing,
 }) => {
   await playing.open(page, '/c/local');
   const client = await playing.client();
   const taken = page.getByRole('button', {
-    name: /^Leave the line \(\d+ ahead\)$|^Release the lock$/,
+    name: /^Stop waiting \(\d+ ahead\)$|^Release the lock$/,
   });
   await page.getByRole('button', { name: 'Take a lock' }).click();
   await expect(taken).toBeVisible();
-  // The session gets the lock by the recipe, once the workers before it have released it.
+  // The page's session gets the lock once the workers ahead of it have released it.
   const holds = page.getByRole('button', { name: 'Release the lock' });
   await expect(holds).toBeVisible();
   await expect(page).toHaveURL(/[?&]sel=\/demo\/locks\/orders\/lock-\d{10}$/);
@@ -100,16 +90,13 @@ test('the overview acquires and releases a lock, and opens a configuration in th
   await expect(page).toHaveURL(/\/tree\?path=\/demo\/config\/app\.json/);
 });
 
-test('names in the overview never cover each other, with the demo at any width', async ({
-  page,
-  playing,
-}) => {
+test('names in the overview never cover each other, with the demo at any width', async ({ page }) => {
   await playing.open(page, '/c/local');
   const plants = page.getByRole('group', { name: 'Applications as plants' });
   await expect(
     plants.getByRole('button', { name: /^\/demo\/kafka\/brokers\/topics\/orders\/partitions/ }).first(),
   ).toBeVisible();
-  // The demo changes the tree all the time.
+  // Check several times, because the demo keeps changing the tree.
   for (let look = 0; look < 4; look += 1) {
     for (const width of [1024, 1280, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });
@@ -120,17 +107,17 @@ test('names in the overview never cover each other, with the demo at any width',
   }
 });
 
-test('the demo’s Kafka data are shown and labelled as simulated', async ({ page, playing }) => {
+test('the demo’s Kafka data are shown and labelled as simulated', async ({ page }) => {
   await playing.open(page, '/c/local/kafka?root=/demo/kafka&topic=orders');
   await expect(page.getByText('simulated by the demo: no Kafka runs here')).toBeVisible();
   await expect(page.getByText(/^Broker \d is the controller$/)).toBeVisible();
   const partitions = page.getByRole('region', { name: 'Partitions of orders' });
   await expect(partitions.getByRole('row')).toHaveCount(4);
-  // When a broker stops, its place shows a gap and its replicas are out of sync.
+  // When a broker stops, the page shows that it left and that its replicas are out of sync.
   await page.getByRole('button', { name: 'Demo clients' }).click();
   await page
     .getByRole('listitem')
-    .filter({ hasText: 'Kafka-shaped registry' })
+    .filter({ hasText: 'Kafka-style registry' })
     .getByText(/^Clients/)
     .click();
   const broker = page.getByRole('switch', { name: 'Run broker-2' });
@@ -138,10 +125,10 @@ test('the demo’s Kafka data are shown and labelled as simulated', async ({ pag
   await expect(broker).toHaveAttribute('aria-checked', 'false');
   await page.keyboard.press('Escape');
   await expect(page.getByText('Broker 2 left')).toBeVisible();
-  await expect(partitions.getByText('without 2').first()).toBeVisible();
+  await expect(partitions.getByText('missing 2').first()).toBeVisible();
 });
 
-test('deleting the demo lists its data first and then removes them', async ({ page, playing }) => {
+test('deleting the demo lists its data first and then removes them', async ({ page }) => {
   await playing.open(page, '/c/local');
   const client = await playing.client();
   await expect.poll(async () => (await client.exists('/demo')) !== null).toBe(true);

@@ -26,12 +26,12 @@ test('nothing is shown without a token, and a token works once', async ({ page, 
 });
 
 test('the printed URL signs a browser in, and other ports cannot use its cookie', async ({ page }) => {
-  const vivarium = await Vivarium.start();
+  const vivarium = await Vivarium.start('--members', '1');
   try {
     await page.goto(vivarium.url);
     await page.waitForURL('**/c/local');
     await expect(page.locator('[data-link=live]').first()).toBeVisible();
-    // Browsers send a cookie to every port of its host.
+    // Browsers send a host's cookies to all its ports, so another local server can capture this one.
     let cookie = '';
     const other = createServer((request, answer) => {
       cookie = request.headers.cookie ?? cookie;

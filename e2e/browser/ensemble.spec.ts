@@ -55,7 +55,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await expect(page.getByTestId('failover-numbers')).not.toHaveAttribute('data-id', recorded ?? '');
   await expect(page.getByTestId('failover-numbers')).toHaveAttribute('data-state', 'ended');
   await expectLed(page);
-  // A unit test compares the outage with the one that clients measure.
+  // Check only that the page shows the recorded write outage; a unit test compares it with what clients measure.
   const recordedGap = async () => {
     const id = await page.getByTestId('failover-numbers').getAttribute('data-id');
     const record = await page.request.get(`${vivarium.origin}/api/ensemble/failover?id=${id}`);
@@ -165,7 +165,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Pause 60 s' }).click();
   await confirm(page);
   await expect(page.getByTestId('reasons')).toContainText(`${name} is paused.`);
-  await expect(stop('follower')).toHaveText('Do not stop: 1 in sync would be left, 2 needed');
+  await expect(stop('follower')).toHaveText('Do not stop: 1 voter would be left in sync, 2 needed');
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '0');
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Resume' }).click();
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
@@ -232,7 +232,7 @@ test('messages are animated between members, and counted on the links while paus
     });
   let writing = true;
   const load = (async () => {
-    // Several at once, so that even a slow machine exceeds the number that is drawn.
+    // Write concurrently, so that even a slow machine sends more messages than the page draws.
     while (writing) await Promise.all(Array.from({ length: 20 }, () => other.setData('/travel', 'x')));
   })();
   try {

@@ -14,7 +14,7 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
   await expect(page.getByText('Nothing was added')).toBeVisible();
   await expect(page.getByTestId('reach-host').locator('[data-ok="false"]')).toHaveCount(1);
   await servers.fill(vivarium.members.join(','));
-  await page.getByLabel('Name to show (optional)').fill('Payments');
+  await page.getByLabel('Display name (optional)').fill('Payments');
   await page.getByRole('button', { name: 'STAGING' }).click();
   await expectClean(page);
   await page.getByRole('button', { name: 'Test and add' }).click();

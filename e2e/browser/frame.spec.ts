@@ -11,7 +11,7 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   const width = async () => (await rail.boundingBox())?.width;
   await expect.poll(width).toBe(196);
   await expect(rail.getByRole('group', { name: 'Recipes' }).getByRole('link')).toHaveCount(6);
-  await page.getByRole('button', { name: 'Narrow the list of pages' }).click();
+  await page.getByRole('button', { name: 'Collapse the sidebar' }).click();
   await expect.poll(width).toBe(52);
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
@@ -19,7 +19,7 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   // The links keep their accessible names.
   await rail.getByRole('link', { name: /^Tree/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/tree/);
-  await page.getByRole('button', { name: 'Widen the list of pages' }).click();
+  await page.getByRole('button', { name: 'Expand the sidebar' }).click();
   await expect.poll(width).toBe(196);
 });
 
@@ -49,14 +49,27 @@ test('a phone has four tabs, all other pages and settings behind More, and at le
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   await page.keyboard.press('Escape');
 
-  // Everything that a finger has to hit in the frame is 44 px high.
+  // Every touch target in the frame is 44 px high.
   const targets = page.locator('header :is(button, a), nav :is(button, a), [role=slider]');
   const heights = await targets.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().height));
   expect(heights.length).toBeGreaterThan(7);
   expect(Math.min(...heights)).toBeGreaterThanOrEqual(43);
 
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('dialog', { name: 'Pages' }).getByRole('link', { name: 'Access' }).click();
+  // The list closes when the current page is chosen, and Back does not reopen it.
+  const pageList = page.getByRole('dialog', { name: 'Pages' });
+  const choose = async (name: string): Promise<void> => {
+    await page.getByRole('button', { name: 'More', exact: true }).click();
+    await pageList.getByRole('link', { name }).click();
+    await expect(pageList).toHaveCount(0);
+  };
+  await choose('Kafka');
+  await choose('Jobs');
+  await expect(page).toHaveURL(/\/jobs$/);
+  await page.goBack();
+  await expect(page).toHaveURL(/\/c\/local\/kafka/);
+  await expect(pageList).toHaveCount(0);
+
+  await choose('Access');
   await expect(page).toHaveURL(/\/access$/);
   await expect(page.getByText('Everything is allowed here')).toBeVisible();
   await context.close();
@@ -81,7 +94,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('strata-words')).toHaveCount(0);
   const box = await slider.boundingBox();
-  if (box === null) throw new Error('the strata are not drawn');
+  if (box === null) throw new Error('the transaction timeline is not drawn');
   await page.mouse.move(box.x + box.width - 6, box.y + 40);
   await expect(page.getByTestId('strata-words')).toBeVisible();
   await page.mouse.move(5, 5);
@@ -95,7 +108,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(fault.last()).toBeVisible();
   await fault.last().click();
   await expect(page).toHaveURL(/\/c\/local\/failover\/\d+$/);
-  // Refused until the member has ended.
+  // Retry, because a restart is refused until the killed member has exited.
   const restart = () =>
     page.request.post(`${vivarium.origin}/api/ensemble/control`, {
       headers: { origin: vivarium.origin },

@@ -28,8 +28,8 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await expect(page.getByText('4 voters tolerate no more failures than 3.')).toBeVisible();
     const restart = (sid: number) => page.getByTestId(`restart-${sid}`);
     await expect(restart(3)).toContainText('Restart server 3, the leader, last');
-    await expect(restart(1)).toContainText('none of 4 voters may fail');
-    await page.getByRole('button', { name: 'Follow the restarts' }).click();
+    await expect(restart(1)).toContainText('cannot lose any of 4 voters');
+    await page.getByRole('button', { name: 'Track restarts' }).click();
     await expect(restart(1)).toContainText('Next');
     await ensemble.member(1).server.restart();
     await expect(restart(1)).toHaveAttribute('data-done', 'true');

@@ -7,7 +7,7 @@ import { recordDay } from './recorded-day.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
 const chart = (page: Page, name: string) => page.locator(`[data-chart="${name}"]`);
-/** The value of a member beside a chart. */
+/** Locates a member's value in the legend of a chart. */
 const figure = (page: Page, name: string, member: string) =>
   chart(page, name).locator('dl > div', { hasText: member }).locator('dd');
 
@@ -17,7 +17,7 @@ test('records figures from the start, and says since when', async ({ page, vivar
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(
     ['zk-1', 'zk-2', 'zk-3', 'zk-4'].map((name) => new RegExp(name)),
   );
-  // Only the hour that holds data is offered.
+  // Recording has just begun, so the page offers only the 1 h range.
   await expect(page.getByRole('group', { name: 'Time range' }).getByRole('button')).toHaveText(['1 h']);
   await expect(chart(page, 'znodes')).not.toContainText('no answer');
 });
@@ -28,23 +28,23 @@ test('answers four questions about a recorded day', async ({ page }) => {
   await recordDay(dataDir, nowMs);
   const vivarium = await Vivarium.on(0, dataDir, ['--no-demo']);
   try {
-    // Without the last minutes, in which the real ensemble started.
+    // Exclude the last ten minutes, in which the real ensemble started.
     const past = `from=${nowMs - 24 * 3_600_000}&to=${nowMs - 600_000}`;
     await vivarium.open(page, `/c/local/metrics?${past}`);
     await test.step('says who was slow, and marks the election and the restart', async () => {
       await expect(page.getByTestId('metrics-summary')).toContainText(/zk-2 had a slow disk until/);
       const slow = page.getByRole('region', { name: 'Who is slow?' });
-      await expect(slow).toContainText(/zk-2, until .*Its disk took 1\d\d ms for each sync/);
+      await expect(slow).toContainText(/zk-2 was slow until .*Its disk took 1\d\d ms for each sync/);
       await expect(slow).toContainText(/election/);
       await expect(slow).toContainText('zk-2 restart');
       await expect(page.getByRole('region', { name: 'What is growing?' })).toContainText(
-        'znodes in this time',
+        'znodes in this period',
       );
     });
     await test.step('shows the same moment in all charts', async () => {
       const lag = chart(page, 'lag').locator('svg').first();
       const width = await lag.evaluate((svg) => svg.getBoundingClientRect().width);
-      // 7.2 hours ago zk-2 was away, and zk-3 led.
+      // 7.2 hours ago zk-2 was down, and zk-3 led.
       await lag.hover({ position: { x: 58 + (1 - 7.2 / 24) * (width - 58), y: 50 } });
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText('no answer');
       await expect(figure(page, 'outstanding', 'zk-2')).toHaveText('no answer');
@@ -56,7 +56,7 @@ test('answers four questions about a recorded day', async ({ page }) => {
       for (let step = 0; step < 5; step += 1) await page.keyboard.press('ArrowLeft');
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText(/1\d\d ms/);
       await expect(chart(page, 'fsyncMs').locator('dt[data-leads=true]')).toContainText('zk-2');
-      // The address follows when the cursor rests.
+      // The URL is updated once the cursor stops moving.
       await expect(page).not.toHaveURL(before);
       await page.reload();
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText(/1\d\d ms/);

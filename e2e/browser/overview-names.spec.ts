@@ -1,4 +1,5 @@
 import { overlappingNames } from './overlaps.ts';
+import { inBothStyles } from './page-checks.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
 const WIDTHS = [1024, 1280, 1440, 1920];
@@ -37,6 +38,25 @@ test('names in the overview never cover each other in a tree of several thousand
       expect(await plants.locator('text').count()).toBeGreaterThan(6);
     }
     await other.close();
+  } finally {
+    await vivarium.discard();
+  }
+});
+
+test('names in the overview never cover each other with the large demo, in both languages', async ({
+  page,
+}) => {
+  const vivarium = await Vivarium.up('--demo', 'large');
+  try {
+    await vivarium.open(page, '/c/local');
+    for (const product of ['ClickHouse', 'HBase', 'Kafka', 'Solr'])
+      await expect(page.locator('[data-plants]')).toContainText(`${product}, simulated`);
+    await inBothStyles(page, async (style) => {
+      for (const width of WIDTHS) {
+        await page.setViewportSize({ width, height: 900 });
+        expect(await overlappingNames(page), `${style}, at ${width} px`).toEqual([]);
+      }
+    });
   } finally {
     await vivarium.discard();
   }

@@ -1,15 +1,21 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
+
+/** Defined in the page by `AXE_SOURCE`. */
+declare const axe: typeof import('axe-core');
+const AXE_SOURCE = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
 export const WIDE = { width: 1440, height: 900 };
 export const PHONE = { width: 390, height: 844 };
 
 /** Returns the accessibility problems that axe finds, each with the elements that have it. */
 export async function accessibilityProblems(page: Page): Promise<string[]> {
-  // Legacy mode does not open a second page to combine the results of frames; our pages have no frames.
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  const { violations } = await axe.analyze();
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+  // Load axe only once into each document: compiling it takes as long as a check.
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE_SOURCE);
+  return page.evaluate(async () => {
+    const { violations } = await axe.run({ resultTypes: ['violations'] });
+    return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+  });
 }
 
 /** Returns by how many px the page is wider than the window. */
@@ -28,10 +34,10 @@ export async function expectClean(page: Page): Promise<void> {
   await expectFitting(page);
 }
 
-/** A theme and a language. Together they cover both of each. */
+/** A theme and a language. The two styles cover both themes and both languages. */
 export type Style = 'English, dark' | 'Chinese, light';
 
-/** Runs a check in both styles without loading the page again. The page keeps the second one. */
+/** Runs a check in the current `Style`, then switches to the other without a reload and runs it again. */
 export async function inBothStyles(page: Page, check: (style: Style) => Promise<void>): Promise<void> {
   const isChinese = (await page.locator('html').getAttribute('lang')) === 'zh-CN';
   await check(isChinese ? 'Chinese, light' : 'English, dark');

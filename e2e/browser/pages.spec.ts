@@ -3,7 +3,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test, type Vivarium } from './vivarium.ts';
 
-/** Pictures take half of the time, and only people look at them. */
+/** Screenshots are opt-in: they take half of the run time, and no test checks them. */
 const takesPictures = process.env.VIVARIUM_PICTURES === '1';
 
 /** Creates data for every page to show. */
@@ -33,7 +33,7 @@ async function furnish(page: Page, vivarium: Vivarium, other: ZooKeeper): Promis
   await post('/api/tree/create', { path: '/app/made-here', data: '', kind: 'persistent' });
 }
 
-/** Returns the addresses in the navigation, which lists every page, and those of views within pages. */
+/** Returns the URLs in the navigation, which lists every page, and those of views within pages. */
 async function addresses(page: Page): Promise<string[]> {
   const rail = await page.getByRole('navigation').first().getByRole('link').all();
   const all = await Promise.all(rail.map((link) => link.getAttribute('href')));
@@ -59,7 +59,7 @@ async function look(page: Page, address: string, info: TestInfo): Promise<string
   await inBothStyles(page, async (style) => {
     await settled(page);
     if (/\/failover|\?member=/.test(address)) {
-      await expect(page.getByTestId('gap-ms')).toBeVisible();
+      await expect(page.getByTestId('election-ms')).toBeVisible();
       expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     }
     for (const problem of await accessibilityProblems(page)) wrong.push(`${address}, ${style}: ${problem}`);
@@ -85,7 +85,7 @@ async function takePictures(page: Page, name: string, info: TestInfo): Promise<v
 
 test.describe.configure({ mode: 'parallel' });
 
-// Two tests, because each worker takes one.
+// Split into two tests, so that two workers can run them in parallel.
 for (const half of [0, 1]) {
   test(`pages in both themes and languages, half ${half + 1}: accessible, nothing too wide`, async ({
     page,

@@ -2,7 +2,7 @@ import type { ConnectionView } from '@vivarium/contract';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
-/** Waits until the tap follows the ensemble, so that everything from here on is recorded. */
+/** Waits until the observer tap receives transactions, so that all later writes are recorded. */
 async function recording(vivarium: Vivarium): Promise<void> {
   const streaming = async () => {
     const answer = await fetch(`${vivarium.origin}/api/connections`, {
@@ -37,7 +37,7 @@ test('a changed znode and a deleted subtree are found in the past and restored',
   await expect(row(page, '/shop/release')).toContainText('changed');
   await expect(page.getByRole('button', { name: 'Create child' })).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Restore routes and 3 below…' }).click();
+  await page.getByRole('button', { name: 'Restore routes and 3 descendants…' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByTestId('restore-review')).toContainText('4 znodes to create');
   await dialog.getByRole('button', { name: 'Restore 4 znodes' }).click();
@@ -70,7 +70,7 @@ test('the band steps through the changes of a subtree, and Esc goes live with th
   await page.goto(`${vivarium.origin}${treeUrl('/step', `&at=${at}`)}`);
   const data = page.getByTestId('plain');
   await expect(data).toHaveText('second');
-  const before = page.getByRole('button', { name: 'Change before this one' });
+  const before = page.getByRole('button', { name: 'Previous change' });
   await before.click();
   await expect(page).not.toHaveURL(new RegExp(`at=${at}`));
   await expect(before).toBeEnabled();
@@ -127,7 +127,7 @@ test('other pages stay at the moment, and a time before the first record offers 
   await expect(page.getByTestId('past-band')).toBeVisible();
   await page.setViewportSize(PHONE);
   await page.goto(`${vivarium.origin}${treeUrl('/', '&at=2020-01-01T00:00:00Z')}`);
-  await expect(page.getByTestId('past-band')).toContainText('Vivarium knows this ensemble from');
+  await expect(page.getByTestId('past-band')).toContainText('The recorded history starts on');
   await expectClean(page);
   await page.getByRole('button', { name: 'Show that moment' }).click();
   await expect(page.getByTestId('past-band')).toContainText('As it was at');

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 
@@ -24,8 +25,8 @@ export default defineConfig({
   // Compiled packages need no transpiling, which takes seconds in each new clone.
   build: { external: ['**/packages/*/dist/**', '**/apps/*/dist/**'] },
   fullyParallel: false,
-  // Each worker starts its own `vivarium up` and spends half of the time waiting for it.
-  workers: 2,
+  // Each worker starts its own `vivarium up` and spends part of its time waiting for it.
+  workers: Math.max(3, Math.floor(availableParallelism() / 2)),
   // CI repeats a failed test once and lists it as flaky.
   retries: process.env.CI === undefined ? 0 : 1,
   forbidOnly: true,
@@ -40,6 +41,8 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     // Without a GPU, drawing animations takes most of the time. Tests about motion switch it on.
     contextOptions: { reducedMotion: 'reduce' },
+    // Reset the page between tests instead of opening a new one, whose process would compile all scripts again.
+    reuseContext: true,
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
       args: [
@@ -50,6 +53,9 @@ export default defineConfig({
         '--disable-component-update',
         '--disable-sync',
         '--no-first-run',
+        // Keep one renderer process across navigations, and start no spare one.
+        '--disable-site-isolation-trials',
+        '--renderer-process-limit=1',
       ],
     },
   },

@@ -26,9 +26,9 @@ test('a lock is found, and the next client is shown when its holder releases it'
   await expect(next).toContainText('watches lock-0000');
   await held.release();
   const lease = await waiting;
-  await expect(recipe).toContainText('lock-0001 holds the lock, nobody waits.');
+  await expect(recipe).toContainText('lock-0001 holds the lock, nobody is waiting.');
   await lease.release();
-  await expect(recipe.getByText(/Nobody holds it|This node is deleted/)).toBeVisible();
+  await expect(recipe.getByText(/Nobody holds it|This node was deleted/)).toBeVisible();
   await second.close();
 });
 
@@ -59,7 +59,7 @@ test('the recipes page says that it found nothing, and shows a given node as a c
   await page.getByLabel('Path to inspect').fill('/pointed');
   await page.getByRole('button', { name: 'Inspect' }).click();
   await expect(page).toHaveURL(/path=\/pointed$/);
-  await expect(page.getByTestId('recipe')).toContainText('This looks like something else: Group.');
+  await expect(page.getByTestId('recipe')).toContainText('This looks like a different recipe: Group.');
   await page.getByLabel('Type').selectOption('queue');
   await expect(page).toHaveURL(/as=queue/);
   await expect(page.getByTestId('recipe')).toContainText('Depth');
@@ -86,12 +86,12 @@ test('the holder of a lock is shown as unconfirmed without a quorum', async ({ p
   await expect(recipe).toContainText('holds');
   expect((await kill(2)).ok()).toBe(true);
   expect((await kill(3)).ok()).toBe(true);
-  await expect(recipe).toContainText('held, unconfirmed');
+  await expect(recipe).toContainText('last known holder');
   await expect(recipe).toContainText('as of');
   expect((await start(2)).ok()).toBe(true);
   expect((await start(3)).ok()).toBe(true);
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led');
-  await expect(recipe).not.toContainText('unconfirmed');
+  await expect(recipe).not.toContainText('last known');
   await lease.release().catch(() => undefined);
 });
 
@@ -115,7 +115,7 @@ test('the Kafka page explains missing data, and reads them from a given path', a
   await other.create('/old/brokers/topics/leaving', '{"version":1,"partitions":{"0":[7]}}');
   for (const path of ['/old/admin', '/old/admin/delete_topics', '/old/admin/delete_topics/leaving'])
     await other.create(path);
-  await page.getByLabel('Root of the registry').fill('/old');
+  await page.getByLabel('Kafka root path').fill('/old');
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page).toHaveURL(/kafka\?root=\/old$/);
   // Content in an unknown format is shown unchanged.
@@ -123,7 +123,7 @@ test('the Kafka page explains missing data, and reads them from a given path', a
   await expect(page.getByText('There is no controller.')).toBeVisible();
   await expect(page.getByRole('row', { name: /^leaving/ })).toContainText(/being deleted.*unknown/);
   await page.getByRole('link', { name: 't', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('without 8');
+  await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('missing 8');
 });
 
 test('the demo is hidden if there is none', async ({ page, vivarium }) => {

@@ -11,12 +11,12 @@ import {
 import { Vivarium } from '../harness/vivarium-up.ts';
 
 const expect = impatient.configure({ timeout: 120_000 });
-/** Without ACLs everybody may change the members. Only `srvr` is allowed, as by default. */
+/** Server settings: `skipACL` lets any client run reconfig. Only `srvr` is allowed, as by default. */
 const OPEN = { skipACL: 'yes', '4lw.commands.whitelist': 'srvr' };
 
 /**
- * Replaces a member of an ensemble through the Members page, and checks that the new one counts. Calls `whenFilled` when the
- * form is complete.
+ * Replaces a member of an ensemble through the Members page, and checks that the new one counts towards the quorum.
+ * Calls `whenFilled` when the form is complete.
  */
 export async function replaceMember(
   page: Page,
@@ -34,7 +34,7 @@ export async function replaceMember(
     await vivarium.open(page, '/c/local/ensemble');
     await page.getByRole('link', { name: 'Add, replace or remove members' }).click();
     const margin = page.getByTestId('members-margin');
-    await expect(margin).toHaveText('Now 1 of 3 voters may fail.');
+    await expect(margin).toHaveText('Now: can lose 1 of 3 voters.');
     const stateOf = (sid: number) => page.getByTestId(`member-${sid}`);
     await expect(stateOf(3)).toHaveAttribute('data-state', 'leads');
 
@@ -62,7 +62,7 @@ export async function replaceMember(
 
     const next = async (step: string) => {
       const button = page.getByTestId(`step-${step}`).getByRole('button', { name: 'Continue…' });
-      // It opens when all members are in sync.
+      // The button is enabled when all members are in sync.
       await expect(button).toBeEnabled();
       await button.click();
       const dialog = page.getByRole('dialog');
@@ -78,10 +78,10 @@ export async function replaceMember(
     await expect(stateOf(4)).toHaveAttribute('data-state', 'inSync');
     await ensemble.member(1).server.stop();
 
-    // The new member counts: the ensemble survives another failure.
-    await expect(margin).toHaveText('Now 1 of 3 voters may fail.');
+    // The new member counts towards the quorum: the ensemble survives another failure.
+    await expect(margin).toHaveText('Now: can lose 1 of 3 voters.');
     await ensemble.member(2).server.kill();
-    await expect(margin).toHaveText('Now none of 3 voters may fail.');
+    await expect(margin).toHaveText('Now: cannot lose any of 3 voters.');
     const client = await vivarium.client();
     await client.create('/after-the-change');
     await client.close();

@@ -62,7 +62,7 @@ test('a session is named by its role in an application, and found by it', async 
     await other.create(path);
   await other.create('/kafka-test/brokers/ids/7', '{}', { mode: 'ephemeral' });
   await vivarium.open(page, SESSIONS);
-  // Without the other nodes of Kafka it is a guess.
+  // Kafka's other znodes are missing, so the page shows the role as a guess.
   const row = page.getByTestId('sessions').getByRole('row').filter({ hasText: 'probably broker 7' });
   await expect(row).toHaveCount(1);
   const group = page.getByTestId('group-/kafka-test');
@@ -92,7 +92,7 @@ test('sessions are chosen with the keyboard, and folded groups show as many as f
   const group = page.getByTestId('group-others');
   const more = group.getByRole('button', { name: /^\d+ more$/ });
   await expect(more).toBeVisible();
-  // Sessions that are late move to the top, so any row may be the first one later.
+  // Do not rely on row order: sessions with late heartbeats move to the top.
   const rows = group.locator('[data-testid^=session-]');
   const focused = rows.locator('button:focus');
   await page.keyboard.press('/');
@@ -107,7 +107,7 @@ test('sessions are chosen with the keyboard, and folded groups show as many as f
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('answers')).toBeVisible();
   await expect(focused).toHaveCount(1);
-  // Read and click at once, because the list is read again all the time.
+  // Read the rows and click in one script, because the list keeps refreshing.
   const folded = await more.evaluate((button: HTMLElement) => {
     const shown = [...(button.closest('tbody')?.querySelectorAll<HTMLElement>('[data-testid]') ?? [])];
     button.click();
@@ -230,7 +230,10 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
 });
 
-test('sessions, watches and words of a member have no accessibility problems', async ({ page, vivarium }) => {
+test('sessions, watches and four-letter commands of a member have no accessibility problems', async ({
+  page,
+  vivarium,
+}) => {
   for (const path of [SESSIONS, '/c/local/watches?by=path', '/c/local/ensemble?member=1&panel=mntr']) {
     await vivarium.open(page, path);
     await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led');

@@ -6,6 +6,7 @@ import { factSentence } from '../../pages/recipes/fact-sentence.ts';
 import { demoApi } from '../../shared/demo/demo-api.ts';
 import { order, startDemo } from '../../shared/demo/demo-store.ts';
 import { type DemoTranslate, useDemoTexts } from '../../shared/demo/en.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -149,6 +150,7 @@ interface RemoveProps {
 }
 
 function Remove({ view, dt, onClose, onDone }: RemoveProps) {
+  const t = useTranslate();
   const remove = async () => {
     onClose();
     if (!(await order(() => demoApi.remove({ actor: null })))) return;
@@ -162,7 +164,9 @@ function Remove({ view, dt, onClose, onDone }: RemoveProps) {
         {view.actors.flatMap(({ roots }) => roots.map((root) => <li key={root}>{visible(root)}</li>))}
       </ul>
       <p className={dialogCss.note}>
-        {dt('remove.other')} {dt('remove.again')}
+        {dt('remove.other')}
+        {t('between.sentences')}
+        {dt('remove.again')}
       </p>
       <div className={dialogCss.actions}>
         <Button onClick={onClose}>{dt('remove.keep')}</Button>

@@ -1,9 +1,10 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
-import { isPublic, matching, readQuery } from '../../pages/sessions/session-query.ts';
 import { useFound, useSettled } from '../../pages/sessions/use-found.ts';
 import { useSessions } from '../../pages/sessions/use-sessions.ts';
+import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { nameOf, visible } from '../../shared/path.ts';
+import { isPublic, matching, readQuery } from '../../shared/session-query.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
@@ -11,7 +12,7 @@ import { api } from '../../shared/wire/api.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
-/** With a single letter nearly everything matches. */
+/** Minimum length of the search text, because a single letter matches nearly everything. */
 const LETTERS_MIN = 2;
 const NODES_MAX = 8;
 const SESSIONS_MAX = 4;
@@ -26,7 +27,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   const members = useStore(live, (now) => now.ensemble?.members);
   const trimmed = typed.trim();
   const text = isHome || /^[/>]/.test(trimmed) || trimmed.length < LETTERS_MIN ? '' : trimmed;
-  // A session id is a credential, so it must not get into an address.
+  // A session id is a credential, so it must not get into a URL.
   const name = isPublic(text) ? text : '';
   const settled = useSettled(name);
   const nodes = useQuery({
@@ -37,13 +38,22 @@ export function useFoundRows(typed: string): readonly Command[] {
     staleTime: 5_000,
   });
   const sessions = useSessions(text !== '').data?.sessions ?? [];
+  const roles = useSessionRoles({ isEnabled: text !== '' });
   const query = readQuery(text);
   const { aliases } = useFound(query, sessions);
   if (text === '') return [];
   const memberName = (id: number | null) => members?.find((member) => member.id === id)?.name ?? '';
   const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
   const paths = name === '' ? [] : (nodes.data?.paths ?? []).filter(isMatch);
-  const matched = matching(sessions, query, aliases, ({ member }) => memberName(member));
+  const roleOf = (alias: string) => roles.get(alias)?.text ?? '';
+  // Rank role matches first: the 3 of "broker 3" also occurs in the addresses of other brokers.
+  const rank = (alias: string) => (roleOf(alias).toLowerCase().endsWith(text.toLowerCase()) ? 0 : 1);
+  const matched = matching(
+    sessions,
+    query,
+    aliases,
+    ({ alias, member }) => `${memberName(member)} ${roleOf(alias)}`,
+  ).toSorted((a, b) => rank(a.alias) - rank(b.alias));
   return [
     ...paths.slice(0, NODES_MAX).map((path) => ({
       id: path,
@@ -53,7 +63,7 @@ export function useFoundRows(typed: string): readonly Command[] {
     ...matched.slice(0, SESSIONS_MAX).map(({ alias, address, member }) => ({
       id: `session ${alias}`,
       text: pt('session', { alias }),
-      note: [address, memberName(member)].filter(Boolean).join(' → '),
+      note: [`${roleOf(alias)} ${address ?? ''}`.trim(), memberName(member)].filter(Boolean).join(' → '),
       run: () => void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id: alias } }),
     })),
     ...(name === ''

@@ -39,8 +39,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.failover': '在故障切换页',
   'keys.step': '前后一个事件',
   'keys.plant': '在概览的植物图上',
-  'keys.otherPlant': '切换植物',
+  'keys.otherPlant': '上一个或下一个应用',
   'keys.asList': '切换植物图与列表',
-  'keys.branch': '沿枝条移动',
+  'keys.branch': '在其 znode 之间移动',
   'keys.openNode': '打开节点',
 };

@@ -1,3 +1,4 @@
+import type { MouseEvent } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -10,9 +11,14 @@ import css from './more-pages.module.css';
 /** Lists all pages on a phone, with the settings that larger windows have in their top bar. */
 export function MorePages({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
+  // The link to the current page does not change the URL, so nothing else would close the list.
+  const closeOnLink = ({ target }: MouseEvent) => {
+    if (target instanceof Element && target.closest('a') !== null) onClose();
+  };
   return (
     <Dialog title={t('nav.label')} onClose={onClose}>
-      <div className={css.pages}>
+      {/* biome-ignore lint/a11y: only receives the clicks of its links, which Enter also causes. */}
+      <div className={css.pages} onClick={closeOnLink}>
         <PageGroups look={css} />
         <div className={css.group}>
           <HomePages look={css} iconSize={16} />

@@ -16,12 +16,13 @@ const TABS = ['/c/$conn', '/c/$conn/tree', '/c/$conn/activity', '/c/$conn/ensemb
   PAGES.filter((page) => page.to === to),
 );
 
-/** The main pages at the bottom edge of a phone. All others, and the settings, are behind the last tab. */
+/** Bottom tab bar on phones, with the main pages. The last tab opens the other pages and the settings. */
 export function PhoneTabs() {
   const t = useTranslate();
   const address = useLocation({ select: ({ pathname }) => pathname });
-  /** The address on which the list was opened, so that choosing a page closes it. */
+  /** URL at which the page list was opened. Leaving it, also with Back, closes the list. */
   const [openOn, setOpenOn] = useState<string | null>(null);
+  if (openOn !== null && openOn !== address) setOpenOn(null);
   const isElsewhere = !/^\/c\/[^/]+(\/(tree|activity|ensemble))?\/?$/.test(address);
   return (
     <nav aria-label={t('nav.label')} className={css.tabs}>

@@ -6,6 +6,7 @@ import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { useLabel } from '../../shared/stores/use-label.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import { here, isHome } from '../../shared/wire/address.ts';
@@ -18,7 +19,7 @@ const SwitcherList = lazy(async () => ({
 /** Names the ensemble of this page, and opens the list of all others. */
 export function Switcher() {
   const t = useTranslate();
-  const label = useStore(live, (now) => now.ensemble?.label);
+  const label = useLabel();
   const tag = useStore(live, (now) => now.guard?.tag ?? null);
   const link = useStore(live, (now) => now.link.state);
   const [isOpen, setOpen] = useState(false);
@@ -67,7 +68,7 @@ export function Switcher() {
   );
 }
 
-/** Returns the label of the ensemble without its tag, which has a plate of its own. */
+/** Returns the label of the ensemble without its tag, which is shown as a separate badge. */
 function titleOf(label: string | undefined, tag: string | null): string | undefined {
   const end = ` · ${tag}`;
   return label?.endsWith(end) === true ? label.slice(0, -end.length) : label;

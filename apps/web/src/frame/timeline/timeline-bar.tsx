@@ -3,6 +3,7 @@ import type { EnsembleView } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { formatSpan, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useStore } from '../../shared/store.ts';
 import { useNowMs, useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
@@ -54,7 +55,7 @@ export function TimelineBar() {
   const zxid = strata.findLast((stratum) => stratum.zxid !== null)?.zxid ?? null;
   const span = poll ? formatSpan(poll.stratumMs ?? poll.intervalMs) : '';
   const title = poll
-    ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: poll.command, ms: span }) : t('timeline.reads', { ms: span })}`
+    ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
     : undefined;
   return (
     <section aria-label={t('timeline.label')} className={css.bar}>

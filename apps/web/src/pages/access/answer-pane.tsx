@@ -19,7 +19,7 @@ export interface AnswerPaneProps {
   readonly onAsk: (changed: Partial<AccessSearch>) => void;
 }
 
-/** The question as a sentence, and its answer as the heading. */
+/** Form for an access check, laid out as a sentence, with the result as the page heading. */
 export function AnswerPane({ view, search, onAsk }: AnswerPaneProps) {
   const t = useAccessTexts();
   const ensembles = view.rows.flatMap((row) => row.ensembles);
@@ -198,10 +198,10 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
               <small>
                 {tt(`role.${role}`)}
                 {isHere
-                  ? `, ${t('here')}`
+                  ? `${tt('between.clauses')}${t('here')}`
                   : seenMs === null
                     ? ''
-                    : `, ${t('seen', { time: formatStamp(seenMs) })}`}
+                    : `${tt('between.clauses')}${t('seen', { time: formatStamp(seenMs) })}`}
               </small>
             </span>
           </li>

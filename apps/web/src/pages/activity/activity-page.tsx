@@ -18,13 +18,13 @@ import { faultOf } from '../../shared/wire/call.ts';
 import { DetailsPane } from './details-pane.tsx';
 import { useActivityTexts } from './en.ts';
 import { Filters, type Go } from './filters.tsx';
-import { Heading } from './heading.tsx';
+import { Heading, seriousFirst } from './heading.tsx';
 import css from './story.module.css';
 import { StoryList } from './story-list.tsx';
 import { treeBefore } from './tree-before.ts';
 import { keyOfEntry, useActivity } from './use-activity.ts';
 
-/** Answers what happened at a time, and who did it. */
+/** Page that lists the writes, events and alerts of a time range, and who caused them. */
 export function ActivityPage() {
   const at = useActivityTexts();
   usePageTitle(at('title'));
@@ -37,7 +37,7 @@ export function ActivityPage() {
   const { data: page, error } = useActivity(search);
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
-  // A standalone server that Vivarium started has no port for the tap.
+  // An embedded standalone server has no port for the observer tap (the feed of transactions) to connect to.
   const isEmbedded = useStore(live, (now) => now.ensemble?.embedded === true);
   const isFiltered = [search.path, search.session, search.client, search.who].some(
     (each) => each !== undefined,
@@ -47,7 +47,7 @@ export function ActivityPage() {
     dateStyle: 'full',
   });
   const copy = async () => {
-    // A link to a live page would show something else later.
+    // Pin the time range of a live page, so that the link shows the same entries later.
     const url = new URL(location.href);
     if (isLive && page !== undefined) {
       url.searchParams.set('from', String(Math.floor(page.fromMs)));
@@ -122,6 +122,7 @@ export function ActivityPage() {
         </Pane>
         <DetailsPane
           entry={chosen}
+          serious={seriousFirst(entries)[0]}
           onClose={() => go({ sel: undefined })}
           onSession={(session) => go({ session, client: undefined, sel: undefined })}
         />

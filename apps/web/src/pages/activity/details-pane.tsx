@@ -14,10 +14,11 @@ import css from './details.module.css';
 import { clientName, entryLine, type Single, type Speech, writeLine } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { treeBefore } from './tree-before.ts';
+import { timeOf } from './use-activity.ts';
 import { useSpeech } from './use-speech.ts';
 import { ValueChange } from './value-change.tsx';
 
-/** Time before a write in which others of the same session belong to it, ms. */
+/** How far back to list earlier writes of the same session, ms. */
 const BEFORE_MS = 60_000;
 const BEFORE_ROWS = 65_536;
 const BEFORE_MAX = 8;
@@ -25,18 +26,21 @@ const NOBODY = { who: null, job: null };
 
 export interface DetailsPaneProps {
   readonly entry: ActivityEntry | undefined;
+  /** The most serious entry, which is summarised while none is chosen. */
+  readonly serious: Single | undefined;
   readonly onClose: () => void;
   readonly onSession: (alias: string) => void;
 }
 
-/** Shows who did something, and what changed. */
-export function DetailsPane({ entry, onClose, onSession }: DetailsPaneProps) {
+/** Details of the selected activity entry: who caused it and what changed. */
+export function DetailsPane({ entry, serious, onClose, onSession }: DetailsPaneProps) {
   const speech = useSpeech();
   const { at } = speech;
   if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
     return (
       <Pane title={at('details')} className={css.details}>
         <p className={css.note}>{at('choose')}</p>
+        {serious === undefined ? null : <Summary entry={serious} speech={speech} />}
       </Pane>
     );
   const isWrite = entry.kind === 'write';
@@ -75,6 +79,30 @@ export function DetailsPane({ entry, onClose, onSession }: DetailsPaneProps) {
       </section>
       <Acts entry={entry} speech={speech} onSession={onSession} />
     </Pane>
+  );
+}
+
+/** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
+function Summary({ entry, speech }: { readonly entry: Single; readonly speech: Speech }) {
+  const { at } = speech;
+  const line = entryLine(entry, speech);
+  return (
+    <div className={css.scroll}>
+      <h3>{at('serious')}</h3>
+      <p className={css.what}>
+        <EntryText line={line} />
+      </p>
+      {line.detail === '' ? null : <p className={css.aside}>{line.detail}</p>}
+      <Facts>
+        <Fact name={at('when')}>{formatStamp(timeOf(entry))}</Fact>
+        {entry.kind === 'write' ? (
+          <>
+            <Fact name={at('client')}>{clientName(entry.write.client, speech)}</Fact>
+            <Fact name={at('person')}>{entry.write.who ?? at('notSent')}</Fact>
+          </>
+        ) : null}
+      </Facts>
+    </div>
   );
 }
 

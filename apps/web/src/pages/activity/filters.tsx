@@ -2,6 +2,7 @@ import type { ActivityPage } from '@vivarium/contract';
 import { useState } from 'react';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
+import { isPublic, readQuery } from '../../shared/session-query.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
 import { faultOf } from '../../shared/wire/call.ts';
@@ -19,9 +20,8 @@ export interface FiltersProps {
 }
 
 const ALIAS = /^s-[0-9a-f]{8}$/;
-const SESSION_ID = /^0x[0-9a-f]{1,16}$/i;
 
-/** Time, path, client, person and kind. All are part of the address. */
+/** Filter bar of the Activity page: time, path, client, person and kind. All are stored in the URL. */
 export function Filters({ search, counts, onGo }: FiltersProps) {
   const at = useActivityTexts();
   const language = useLanguage();
@@ -34,15 +34,21 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
     let found: Pick<ActivitySearch, 'session' | 'client'> = ALIAS.test(text)
       ? { session: text }
       : { client: text };
-    if (SESSION_ID.test(text)) {
+    if (!isPublic(text)) {
+      const { digits } = readQuery(text);
+      if (digits === null || digits === '') {
+        setWrong(at('client.unreadable'));
+        return false;
+      }
       try {
-        // Addresses of pages have the alias, because the id is a credential.
-        found = { session: (await activityApi.alias(text.toLowerCase())).alias };
+        // Put the session's alias in the URL, because the session id is a credential.
+        found = { session: (await activityApi.alias(`0x${digits}`)).alias };
       } catch (error) {
         setWrong(faultText(faultOf(error)).meaning);
         return false;
       }
     }
+    setWrong(null);
     onGo({ session: found.session, client: found.client || undefined });
     return true;
   };
@@ -164,7 +170,7 @@ function Field({ name, label, value, type = 'text' }: FieldProps) {
 
 const textOf = (form: FormData, name: string): string => String(form.get(name) ?? '').trim();
 
-/** Formats a time for a field that has no time zone, in that of the browser. */
+/** Formats a time for a `datetime-local` input, in the browser's time zone. */
 function localText(ms: number): string {
   const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
   return local.toISOString().slice(0, 19);

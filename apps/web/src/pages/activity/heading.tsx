@@ -1,16 +1,19 @@
 import type { ActivityEntry, ActivityPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
+import { Verdict } from '../../shared/member/verdict.tsx';
+import { useStore } from '../../shared/store.ts';
+import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import { type EntryLine, entryLine, type Single } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import css from './story.module.css';
 import { keyOfEntry, timeOf } from './use-activity.ts';
 import { useSpeech } from './use-speech.ts';
 
-/** Number of things that the heading says. */
+/** Maximum number of entries that the heading mentions. */
 const SAID_MAX = 2;
 
-/** Answers in a sentence what happened, with the most serious first. */
+/** Page heading that summarises the most serious entries in one sentence. */
 export function Heading({
   page,
   isLive,
@@ -21,11 +24,11 @@ export function Heading({
   readonly isFiltered: boolean;
 }) {
   const speech = useSpeech();
+  const isLost = useStore(live, isQuorumLost);
+  if (isLost) return <Verdict />;
   const { at, language } = speech;
-  const serious = (page?.entries ?? [])
-    .flatMap((entry) => (rankOf(entry) === null ? [] : [entry as Single]))
-    .sort((a, b) => (rankOf(a) ?? 0) - (rankOf(b) ?? 0) || timeOf(b) - timeOf(a));
-  // The same can happen again, to the same client. Say it once.
+  const serious = seriousFirst(page?.entries ?? []);
+  // Deduplicate, because the same event can happen to the same client several times.
   const said = new Map<string, { readonly entry: Single; readonly line: EntryLine }>();
   for (const entry of serious) {
     if (said.size === SAID_MAX) break;
@@ -59,7 +62,14 @@ export function Heading({
   );
 }
 
-/** The lower, the more important; null for what the heading leaves out. */
+/** Returns the entries that the heading may mention, the most serious first. */
+export function seriousFirst(entries: readonly ActivityEntry[]): Single[] {
+  return entries
+    .flatMap((entry) => (rankOf(entry) === null ? [] : [entry as Single]))
+    .sort((a, b) => (rankOf(a) ?? 0) - (rankOf(b) ?? 0) || timeOf(b) - timeOf(a));
+}
+
+/** Returns an entry's priority for the heading, 0 being highest; null if the heading ignores it. */
 function rankOf(entry: ActivityEntry): number | null {
   if (entry.kind === 'write') {
     const { op, removed, unasked } = entry.write;

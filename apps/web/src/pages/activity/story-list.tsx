@@ -13,7 +13,7 @@ import { useHeld } from './use-held.ts';
 import { useSpeech } from './use-speech.ts';
 
 export interface StoryListProps {
-  /** In the order in which they are shown. */
+  /** Activity entries in display order. */
   readonly entries: readonly ActivityEntry[];
   readonly isLive: boolean;
   readonly chosen: string | null;
@@ -23,14 +23,17 @@ export interface StoryListProps {
   readonly onTree: (entry: ActivityEntry) => void;
 }
 
-/** The entries as one list. Up and Down choose, Right and Left unfold and fold, Enter opens, T opens the tree. */
+/**
+ * List of activity entries. Keys: Up and Down select, Right and Left expand and collapse, Enter opens the entry, T
+ * opens the tree as it was before the entry.
+ */
 export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTree }: StoryListProps) {
   const { at } = useSpeech();
   const list = useRef<HTMLElement>(null);
   const noSearch = useRef<HTMLInputElement>(null);
   useListKeys(noSearch, list);
   const { shown, fresh, release } = useHeld(entries, isLive, list);
-  /** Folds that differ from `areUnfolded`. */
+  /** Keys of the collapsible rows that the user toggled away from the default, `areUnfolded`. */
   const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set());
   const toggle = (key: string) =>
     setToggled((now) => new Set(now.has(key) ? [...now].filter((each) => each !== key) : [...now, key]));
@@ -38,7 +41,7 @@ export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTr
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
     const { target, key } = event;
-    // G and then T opens the Tree page.
+    // Leave a T after G to the global shortcut that opens the Tree page.
     const isAfterG = keyBefore.current.toLowerCase() === 'g';
     keyBefore.current = key;
     const row = target instanceof HTMLElement ? target.closest<HTMLElement>('[data-list-row]') : null;
@@ -114,7 +117,11 @@ function Row({ entry, id, isChosen, onChoose }: RowProps) {
         </strong>
         {line.detail === '' ? null : <small>{line.detail}</small>}
       </span>
-      <span className={css.doer} data-known={line.doer === line.name}>
+      <span
+        className={css.doer}
+        data-known={line.doer === line.name}
+        data-member={line.from === speech.at('member')}
+      >
         <b>{line.doer}</b>
         <small className="mono" title={line.from}>
           {line.from}

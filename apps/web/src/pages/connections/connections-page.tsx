@@ -8,6 +8,7 @@ import { Verdict } from '../../shared/member/verdict.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
+import { useLabel } from '../../shared/stores/use-label.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
@@ -48,8 +49,9 @@ export function ConnectionsPage() {
 function WhatPane() {
   const ct = useConnectionTexts();
   const ensemble = useStore(live, (now) => now.ensemble);
+  const label = useLabel() ?? '';
   if (ensemble === null) return null;
-  const { label, embedded, members, client, treeMeans } = ensemble;
+  const { embedded, members, client, treeMeans } = ensemble;
   return (
     <Pane title={ct('what')}>
       <div className={css.body}>

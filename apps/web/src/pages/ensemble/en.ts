@@ -12,7 +12,7 @@ export const en = {
   uptime: ({ span }) => `serving for ${span}`,
   answer: 'answers in',
   'answer.what': 'How long srvr took to answer during the last 30 s; all members on one scale',
-  seen: ({ command, ms }) => `from ${command}, every ${ms}; messages are not visible`,
+  seen: ({ command, ms }) => `polled with ${command} every ${ms}; messages between members are not visible`,
   well: 'Configuration OK',
   'margin.none': 'Cannot lose another voter.',
   'margin.some': ({ n }) => `Can lose ${n} more ${Number(n) === 1 ? 'voter' : 'voters'}.`,
@@ -26,18 +26,18 @@ export const en = {
     `No leader yet: ${n} voters answer, ${needed} must vote for the same one.`,
   'reason.minority': ({ n, needed }) =>
     `A minority: ${many(n, 'voter answers', 'voters answer')}, ${needed} are needed to elect or to commit.`,
-  'reason.syncing': ({ name }) => `${name} is still syncing and does not count yet.`,
+  'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
   'reason.behind': ({ name, n, leader }) => `${name} is ${n} txns behind ${leader}.`,
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
-    `An ensemble of ${n} voters can lose ${spare} of them, no more than with ${fewer}. Add one, or make one an observer.`,
+    `An ensemble of ${n} voters can lose ${spare} of them, the same as an ensemble of ${fewer}. Add a voter, or make one an observer.`,
   'reason.sidTwice': ({ sid, address }) =>
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
-    `The configurations disagree on server ${sid}: ${by} has ${theirs}, ${seers} ${ours}.`,
-  'reason.noLine': 'no such line',
+    `The configurations disagree on server ${sid}: ${by} has ${theirs}, versus ${ours} on ${seers}.`,
+  'reason.noLine': 'no entry',
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,
   'stop.safe': ({ n }) =>
@@ -48,11 +48,12 @@ export const en = {
     Number(n) === 0
       ? 'Stopping it starts an election; then the ensemble cannot lose another voter'
       : `Stopping it starts an election; the ensemble can then still lose ${voters(n)}`,
-  'stop.quorumLost': ({ after, needed }) => `Do not stop: ${after} in sync would be left, ${needed} needed`,
+  'stop.quorumLost': ({ after, needed }) =>
+    `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:
-    "Before maintenance, leadership can only be handed over by Vivarium's members. Stop this leader when you are ready: the others elect a new one, and its clients reconnect.",
+    "Only Vivarium's own servers can hand over leadership. For maintenance, stop this leader: the others elect a new one, and its clients reconnect.",
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

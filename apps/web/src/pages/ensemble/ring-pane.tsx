@@ -7,6 +7,7 @@ import { useControlTexts } from '../../shared/control/en.ts';
 import { useControl } from '../../shared/control/use-control.ts';
 import { formatSpan } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { glyphOf, nameOfMember, pairsOf, ringMember } from '../../shared/member/appearance.ts';
 import { verdictSentence } from '../../shared/member/verdict.tsx';
 import { type Pair, RingScene } from '../../shared/ring/ring-scene.tsx';
@@ -25,7 +26,7 @@ export interface RingPaneProps {
   readonly onSelect: (id: number | null) => void;
 }
 
-/** The ring with the messages on it, and the tools for its links. */
+/** Ring diagram of the members and their messages, with tools to cut and restore the links between them. */
 export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
@@ -135,7 +136,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   );
 }
 
-/** Returns the last value while the new one has the same content: figures arrive all the time, but change no label. */
+/** Returns the previous object while `value` is deeply equal to it. Most member updates change no label. */
 function useUnlessEqual<T>(value: T): T {
   const last = useRef(value);
   last.current = replaceEqualDeep(last.current, value);
@@ -146,7 +147,7 @@ function useUnlessEqual<T>(value: T): T {
 function captionOf(ensemble: EnsembleView, t: Translate, et: EnsembleTranslate): string | null {
   const { members, standing, embedded, poll } = ensemble;
   if (members.length < 2) return t('member.standaloneCaption');
-  if (!embedded) return et('seen', { command: poll.command, ms: formatSpan(poll.intervalMs) });
+  if (!embedded) return et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) });
   return standing.epoch === null ? null : t('ensemble.caption', { epoch: standing.epoch });
 }
 

@@ -9,7 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   uptime: ({ span }) => `已服务 ${span}`,
   answer: '应答用时',
   'answer.what': '最近 30 秒内 srvr 的应答时间；所有成员使用同一刻度',
-  seen: ({ command, ms }) => `来自 ${String(command).replace(' and ', ' 与 ')}，每 ${ms}；看不到消息`,
+  seen: ({ command, ms }) => `每 ${ms} 用 ${command} 轮询；看不到成员之间的消息`,
   well: '配置正常',
   'margin.none': '无法再容忍故障。',
   'margin.some': ({ n }) => `还能容忍 ${n} 个投票成员故障。`,
@@ -21,7 +21,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.noLeader': ({ n, needed }) =>
     `尚无 leader：${n} 个投票成员有应答，需要 ${needed} 个投给同一个成员。`,
   'reason.minority': ({ n, needed }) => `只有少数：${n} 个投票成员有应答，选举或提交需要 ${needed} 个。`,
-  'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入。`,
+  'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入多数派。`,
   'reason.behind': ({ name, n, leader }) => `${name} 比 ${leader} 落后 ${n} 个事务。`,
   'reason.alone': ({ names }) => `独立运行的服务器：${names}。它们与其他服务器没有共同的数据。`,
   'reason.leaders': ({ names }) => `有不止一个 leader：${names}。`,
@@ -42,6 +42,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'stop.noQuorum': '请勿停止：现在没有多数派',
   changeMembers: '添加、替换或移除成员',
   cannotHandOver:
-    '维护前，只有 Vivarium 的成员可以移交 leader 角色。准备好后请直接停止此 leader：其他成员会选出新的 leader，它的客户端会重新连接。',
+    '只有 Vivarium 服务器可以移交 leader 角色。如需维护，请直接停止此 leader：其他成员会选出新的 leader，它的客户端会重新连接。',
   'stop.onlyServer': '请勿停止：没有其他服务器',
 };

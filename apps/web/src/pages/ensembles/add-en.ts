@@ -3,23 +3,23 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Add an ensemble',
-  how: 'How it is reached',
+  how: 'Connection details',
   servers: 'Connection string, or the text of a zoo.cfg',
-  name: 'Name to show (optional)',
+  name: 'Display name (optional)',
   tag: 'Tag',
   noTag: 'None',
   user: 'User for digest login (optional)',
   password: 'Password',
   tls: 'The client port uses TLS',
   ca: 'Certificates of its CA, as PEM',
-  own: 'Own certificate with its key, as PEM (optional)',
+  own: 'Client certificate with its key, as PEM (optional)',
   kept: 'Vivarium keeps this in its data folder, in a file that only you can read. The password and the key are never sent back to a page.',
   add: 'Test and add',
   testing: 'Testing…',
   added: 'Added.',
   notAdded: 'Nothing was added, because no server passed all tests.',
   unreadable:
-    'These are no servers. Write host:port with commas between them, or paste a zoo.cfg that has server lines and a client port.',
+    'No server address recognised. Enter host:port pairs separated by commas, or paste a zoo.cfg that has server lines and a client port.',
   fromFile:
     'Ensembles of this server come from its configuration file. Add an entry below “ensembles:” there.',
   list: 'Added on this page',

@@ -3,7 +3,7 @@ import { count } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  'head.noQuorum': ({ name }) => `${name} 没有 quorum`,
+  'head.noQuorum': ({ name }) => `${name} 失去多数派`,
   'head.unknown': ({ name }) => `${name} 无应答`,
   'head.attention': ({ name }) => `${name} 需要处理`,
   'head.soon': ({ name }) => `${name} 即将需要处理`,
@@ -51,7 +51,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   emptyTeam: '你已登录，但没有任何集群的访问权限。请联系此服务器的管理员。',
   emptyOwn: '输入地址以添加第一个集群。',
-  badConfig: '配置文件有错误，仍使用上一次的内容。',
+  badConfig: '配置文件有错误，仍使用上一个有效版本。',
   lost: ({ time }) => `无法连接 Vivarium 服务器。最后一次应答：${time}。`,
   retry: ({ s }) => `${s} 秒后重试。`,
 };

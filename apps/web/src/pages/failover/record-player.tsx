@@ -22,11 +22,11 @@ export interface RecordPlayerProps {
   readonly view: FailoverView;
   readonly search: FailoverSearch;
   readonly onGo: (next: FailoverSearch) => void;
-  /** Elections that it can be compared with. */
+  /** Other failovers that this one can be compared with. */
   readonly others: readonly FailoverSummary[];
 }
 
-/** Plays a record step by step, with a list of its events below. */
+/** Plays back a recorded failover step by step, with a list of its events below. */
 export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
@@ -43,7 +43,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
     player.seek(mark.tMs);
     onGo(without(search, ['t'], { mark: String(mark.n) }));
   };
-  // Shows the position as the URL stores it, so that the page is the same after a reload.
+  // Round the playback position as in the URL, so that the page looks the same after a reload.
   const seek = (tMs: number) => {
     const t = tMs.toFixed(1);
     player.seek(Number(t));
@@ -155,7 +155,7 @@ function CompareWith({ others, search, onGo }: Pick<RecordPlayerProps, 'others' 
         <option value="">{ft('compareNone')}</option>
         {others.map(({ id, startedAtMs, toEpoch }) => (
           <option key={id} value={id}>
-            {`${formatTime(startedAtMs, language)} · e${toEpoch ?? '?'}`}
+            {`${formatTime(startedAtMs, language)} · ${toEpoch === null ? ft('epochUnknown') : `e${toEpoch}`}`}
           </option>
         ))}
       </select>

@@ -10,7 +10,7 @@ import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import { markAt, NAME_PX, type ShapedSessions, type ShapedVote, theatreShape } from './theatre-shape.ts';
 
-/** A sign has a radius of 9 px. A finger needs more. */
+/** Hit radius of an event marker, px: its drawn radius for a mouse, more for touch. */
 const REACH_PX = { mouse: 9, touch: 22 };
 /** A pointer that moved further than this was dragged, px. */
 const DRAG_PX = 6;
@@ -20,7 +20,7 @@ export interface TheatreProps {
   readonly current: number | null;
   /** The visible time range. */
   readonly extent: readonly [number, number];
-  /** Playback position, ms after the start. Null shows everything as past. */
+  /** Playback position, ms after the start. Null draws all events as already played. */
   readonly tMs: number | null;
   /** Accessible name of the drawing. */
   readonly label: string;
@@ -126,13 +126,13 @@ export function Theatre({ view, current, extent, tMs, label, onSeek, onChoose }:
             {`${timeOf(vote.mark.tMs)} ${markSentence(vote.mark, name, t, explain)}`}
           </VoteArrow>
         ))}
-        <BandNames lanes={shape.lanes} />
         {shape.breaks.map((fold) => (
           <g key={fold.x} className={css.fold}>
             <title>{ft('folded', { took: formatTook(fold.toTMs - fold.fromTMs, t) })}</title>
             <path d={foldSign(fold.x, shape.height)} />
           </g>
         ))}
+        <BandNames lanes={shape.lanes} />
         {shape.sessions === null ? null : <SessionLane sessions={shape.sessions} />}
         {tMs === null ? null : (
           <line x1={shape.scale(tMs)} x2={shape.scale(tMs)} y1={16} y2={shape.height} className={css.now} />
@@ -160,7 +160,7 @@ function pointOf(event: MouseEvent<SVGSVGElement>): { x: number; y: number } {
   return { x: event.clientX - left, y: event.clientY - top };
 }
 
-/** Drawn above the arrows to stay readable. Names without enough space are left out. */
+/** Labels of the members' phases, drawn on top to stay readable. Labels that do not fit are omitted. */
 function BandNames({ lanes }: { readonly lanes: ReturnType<typeof theatreShape>['lanes'] }) {
   const t = useTranslate();
   return lanes.flatMap(({ member, y, bands }) =>

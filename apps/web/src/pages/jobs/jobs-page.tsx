@@ -12,6 +12,7 @@ import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import plain from '../../shared/ui/plain-table.module.css';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import { here } from '../../shared/wire/address.ts';
 
@@ -59,7 +60,7 @@ function JobTable({
   const t = useJobTexts();
   return (
     <Scroller className={css.scroll} aria-label={t('caption')}>
-      <table className={css.table}>
+      <table className={`${plain.table} ${css.table}`}>
         <thead>
           <tr className="label">
             <th scope="col">{t('col.job')}</th>

@@ -1,3 +1,4 @@
+import type { Translate } from '../../shared/i18n/language.ts';
 import type { KafkaTranslate } from './en.ts';
 import { lagging, type TopicNode } from './registry.ts';
 
@@ -12,7 +13,11 @@ export interface TopicState {
  * A topic is in sync only if all partitions are. If the state of one is unreadable, the topic's state is
  * unknown.
  */
-export function topicState({ assignment, partitions }: TopicNode, kt: KafkaTranslate): TopicState {
+export function topicState(
+  { assignment, partitions }: TopicNode,
+  kt: KafkaTranslate,
+  t: Translate,
+): TopicState {
   if (assignment.is === 'raw') return { isBad: false, text: kt('topic.notKnown') };
   if (partitions.length === 0) return { isBad: false, text: kt('topic.noPartitions') };
   const known = partitions.filter(({ state }) => state?.is === 'known');
@@ -25,5 +30,8 @@ export function topicState({ assignment, partitions }: TopicNode, kt: KafkaTrans
     ...(unknown === partitions.length ? [kt('topic.notKnown')] : []),
     ...(unknown > 0 && known.length > 0 ? [kt('topic.someNotKnown', { n: unknown })] : []),
   ];
-  return { isBad: leaderless + short > 0, text: told.length === 0 ? kt('topic.all') : told.join(', ') };
+  return {
+    isBad: leaderless + short > 0,
+    text: told.length === 0 ? kt('topic.all') : told.join(t('between.clauses')),
+  };
 }

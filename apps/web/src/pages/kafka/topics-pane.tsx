@@ -1,5 +1,7 @@
 import { Link } from '@tanstack/react-router';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
+import plain from '../../shared/ui/plain-table.module.css';
 import type { KafkaSearch } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import type { KafkaTranslate } from './en.ts';
@@ -26,28 +28,30 @@ export function Topics({ registry, search, kt }: TopicsProps) {
     <>
       {topics.length === 0 ? <p className={css.note}>{kt('topic.none')}</p> : null}
       {topics.length === 0 ? null : (
-        <table className={css.table}>
-          <thead>
-            <tr className="label">
-              <th scope="col">{kt('topic.name')}</th>
-              <th scope="col">{kt('topic.partitions')}</th>
-              <th scope="col">{kt('topic.replicas')}</th>
-              <th scope="col">{kt('topic.state')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {topics.map((topic) => (
-              <TopicRow
-                key={topic.name}
-                topic={topic}
-                isChosen={topic === chosen}
-                isDeleted={deleted.has(topic.name)}
-                search={search}
-                kt={kt}
-              />
-            ))}
-          </tbody>
-        </table>
+        <div className={css.topicList}>
+          <table className={`${plain.table} ${css.table}`}>
+            <thead>
+              <tr className="label">
+                <th scope="col">{kt('topic.name')}</th>
+                <th scope="col">{kt('topic.partitions')}</th>
+                <th scope="col">{kt('topic.replicas')}</th>
+                <th scope="col">{kt('topic.state')}</th>
+              </tr>
+            </thead>
+            <tbody>
+              {topics.map((topic) => (
+                <TopicRow
+                  key={topic.name}
+                  topic={topic}
+                  isChosen={topic === chosen}
+                  isDeleted={deleted.has(topic.name)}
+                  search={search}
+                  kt={kt}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
       )}
       {topicsTotal > topics.length ? (
         <p className={css.note}>{kt('topic.more', { n: topicsTotal - topics.length })}</p>
@@ -63,7 +67,7 @@ export function Topics({ registry, search, kt }: TopicsProps) {
 interface TopicRowProps {
   readonly topic: TopicNode;
   readonly isChosen: boolean;
-  /** It is waiting for deletion. */
+  /** Whether the topic is marked for deletion. */
   readonly isDeleted: boolean;
   readonly search: KafkaSearch;
   readonly kt: KafkaTranslate;
@@ -71,7 +75,8 @@ interface TopicRowProps {
 
 function TopicRow({ topic, isChosen, isDeleted, search, kt }: TopicRowProps) {
   const { name, assignment, partitions } = topic;
-  const { isBad, text } = topicState(topic, kt);
+  const t = useTranslate();
+  const { isBad, text } = topicState(topic, kt, t);
   const factors = [...new Set(partitions.map(({ replicas }) => replicas.length))];
   return (
     <tr data-chosen={isChosen}>
@@ -103,7 +108,7 @@ function Partitions({ topic, kt }: { readonly topic: TopicNode; readonly kt: Kaf
       {assignment.is === 'raw' ? (
         <Raw text={assignment.text} kt={kt} />
       ) : (
-        <table className={css.table}>
+        <table className={`${plain.table} ${css.table}`}>
           <thead>
             <tr className="label">
               <th scope="col">{kt('partition.number')}</th>

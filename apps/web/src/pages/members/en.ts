@@ -4,11 +4,11 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 
 const margin = ({ n, voters }: Fill): string => {
   if (Number(n) < 0) return 'no quorum, writes stop';
-  return `${Number(n) === 0 ? 'none' : n} of ${voters} voters may fail`;
+  return `${Number(n) === 0 ? 'cannot lose any' : `can lose ${n}`} of ${voters} voters`;
 };
 
 export const en = {
-  now: (fill) => `Now ${margin(fill)}.`,
+  now: (fill) => `Now: ${margin(fill)}.`,
   id: 'Id',
   server: 'Server',
   role: 'Role',
@@ -19,7 +19,7 @@ export const en = {
   leads: 'leader, in sync',
   inSync: 'in sync',
   notInSync: 'not in sync',
-  unseen: 'not observed',
+  unseen: 'not monitored',
   plan: 'Plan a change',
   'change.replace': 'Replace',
   'change.add': 'Add',
@@ -34,14 +34,14 @@ export const en = {
   steps: 'Steps',
   fill: 'Choose a change and fill in its fields to see the steps.',
   'step.start': ({ id }) =>
-    `Start server ${id} with another member's zoo.cfg, in which these lines replace the server lines or dynamicConfigFile, and with ${id} in its file myid`,
+    `Start server ${id} with another member's zoo.cfg and ${id} in its myid file. In that zoo.cfg, replace the server lines or dynamicConfigFile with these lines`,
   'step.join': ({ id }) => `Add server ${id} as an observer: it copies the data and has no vote yet`,
   'step.vote': ({ id, old }) =>
     old === undefined
       ? `Give server ${id} a vote`
       : `Give server ${id} the vote of server ${old}, which leaves the ensemble`,
   'step.leave': ({ old }) => `Remove server ${old} from the ensemble`,
-  'step.stop': ({ old }) => `Stop server ${old} at its machine: the ensemble does not need it any more`,
+  'step.stop': ({ old }) => `Stop server ${old} on its machine: the ensemble does not need it any more`,
   throughout: (fill) => `During this step and afterwards: ${margin(fill)}.`,
   during: (fill) => `During this step: ${margin(fill)}.`,
   after: (fill) => `Afterwards: ${margin(fill)}.`,
@@ -49,9 +49,9 @@ export const en = {
   begin: 'Continue…',
   cancel: 'Cancel',
   send: 'Change the members',
-  waits: ({ ids }) => `Opens when all members are in sync. Waiting for server ${ids}.`,
+  waits: ({ ids }) => `You can continue when all members are in sync. Waiting for server ${ids}.`,
   unobserved: ({ ids }) =>
-    `Vivarium does not observe server ${ids}. If this does not change within a minute, connect to the ensemble again with the address of that server.`,
+    `Vivarium is not monitoring server ${ids}. If this does not change within a minute, connect to the ensemble again with the address of that server.`,
   stopsWrites: 'Not possible now: the ensemble would lose its quorum, and all writes would stop.',
   even: ({ voters, fewer }) =>
     `${voters} voters tolerate no more failures than ${fewer}. An odd number is better. An observer has no vote.`,
@@ -59,20 +59,20 @@ export const en = {
     `Server ${old} is the leader. Hand over leadership on the Ensemble page first, so that clients stay connected.`,
   noConfiguration: 'The configuration of the ensemble cannot be read, so no change can be planned.',
   weighted:
-    'This ensemble has groups or weights. Vivarium plans changes only where each voter counts the same.',
+    'This ensemble has groups or weights. Vivarium plans changes only if all votes have equal weight.',
   alone: 'This is a single server. It has no members to change.',
   embedded:
     'Vivarium started these members together, and their number is fixed. To change members here, connect to an ensemble that runs elsewhere.',
   byHand:
     'This ensemble runs without reconfigEnabled=true, so its members read a change only when they restart. Restart one member at a time, and the next one when all are in sync.',
   'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these',
-  'hand.stop': ({ id }) => `Stop server ${id} for good`,
-  'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its file myid`,
+  'hand.stop': ({ id }) => `Stop server ${id} permanently`,
+  'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its myid file`,
   'hand.restart': ({ id }) => `Restart server ${id}`,
   'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
   'hand.next': 'Next',
-  'hand.since': 'Follow the restarts',
-  'hand.begin': 'Shows from now on which members have restarted.',
+  'hand.since': 'Track restarts',
+  'hand.begin': 'Shows which members restart from now on.',
   'hand.blocked': ({ ids }) =>
     `Server ${ids} does not report when it started. To see its restart here, allow mntr in 4lw.commands.whitelist.`,
   copy: 'Copy',

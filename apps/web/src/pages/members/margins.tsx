@@ -1,3 +1,4 @@
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
 import type { Margins as MarginsOfStep } from './plan.ts';
@@ -5,11 +6,11 @@ import type { Margins as MarginsOfStep } from './plan.ts';
 interface OutlookProps {
   readonly step: MarginsOfStep;
   readonly isDone: boolean;
-  /** Without it the margins are wrong. */
+  /** Whether all voters are monitored. If not, the number that may fail would be wrong and is hidden. */
   readonly seesAllVoters: boolean;
 }
 
-/** Shows that a step is done, or its margins if it is not. */
+/** Shows that a step is done, or else how many voters may fail during and after it. */
 export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
   const mt = useMembersTexts();
   if (isDone) return <p className={css.done}>{`✓ ${mt('done')}`}</p>;
@@ -18,13 +19,14 @@ export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
 
 /** How many voters may fail while a step is done, and after it. */
 export function Margins({ during, after, voters }: MarginsOfStep) {
+  const t = useTranslate();
   const mt = useMembersTexts();
   const fill = (n: number) => ({ n, voters });
   return (
     <p className={css.margins} data-lost={during < 0}>
       {during === after
         ? mt('throughout', fill(during))
-        : `${mt('during', fill(during))} ${mt('after', fill(after))}`}
+        : `${mt('during', fill(during))}${t('between.sentences')}${mt('after', fill(after))}`}
     </p>
   );
 }

@@ -1,5 +1,6 @@
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { Scroller } from '../../shared/ui/scroller.tsx';
 import table from '../../shared/ui/table.module.css';
 import { useMembersTexts } from './en.ts';
 import type { MemberStates } from './member-states.ts';
@@ -26,7 +27,7 @@ export function MembersTable({ configuration, views, seesAllVoters, inSync, lead
           {mt('now', { n: marginOf(voters, inSync), voters: voters.length })}
         </p>
       )}
-      <div className={table.scroll}>
+      <Scroller className={table.scroll} aria-label={mt('many', { n: servers.length })}>
         <table className={table.table}>
           <thead>
             <tr>
@@ -56,7 +57,7 @@ export function MembersTable({ configuration, views, seesAllVoters, inSync, lead
             })}
           </tbody>
         </table>
-      </div>
+      </Scroller>
     </Pane>
   );
 }

@@ -3,7 +3,9 @@ import type { en } from './en.ts';
 
 const margin = ({ n, voters }: Fill): string => {
   if (Number(n) < 0) return '失去多数派，写入中断';
-  return Number(n) === 0 ? `${voters} 个投票成员都不能再出故障` : `${voters} 个投票成员中允许 ${n} 个出故障`;
+  return Number(n) === 0
+    ? `${voters} 个投票成员都不能再出故障`
+    : `${voters} 个投票成员中还能容忍 ${n} 个故障`;
 };
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -18,7 +20,7 @@ export const zh: Record<keyof typeof en, Message> = {
   leads: 'leader，已同步',
   inSync: '已同步',
   notInSync: '未同步',
-  unseen: '未观察',
+  unseen: '未监控',
   plan: '规划变更',
   'change.replace': '替换',
   'change.add': '添加',
@@ -48,7 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   send: '变更成员',
   waits: ({ ids }) => `所有成员同步后才能继续。正在等待服务器 ${ids}。`,
   unobserved: ({ ids }) =>
-    `Vivarium 没有观察服务器 ${ids}。如果一分钟后仍然如此，请用该服务器的地址重新连接集群。`,
+    `Vivarium 没有监控服务器 ${ids}。如果一分钟后仍然如此，请用该服务器的地址重新连接集群。`,
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
     `${voters} 个投票成员能容忍的故障并不比 ${fewer} 个多。建议使用奇数个；observer 没有投票权。`,

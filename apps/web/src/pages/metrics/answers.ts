@@ -1,9 +1,15 @@
-import type { FailoverSummary, GrowthView, MemberSeries, SeriesPage } from '@vivarium/contract';
+import {
+  type FailoverSummary,
+  type GrowthView,
+  LARGE_ZNODE_SHARE,
+  type MemberSeries,
+  type SeriesPage,
+} from '@vivarium/contract';
 import { CHARTS, type ChartName, ZNODE_MAX_BYTES } from './chart-kinds.ts';
 import { joinedValues, lastOf, type Values } from './charts.ts';
 import { leaderAt } from './marks.ts';
 
-/** The answers to the four questions as facts; the texts are in the catalogues. */
+/** Conclusions of the Metrics page's four sections, as data. `answer-text.ts` turns them into sentences. */
 export interface Answers {
   readonly pace:
     | { readonly is: 'waiting' | 'behind'; readonly member: string; readonly n: number }
@@ -35,27 +41,29 @@ interface SlowMember {
   readonly ms: number;
 }
 
-/** More requests than this wait only if a member does not keep up. */
+/** A member with more outstanding requests than this is not keeping up. */
 const WAITING = 10;
 const BEHIND = 500;
-/** Slower than this, and than the others by this factor, ms. */
+/** A member is slow if it exceeds one of these limits, ms, and is `SLOWER` times slower than the others. */
 const SLOW_MS = { latencyMs: 20, fsyncMs: 30 } as const;
 const SLOWER = 3;
-/** Steps in a row, and the time in ms, that make a member slow. */
+/** A member is reported as slow only after this many consecutive data points and at least `SLOW_FOR_MS`. */
 const STEPS = 3;
 const SLOW_FOR_MS = 60_000;
 const NEAR_LIMIT = 0.85;
-/** Growth below this share in the shown time is not worth a sentence. */
+/** Growth below this fraction over the displayed range is not reported. */
 const GROWN = 0.01;
 const GROWN_A_DAY = 50;
 
+/** @param endsInOutage whether the range ends without a quorum; members then report no samples that would show it */
 export function answersOf(
   page: SeriesPage,
   failovers: readonly FailoverSummary[],
   growth: GrowthView | null,
+  endsInOutage = false,
 ): Answers {
   return {
-    pace: paceOf(page, failovers),
+    pace: endsInOutage ? { is: 'leaderless' } : paceOf(page, failovers),
     slow: slowOf(page),
     growth: growthOf(page, growth),
     limits: limitsOf(page),
@@ -133,25 +141,29 @@ function growthOf({ members }: SeriesPage, growth: GrowthView | null): Answers['
 function limitsOf({ members }: SeriesPage): Answers['limits'] {
   const shares = CHARTS.limits.flatMap(({ name, limit }) =>
     members.flatMap((member) => {
-      // A value that is no longer reported says nothing about now.
+      // Use only recent samples, so that a metric that is no longer reported is ignored.
       const value = recent(member.averages[name]);
       const most = typeof limit === 'number' ? ZNODE_MAX_BYTES : limit && lastOf(member.averages[limit]);
       return value === null || !most ? [] : [{ what: name, member: member.name, share: value / most }];
     }),
   );
-  const [closest] = shares.sort((a, b) => b.share - a.share);
+  shares.sort((a, b) => b.share - a.share);
+  const near = shares.find(
+    (each) => each.share >= (each.what === 'largestZnodeBytes' ? LARGE_ZNODE_SHARE : NEAR_LIMIT),
+  );
+  const closest = near ?? shares[0];
   if (closest === undefined) return { is: 'unknown' };
   const { what, member, share } = closest;
-  return { is: share >= NEAR_LIMIT ? 'near' : 'fine', what, member, percent: Math.round(100 * share) };
+  return { is: near === undefined ? 'fine' : 'near', what, member, percent: Math.round(100 * share) };
 }
 
-/** Returns the average of the newest steps, so that a single peak is no verdict. */
+/** Returns the average of the newest data points, so that a single spike does not decide the result. */
 function recent(values: Values | undefined): number | null {
   const known = (values ?? []).slice(-STEPS - 1).filter((value) => value !== null);
   return known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0) / known.length;
 }
 
-/** Returns the newest step in which any member reported a figure. */
+/** Returns the index of the newest time step in which any member reported this metric. */
 function newestStep(members: readonly MemberSeries[], name: ChartName): number | null {
   const steps = members.map(({ averages }) =>
     (averages[name] ?? []).findLastIndex((value) => value !== null),

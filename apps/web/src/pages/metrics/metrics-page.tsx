@@ -4,8 +4,9 @@ import { type ReactNode, useMemo } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
+import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -24,10 +25,10 @@ import { type Go, useTimeHand, zoomOut } from './use-time-hand.ts';
 
 const QUESTIONS: readonly Question[] = ['pace', 'slow', 'growth', 'limits'];
 
-/** Empty share of the time axis from which on the page says since when it records. */
+/** If more than this fraction of the time axis predates the recording, the page says when recording began. */
 const EMPTY_SHARE = 0.05;
 
-/** Shows the figures of all members over time, by question. */
+/** Charts the metrics of all members over time. Each section of the page answers one question. */
 export function MetricsPage() {
   const mt = useMetricsTexts();
   usePageTitle(mt('title'));
@@ -82,12 +83,16 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const mt = useMetricsTexts();
   const t = useTranslate();
   const failovers = useStore(live, (now) => now.ensemble?.failovers);
+  const endsInOutage = useStore(live, isQuorumLost) && search.from === undefined;
   const growth = useGrowth();
   const { fromMs, stepMs, count, sinceMs } = page;
   const toMs = fromMs + count * stepMs;
   const window = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
   const marks = useMemo(() => marksOf(page, failovers ?? []), [page, failovers]);
-  const answers = useMemo(() => answersOf(page, failovers ?? [], growth ?? null), [page, failovers, growth]);
+  const answers = useMemo(
+    () => answersOf(page, failovers ?? [], growth ?? null, endsInOutage),
+    [page, failovers, growth, endsInOutage],
+  );
   const newest = useMemo(() => newestStep(page), [page]);
   const hand = useTimeHand(page, newest, search.cursor, go);
   const chosen = hand.atMs === null ? newest : Math.floor((hand.atMs - fromMs) / stepMs);
@@ -95,7 +100,9 @@ function Charts({ page, search, go, tools }: ChartsProps) {
   const words = { mt, t, window };
   const [first, more] = summaryText(answers, words);
   const isYoung = sinceMs !== null && sinceMs > fromMs + EMPTY_SHARE * (toMs - fromMs);
-  const since = isYoung ? ` ${mt('since', { time: momentText(sinceMs, window) })}` : '';
+  const since = isYoung
+    ? `${t('between.sentences')}${mt('since', { time: momentText(sinceMs, window) })}`
+    : '';
   return (
     <>
       <Heading first={first} more={`${more}${since}`} tools={tools} />
@@ -125,7 +132,9 @@ function Charts({ page, search, go, tools }: ChartsProps) {
           ))}
         </div>
         <p className={css.keys}>
-          {mt('step', { span: spanText(stepMs, mt) })} {mt('keys')}
+          {mt('step', { span: spanText(stepMs, mt) })}
+          {t('between.sentences')}
+          {mt('keys')}
         </p>
         <div className={css.alerts}>
           <AlertsPane />
@@ -144,10 +153,15 @@ function Heading({
   readonly more: string;
   readonly tools: ReactNode;
 }) {
+  const t = useTranslate();
+  const isLost = useStore(live, isQuorumLost);
+  if (isLost) return <Verdict caption={tools} />;
   return (
     <div className={css.heading}>
       <h1 data-testid="metrics-summary">
-        <strong>{first}</strong> {more}
+        <strong>{first}</strong>
+        {t('between.sentences')}
+        {more}
       </h1>
       {tools}
     </div>

@@ -3,7 +3,7 @@ import type { Translate } from '../../shared/i18n/language.ts';
 import { count } from '../../shared/i18n/plural.ts';
 import type { Unit } from './chart-kinds.ts';
 
-/** Formats a value with as many digits as help to compare it. */
+/** Formats a value with its unit, rounded for easy comparison. */
 export function valueText(value: number, unit: Unit, t: Translate): string {
   if (unit === 'bytes') return formatBytes(Math.round(value), t);
   if (unit === 'ms') return value >= 10_000 ? `${count((value / 1_000).toFixed(1))} s` : `${short(value)} ms`;
@@ -14,10 +14,12 @@ function short(value: number): string {
   return value < 10 && value !== 0 ? String(Number(value.toFixed(1))) : count(Math.round(value));
 }
 
-/** Formats a tick of a scale: without a unit where the title names it. */
+/** Formats a y-axis label. Only bytes and ms get a unit; the chart title names the others. */
 export function tickText(value: number, unit: Unit, t: Translate): string {
   if (value === 0) return '0';
-  // Without the zeros at the end of a fraction: "1.50 MiB" is "1.5 MiB", and "300 bytes" stays.
+  // Abbreviate to "B": "300 bytes" does not fit beside the axis.
+  if (unit === 'bytes' && value < 1_024) return `${count(Math.round(value))} B`;
+  // Without the zeros at the end of a fraction: "1.50 MiB" is "1.5 MiB", and "300 KiB" stays.
   if (unit === 'bytes')
     return formatBytes(Math.round(value), t)
       .replace(/(\.\d*?)0+ /, '$1 ')

@@ -1,7 +1,8 @@
 import type { ApplicationFacts, RoleHolder } from '@vivarium/contract';
+import type { Translate } from '../../shared/i18n/language.ts';
 import type { OverviewTranslate } from './en.ts';
 
-/** Texts with a second one, `.unknown`, for values that could not be read. */
+/** Message keys that have an `.unknown` variant for values that could not be read. */
 type Counted = `app.${
   | 'brokers'
   | 'servers'
@@ -12,7 +13,7 @@ type Counted = `app.${
   | 'jobManagers'
   | 'jobs'
   | 'bookies'}`;
-/** Texts with two more: `.unknown`, and `.none` while nobody holds the role. */
+/** Message keys that have an `.unknown` variant, and a `.none` variant for a vacant role. */
 type Held = `app.${
   | 'controller'
   | 'overseer'
@@ -24,7 +25,7 @@ type Held = `app.${
   | 'leader'}`;
 
 /** Returns what an application does now, in one sentence. Unknown values are called unknown. */
-export function applicationSentence(facts: ApplicationFacts, ct: OverviewTranslate): string {
+export function applicationSentence(facts: ApplicationFacts, ct: OverviewTranslate, t: Translate): string {
   const counted = (key: Counted, n: number | null) => (n === null ? ct(`${key}.unknown`) : ct(key, { n }));
   const held = (key: Held, holder: RoleHolder) => {
     if (holder.is === 'held') return ct(key, { by: holder.by });
@@ -93,7 +94,7 @@ export function applicationSentence(facts: ApplicationFacts, ct: OverviewTransla
         return [ct('app.members', { n: facts.members })];
     }
   };
-  return parts().join(ct('app.comma'));
+  return parts().join(t('between.clauses'));
 }
 
 function replicas(facts: Extract<ApplicationFacts, { kind: 'clickhouse' }>, ct: OverviewTranslate): string {

@@ -19,7 +19,7 @@ export interface ApplicationsListProps {
   readonly hasParts: boolean;
 }
 
-/** Lists the applications with the same facts as the plants. Phones show only this. */
+/** List view of the applications, with the same facts as the plant drawing. Phones show only this view. */
 export function ApplicationsList({ outline, describe, troubles, hasParts }: ApplicationsListProps) {
   const ct = useOverviewTexts();
   const language = useLanguage();
@@ -75,7 +75,7 @@ function Row({ application, description: { kind, sentence }, trouble }: RowProps
   );
 }
 
-/** One flower whose fullness shows the number of znodes. */
+/** Flower icon of an application: the more znodes it has, the denser the flower. */
 function SmallPlant({
   application,
   tone,
@@ -121,11 +121,14 @@ function Parts({
           text: [
             ...(znodes === null ? [] : [ct('size', { n: znodes })]),
             ...(bytes === null ? [] : [formatBytes(bytes, t)]),
-          ].join(', '),
+          ].join(t('between.clauses')),
         }))
       : nodes
           .filter(({ path }) => path !== top && isWithin(path, top))
-          .map(({ path, kind, holds }) => ({ path, text: holds ? `${ct(kind)}, ${ct('holds')}` : ct(kind) }));
+          .map(({ path, kind, holds }) => ({
+            path,
+            text: holds ? `${ct(kind)}${t('between.clauses')}${ct('holds')}` : ct(kind),
+          }));
   return (
     <ul className={css.parts}>
       {[...rows]

@@ -5,7 +5,7 @@ import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { useApplications } from '../../shared/applications/use-applications.ts';
 import { startDemo, useIsDemoAbsent, usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { useLanguage } from '../../shared/i18n/language.ts';
+import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
@@ -35,9 +35,10 @@ export interface ApplicationsPaneProps {
   readonly onGo: (next: OverviewSearch) => void;
 }
 
-/** Shows what is stored: one plant for each application, or all of them as a list. */
+/** Shows the applications that store data in the ensemble, each drawn as a plant or as a row of a list. */
 export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: ApplicationsPaneProps) {
   const ct = useOverviewTexts();
+  const t = useTranslate();
   const at = useApplicationTexts();
   const language = useLanguage();
   const navigate = useNavigate();
@@ -51,7 +52,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
     const isSimulated = demo?.actors.some(
       ({ isSimulated: is, roots }) => is && roots.includes(application.path),
     );
-    return describe(application, recognised, isSimulated === true, ct, at);
+    return describe(application, recognised, isSimulated === true, ct, at, t);
   };
   const switchTo = (as: 'plants' | 'list') => {
     const { as: _, ...rest } = search;
@@ -99,7 +100,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
         ) : (
           <>
             {search.sel !== undefined ? (
-              <SelectedMark path={search.sel} name={nameOfPath(outline, search.sel, ct)} />
+              <SelectedMark path={search.sel} name={nameOfPath(outline, search.sel, ct, t)} />
             ) : isFrozen ? null : (
               <PlantKey outline={outline} hasTrouble={troubles.length > 0} />
             )}
@@ -110,7 +111,7 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
               selected={search.sel ?? null}
               isMoving={isMoving}
               isFrozen={isFrozen}
-              nameOfPath={(path) => nameOfPath(outline, path, ct)}
+              nameOfPath={(path) => nameOfPath(outline, path, ct, t)}
               onSelect={(path) => onGo({ ...search, sel: path })}
               onOpen={open}
             />
@@ -126,8 +127,13 @@ function captionOf({ root }: OutlineView, ct: OverviewTranslate): string {
   return root === '/' ? ct('caption') : ct('caption.below', { path: visible(root) });
 }
 
-/** Accessible name of a mark: its path and what is known about it. */
-function nameOfPath({ nodes, applications }: OutlineView, path: string, ct: OverviewTranslate): string {
+/** Returns the accessible name of a znode in the drawing: its path and what is known about it. */
+function nameOfPath(
+  { nodes, applications }: OutlineView,
+  path: string,
+  ct: OverviewTranslate,
+  t: Translate,
+): string {
   const node = nodes?.find((each) => each.path === path);
   if (node !== undefined) {
     const { kind, owner, holds, children, isClosed } = node;
@@ -138,11 +144,13 @@ function nameOfPath({ nodes, applications }: OutlineView, path: string, ct: Over
       ...(holds ? [ct('holds')] : []),
       ...(children > 0 ? [ct('children', { n: children })] : []),
       ...(isClosed ? [ct('closed')] : []),
-    ].join(', ');
+    ].join(t('between.clauses'));
   }
   const part = applications.flatMap((each) => [each, ...each.parts]).find((each) => each.path === path);
   const znodes = part?.znodes ?? null;
-  return znodes === null ? visible(path) : `${visible(path)}, ${ct('size', { n: znodes })}`;
+  return znodes === null
+    ? visible(path)
+    : `${visible(path)}${t('between.clauses')}${ct('size', { n: znodes })}`;
 }
 
 function Bare({ isPast }: { readonly isPast: boolean }) {
@@ -171,7 +179,7 @@ function BareActs() {
   );
 }
 
-/** Things to try on an embedded ensemble. */
+/** Buttons for experiments, such as killing the leader. Shown only for an embedded ensemble. */
 function Tools({
   ensemble,
   onSelect,

@@ -1,6 +1,7 @@
 import type { ApplicationView, OutlineApplication, RecipeState } from '@vivarium/contract';
 import type { LucideIcon } from 'lucide-react';
 import type { ApplicationTranslate } from '../../shared/applications/en.ts';
+import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
 import { iconOfApplication, iconOfRecipe } from './application-kind.ts';
 import { applicationSentence } from './application-sentence.ts';
@@ -8,7 +9,7 @@ import type { OverviewTranslate } from './en.ts';
 
 /** Kind and present state of an application. */
 export interface Description {
-  /** Null if it was not recognized. */
+  /** Name and icon of the application's type; null if the type was not recognized. */
   readonly kind: { readonly name: string; readonly icon: LucideIcon } | null;
   readonly sentence: string;
 }
@@ -20,6 +21,7 @@ export function describe(
   isSimulated: boolean,
   ct: OverviewTranslate,
   at: ApplicationTranslate,
+  t: Translate,
 ): Description {
   const { path, recipe, ephemerals, isClosed } = application;
   const known = recognised.filter(({ root }) => root !== '/' && isWithin(root, path));
@@ -34,8 +36,8 @@ export function describe(
         icon: iconOfApplication(first.facts.kind),
       },
       sentence: known
-        .map(({ facts }) => ct('app.sentence', { text: applicationSentence(facts, ct) }))
-        .join(' '),
+        .map(({ facts }) => ct('app.sentence', { text: applicationSentence(facts, ct, t) }))
+        .join(t('between.sentences')),
     };
   }
   if (recipe !== null)

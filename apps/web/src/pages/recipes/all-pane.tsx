@@ -32,8 +32,8 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
   const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
   return (
     <Pane title={rt(`all.${kind}`)} caption={rt(`all.order.${kind}`)} className={css.recipe}>
-      <Scroller className={table.scroll} aria-label={rt(`all.${kind}`)}>
-        <table className={table.table} data-testid="all-recipes">
+      <Scroller className={table.scroll} aria-label={rt(`all.order.${kind}`)}>
+        <table className={`${table.table} ${css.all}`} data-testid="all-recipes">
           <thead>
             <tr className="label">
               <th scope="col">{rt(`kind.${kind}`)}</th>
@@ -54,7 +54,7 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
           <tbody>
             {rows.map(({ path, summary }) => (
               <tr key={path} data-key={path}>
-                <th scope="row" className={table.name}>
+                <th scope="row">
                   <Link
                     to="/c/$conn/recipes/$kind"
                     params={{ conn: here, kind: page }}
@@ -62,11 +62,13 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
                     className="mono"
                     title={visible(path)}
                   >
-                    {shortPath(visible(path), 46)}
+                    {shortPath(visible(path), 80)}
                   </Link>
                 </th>
                 {hasHolder ? (
-                  <td>{summary === undefined ? '…' : <Holder summary={summary} rt={rt} />}</td>
+                  <td className={css.holder}>
+                    {summary === undefined ? '…' : <Holder summary={summary} rt={rt} />}
+                  </td>
                 ) : null}
                 {kind === 'group' ? null : (
                   <td className="mono">
@@ -79,7 +81,7 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
                   </td>
                 ) : null}
                 {kind === 'queue' ? (
-                  <td className={`mono ${table.right}`}>{growthText(summary?.perSecond ?? null)}</td>
+                  <td className={`mono ${table.right}`}>{growthText(summary?.perSecond ?? null, rt)}</td>
                 ) : null}
               </tr>
             ))}
@@ -90,7 +92,7 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
   );
 }
 
-/** The recipe with the largest number comes first: the largest group, the newest configuration, else the oldest time. */
+/** Returns a descending sort key: the largest group, the newest configuration, or else the oldest recipe first. */
 function weightOf(kind: RecipeKind, { summary }: FoundRecipe): number {
   if (kind === 'group') return summary?.waiting ?? 0;
   const sinceMs = summary?.sinceMs ?? null;
@@ -105,9 +107,9 @@ function Holder({ summary, rt }: { readonly summary: RecipeSummary; readonly rt:
   return session === null ? name : <SessionName session={session}>{name}</SessionName>;
 }
 
-/** For example "+3 /s"; items per second. */
-function growthText(perSecond: number | null): string {
+/** Formats the growth of a queue in items per second, for example "+3/s". */
+function growthText(perSecond: number | null, rt: RecipeTranslate): string {
   if (perSecond === null) return '—';
   const rounded = Math.round(perSecond * 10) / 10;
-  return `${rounded > 0 ? '+' : ''}${rounded}/s`;
+  return rt('queue.rate', { n: `${rounded > 0 ? '+' : ''}${rounded}` });
 }

@@ -16,12 +16,14 @@ const OPEN_FIRST = 2;
 
 /** Lists the versions of a configuration with their changes, and the sessions that watch it. */
 export function ConfigurationPart({ path, facts, moment, rt }: PartProps<ConfigurationFacts>) {
+  const t = useTranslate();
   const { current, versions } = facts;
   const isCut = versions.some(({ text }) => text !== null && text.length >= TEXT_MAX);
   return (
     <>
       <p className={`caption ${css.fact}`}>
-        {rt('config.current', { version: current.version })},{' '}
+        {rt('config.current', { version: current.version })}
+        {t('between.clauses')}
         {rt('config.read', { age: spanText(moment.nowMs - current.atMs, rt) })}
       </p>
       {moment.isPast ? null : <Watchers path={path} version={current.version} rt={rt} />}

@@ -3,6 +3,7 @@ import type { GroupFacts } from '@vivarium/contract';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
+import plain from '../../shared/ui/plain-table.module.css';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import { here } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
@@ -24,7 +25,7 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
       {strip.rows.length === 0 ? null : <Strip strip={strip} rt={rt} />}
       {facts.members.length === 0 ? null : (
         <Scroller className={css.scroll} aria-label={rt('group.member')}>
-          <table className={css.table}>
+          <table className={`${plain.table} ${css.table}`}>
             <thead>
               <tr className="label">
                 <th scope="col">{rt('group.member')}</th>

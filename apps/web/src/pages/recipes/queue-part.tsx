@@ -8,15 +8,16 @@ import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
+import plain from '../../shared/ui/plain-table.module.css';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import { here } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 
-/** Smaller growth is normal variation, items per second. */
+/** The backlog counts as growing above this rate, items/s. Anything less is normal variation. */
 const GROWS_ABOVE = 0.2;
-/** Maximum number of items in the strip; the table lists all. */
+/** Maximum number of queue items drawn as cells; the table lists all. */
 const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
@@ -109,7 +110,7 @@ function Items({ items, depth, nowMs, rt }: ItemsProps) {
     <>
       <h3 className={`label ${css.heading}`}>{rt('queue.items')}</h3>
       <Scroller className={css.scroll} aria-label={rt('queue.items')}>
-        <table className={css.table}>
+        <table className={`${plain.table} ${css.table}`}>
           <thead>
             <tr className="label">
               <th scope="col">{rt('queue.item')}</th>

@@ -28,7 +28,7 @@ export interface RecipePaneProps {
   readonly path: string;
   /** The kind of recipe that the page shows. */
   readonly kind: RecipeKind;
-  /** The type that the user chose. */
+  /** Recipe type that the user chose for this path; null to use the detected one. */
   readonly as: RecipeKind | null;
   readonly followed: Followed;
   readonly onTreat: (as: RecipeKind | null) => void;
@@ -145,7 +145,8 @@ function Age({ atMs, rt }: { readonly atMs: number; readonly rt: RecipeTranslate
   const nowMs = useNowMs() + skewMs;
   return (
     <p className={css.gone}>
-      {rt('asOf', { time: formatTime(atMs, language), age: spanText(nowMs - atMs, rt) })}.{' '}
+      {rt('asOf', { time: formatTime(atMs, language), age: spanText(nowMs - atMs, rt) })}
+      {rt('stop')}
       {rt('unconfirmed.why')}
     </p>
   );

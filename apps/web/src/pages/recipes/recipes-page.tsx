@@ -1,5 +1,5 @@
 import { useNavigate, useParams, useSearch } from '@tanstack/react-router';
-import type { RecipeKind } from '@vivarium/contract';
+import { type RecipeKind, withSummary } from '@vivarium/contract';
 import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useFound } from '../../shared/recipes/found-store.ts';
@@ -19,6 +19,9 @@ import { RecipePane } from './recipe-pane.tsx';
 import css from './recipes.module.css';
 import { ScenarioPane } from './scenario-pane.tsx';
 
+/** With at most this many recipes, the details of the first one are shown by default, along with the table. */
+const FEW_RECIPES = 5;
+
 /** Lists recipes of one kind and shows the selected one. */
 export function RecipesPage() {
   const t = useTranslate();
@@ -32,11 +35,14 @@ export function RecipesPage() {
   const found = useFound();
   const isPast = usePastMoment() !== null;
   const hasDemo = usePresentDemo() !== null && !isPast;
-  const recipes = inOrder(found.list?.recipes ?? [], kind);
-  // A single recipe is shown at once, several are compared first.
-  const path = search.path ?? (recipes.length === 1 ? recipes[0]?.path : undefined) ?? null;
+  const listed = inOrder(found.list?.recipes ?? [], kind);
+  const isCompared = search.path === undefined && listed.length > 1;
+  // Default to the first recipe of the list, not of the table, which is re-sorted whenever a holder changes.
+  const path = search.path ?? (listed.length <= FEW_RECIPES ? listed[0]?.path : undefined) ?? null;
   const as = search.as ?? null;
   const followed = useRecipe(path, as);
+  // The list is only polled. Update it from the live view, so that it agrees with the details below it.
+  const recipes = listed.map((recipe) => withSummary(recipe, followed.isGone ? null : followed.view));
   const go = (next: RecipeSearch, replace = false) =>
     void navigate({
       to: '/c/$conn/recipes/$kind',
@@ -63,19 +69,23 @@ export function RecipesPage() {
             <ScenarioPane key={page} scenario={SCENARIO_OF[kind]} onShow={(next) => go({ path: next })} />
           ) : null}
         </div>
-        {path === null && recipes.length > 0 && found.list !== null ? (
-          <AllPane page={page} kind={kind} recipes={recipes} atMs={found.list.atMs} rt={rt} />
-        ) : path === null ? (
-          <Pane title={rt(`kind.${kind}`)} className={css.recipe}>
-            {found.list === null ? (
-              <p className={css.wait}>{rt(found.fault === null ? 'found.looking' : 'found.unread')}</p>
-            ) : (
-              <LooksLike kind={kind} rt={rt} />
-            )}
-          </Pane>
-        ) : (
-          <RecipePane path={path} kind={kind} as={as} followed={followed} onTreat={treat} rt={rt} />
-        )}
+        <div className={css.main}>
+          {isCompared && found.list !== null ? (
+            <AllPane page={page} kind={kind} recipes={recipes} atMs={found.list.atMs} rt={rt} />
+          ) : null}
+          {path === null && !isCompared ? (
+            <Pane title={rt(`kind.${kind}`)} className={css.recipe}>
+              {found.list === null ? (
+                <p className={css.wait}>{rt(found.fault === null ? 'found.looking' : 'found.unread')}</p>
+              ) : (
+                <LooksLike kind={kind} rt={rt} />
+              )}
+            </Pane>
+          ) : null}
+          {path === null ? null : (
+            <RecipePane path={path} kind={kind} as={as} followed={followed} onTreat={treat} rt={rt} />
+          )}
+        </div>
       </div>
     </>
   );

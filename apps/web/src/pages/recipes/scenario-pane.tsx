@@ -14,11 +14,11 @@ import { playScenario, useScenario } from './use-scenario.ts';
 
 export interface ScenarioPaneProps {
   readonly scenario: ScenarioId;
-  /** Opens the recipe that the example uses. */
+  /** Opens the recipe that the demo scenario uses. */
   readonly onShow: (path: string) => void;
 }
 
-/** Describes an example, runs it and lists its events. */
+/** Describes a demo scenario, runs it and lists its events. */
 export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const dt = useDemoTexts();
   const block = useWriteBlock();
@@ -75,7 +75,15 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
         </span>
       </div>
       {fault === null ? null : <FaultNote fault={fault} />}
-      {shown?.failure ? <p className={css.failure}>{dt('failure', { why: shown.failure })}</p> : null}
+      {shown?.failure ? (
+        <div className={css.failure}>
+          {dt('failure')}
+          <details>
+            <summary>{dt('failure.details')}</summary>
+            <span lang="en">{shown.failure}</span>
+          </details>
+        </div>
+      ) : null}
       {shown === null ? null : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
         <ol ref={facts} className={css.facts} tabIndex={0} aria-label={dt('facts')}>

@@ -1,6 +1,7 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
 import { useState } from 'react';
 import { GuardFields, useGuardDraft } from '../../shared/guard/guard-fields.tsx';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -21,6 +22,7 @@ export interface CloseDialogProps {
 
 /** Explains the effects, then closes the session as its client would. */
 export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) {
+  const t = useTranslate();
   const st = useSessionTexts();
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
@@ -51,7 +53,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
         {ephemeralCount === null
           ? st('closeUnknown')
           : st('closeFollows', { ephemerals: ephemeralCount, told: told.length })}
-        {session.own ? ` ${st('closeOwn')}` : null}
+        {session.own ? t('between.sentences') + st('closeOwn') : null}
       </p>
       <GuardFields draft={draft} />
       {fault === null ? null : <FaultNote fault={fault} />}

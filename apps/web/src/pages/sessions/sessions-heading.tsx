@@ -9,7 +9,7 @@ export interface SessionsHeadingProps {
   readonly list: SessionList | null;
 }
 
-/** Answers the page's question: whether a client is about to lose its session. */
+/** Page heading that says whether any session is about to expire. */
 export function SessionsHeading({ list }: SessionsHeadingProps) {
   const st = useSessionTexts();
   // Without a leader no session expires, and the state of the ensemble matters more.
@@ -19,6 +19,7 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
   const isKnown = clients.some(({ expiresMs }) => expiresMs !== null);
   const hosts = new Set(list.sessions.flatMap(({ address }) => (address === null ? [] : [hostOf(address)])));
   const others = clients.length - late;
+  const ownCount = list.sessions.length - clients.length;
   return (
     <Verdict
       answer={
@@ -39,6 +40,7 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
           {hosts.size === 0
             ? st('caption', { n: list.sessions.length })
             : st('heading.hosts', { n: list.sessions.length, hosts: hosts.size })}
+          {ownCount === 0 ? null : st('heading.own', { n: ownCount })}
         </span>
       }
     />

@@ -5,6 +5,7 @@ import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { matching, readQuery } from '../../shared/session-query.ts';
 import { useStore } from '../../shared/store.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { keptChoice } from '../../shared/stores/kept-choice.ts';
@@ -21,7 +22,6 @@ import { clientName } from './client-name.ts';
 import { CloseDialog } from './close-dialog.tsx';
 import { useSessionTexts } from './en.ts';
 import { SessionPane } from './session-pane.tsx';
-import { matching, readQuery } from './session-query.ts';
 import { SessionTable } from './session-table.tsx';
 import css from './sessions.module.css';
 import { SessionsHeading } from './sessions-heading.tsx';
@@ -52,7 +52,7 @@ export function SessionsPage() {
   const [isClosing, setClosing] = useState(false);
   const shown = sessions.data === undefined ? null : shownOf(sessions.data);
   const list = shown?.list;
-  // An empty list without answers means unknown, not none.
+  // If the list is empty and some member did not answer, the sessions are unknown, not absent.
   const isUntold = list?.sessions.length === 0 && list.blind.length > 0;
   const members = useStore(live, (now) => now.ensemble?.members);
   const { text, type, publish } = useSearchText(search.q ?? '', (q) => go({ q: q || undefined }, true));
@@ -86,7 +86,7 @@ export function SessionsPage() {
   const box = useRef<HTMLDivElement>(null);
   useListKeys(field, box);
   useEscape(search.id !== undefined && !isClosing, back);
-  // The address names a session that was searched by its id by its alias.
+  // After a search by session id, put the session's alias in the URL, because the id is a credential.
   const named = query.isWholeId && wanted.length === 1 ? wanted[0]?.alias : undefined;
   useEffect(() => {
     if (named !== undefined) publish(named);
@@ -215,7 +215,7 @@ function useEscape(isActive: boolean, back: () => void): void {
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
       const { target } = event;
       if (target instanceof HTMLInputElement && target.type !== 'search') return;
-      // Browsers would clear the search.
+      // By default, browsers clear a search field on Esc.
       event.preventDefault();
       back();
     };
@@ -252,7 +252,7 @@ function LastKnown({ atMs }: { readonly atMs: number }) {
   );
 }
 
-/** Only a leader counts timeouts, so without one the countdowns stop. */
+/** Warns that sessions do not expire while there is no leader, because only the leader tracks their timeouts. */
 function Timeouts() {
   const st = useSessionTexts();
   return useLeaderless() ? (

@@ -1,10 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SessionView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
-import type { SessionQuery } from './session-query.ts';
+import type { SessionQuery } from '../../shared/session-query.ts';
 import { sessionsApi } from './sessions-api.ts';
 
-/** Pause in typing after which the server is asked, ms. */
+/** Debounce delay between typing and querying the server, ms. */
 const PAUSE_MS = 250;
 const NONE: readonly string[] = [];
 
@@ -15,8 +15,8 @@ export interface Found {
 }
 
 /**
- * Asks the server for the sessions that own a znode, and for a session id if the user may not see ids. Ids are
- * then compared whole only.
+ * Asks the server which sessions own a znode or, if the user may not see session ids, which session has an id. The
+ * server matches only complete ids.
  */
 export function useFound(query: SessionQuery, sessions: readonly SessionView[]): Found {
   const { digits, isWholeId, path } = query;
@@ -36,7 +36,7 @@ export function useFound(query: SessionQuery, sessions: readonly SessionView[]):
   return { aliases: isAsking ? NONE : (data?.aliases ?? NONE), isAsking, error: isAsking ? null : error };
 }
 
-/** Returns the value once it has stayed the same for a moment. */
+/** Returns `value`, debounced by `PAUSE_MS`. */
 export function useSettled(value: string): string {
   const [settled, setSettled] = useState(value);
   useEffect(() => {

@@ -1,20 +1,17 @@
 import { useEffect, useRef, useState } from 'react';
-import { isPublic } from './session-query.ts';
+import { isPublic } from '../../shared/session-query.ts';
 
 export interface SearchText {
   readonly text: string;
   readonly type: (text: string) => void;
-  /** Sets what the page's address says for the typed text, such as the alias of the session that it names. */
+  /** Sets the search text in the URL without changing the field, for example to the alias of a typed session id. */
   readonly publish: (q: string) => void;
 }
 
-/**
- * Keeps the typed text and the page's address in sync. A session id stays in the field and never gets into
- * the address.
- */
+/** Keeps the typed text and the page's URL in sync. A session id stays in the field and never gets into the URL. */
 export function useSearchText(q: string, go: (q: string) => void): SearchText {
   const [text, setText] = useState(q);
-  /** Values that were sent to the address and may arrive while the user types on. */
+  /** Values written to the URL that have not come back as `q` yet. They must not overwrite newer input. */
   const sent = useRef<string[]>([]);
   const last = useRef(q);
   const publish = (next: string): void => {

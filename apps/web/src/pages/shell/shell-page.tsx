@@ -1,6 +1,8 @@
 import { Eraser } from 'lucide-react';
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
+import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
+import { isQuorumLost, live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -23,6 +25,7 @@ export function ShellPage() {
   const t = useShellTexts();
   usePageTitle(t('title'));
   const entries = useStore(shell, (now) => now.entries);
+  const isLost = useStore(live, isQuorumLost);
   const end = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   useGreeting();
@@ -41,35 +44,37 @@ export function ShellPage() {
   };
   const write = (line: string) => {
     if (field.current === null) return;
-    // Keep the text of the field in the history, so that the arrow key restores it.
+    // Save the input to the history before overwriting it, so that the Up key restores it.
     if (field.current.value.trim() !== '') setHistory(remember(shell.get().history, field.current.value));
     typeInto(field.current, line);
     field.current.focus();
   };
   return (
-    <div className={css.page}>
-      <h1 className="unseen">{t('title')}</h1>
-      <Pane
-        title={t('title')}
-        caption={t('caption')}
-        className={css.pane}
-        end={
-          <Button look="quiet" onClick={clear} title="Ctrl L">
-            <Eraser size={14} strokeWidth={1.75} aria-hidden="true" />
-            {t('clear')}
-          </Button>
-        }
-      >
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-        <div role="log" aria-label={t('log')} className={css.log} tabIndex={0}>
-          {entries.map((entry) => (
-            <EntryView key={entry.id} entry={entry} onWrite={write} />
-          ))}
-          <div ref={end} />
-        </div>
-        <Prompt field={field} onClear={clear} onResize={follow} />
-      </Pane>
-    </div>
+    <>
+      {isLost ? <Verdict /> : <h1 className="unseen">{t('title')}</h1>}
+      <div className={css.page}>
+        <Pane
+          title={t('title')}
+          caption={t('caption')}
+          className={css.pane}
+          end={
+            <Button look="quiet" onClick={clear} title="Ctrl L">
+              <Eraser size={14} strokeWidth={1.75} aria-hidden="true" />
+              {t('clear')}
+            </Button>
+          }
+        >
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
+          <div role="log" aria-label={t('log')} className={css.log} tabIndex={0}>
+            {entries.map((entry) => (
+              <EntryView key={entry.id} entry={entry} onWrite={write} />
+            ))}
+            <div ref={end} />
+          </div>
+          <Prompt field={field} onClear={clear} onResize={follow} />
+        </Pane>
+      </div>
+    </>
   );
 }
 
@@ -109,7 +114,7 @@ function useGreeting(): void {
   }, []);
 }
 
-/** Reads the output of watches while there are any and the page is visible. */
+/** Fetches watch notifications while the shell has watches and the page is visible. */
 function useWatchEvents(): void {
   const session = useStore(shell, (now) => now.session);
   const watches = useStore(

@@ -26,7 +26,7 @@ const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 export interface EntryProps {
   readonly entry: Entry;
-  /** Puts a line into the field. */
+  /** Puts a command into the shell's input field. */
   readonly onWrite: (line: string) => void;
 }
 
@@ -130,7 +130,8 @@ function parts(line: ShellLine): ReactNode {
 function HelpLine({ line, onWrite }: { readonly line: ShellLine } & Pick<EntryProps, 'onWrite'>) {
   const t = useShellTexts();
   const text = textOf(line);
-  const [, name, usage] = /^\t(\S+) ?(.*)$/.exec(text) ?? [];
+  // Drop zkCli's English comment after `#`: the description covers it.
+  const [, name, usage] = /^\t(\S+) ?(.*?)(?: # .*)?$/.exec(text) ?? [];
   if (name === undefined) return text;
   const words = helpWords(t, name);
   return (
@@ -192,7 +193,7 @@ function NotRun({ lines, onWrite }: { readonly lines: readonly string[] } & Pick
 interface PermitProps {
   readonly line: string;
   readonly fault: Fault;
-  /** The confirmation given so far. */
+  /** Write confirmation that was sent with the rejected attempt, if any. */
   readonly given: WriteGuard | undefined;
 }
 

@@ -41,7 +41,8 @@ export const zh: Record<keyof typeof en, Message> = {
   completions: '补全',
   more: ({ n }) => `还有 ${n} 个，请继续输入`,
   noCompletion: '没有可补全的内容。',
-  'help.addWatch': '对节点及其下所有节点持续设置 watch，直到移除',
+  'help.addWatch':
+    '持续 watch，直到移除；模式 PERSISTENT_RECURSIVE（默认）包含所有下级节点，PERSISTENT 不包含',
   'help.addauth': '为本会话添加身份',
   'help.close': '仅用于终端',
   'help.config': '集群的配置',

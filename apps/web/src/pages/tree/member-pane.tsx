@@ -2,6 +2,7 @@ import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract'
 import type { ReactNode } from 'react';
 import { formatCount, formatSpan } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { glyphOf, modeLine } from '../../shared/member/appearance.ts';
 import css from '../../shared/member/member.module.css';
 import { useStore } from '../../shared/store.ts';
@@ -59,6 +60,7 @@ function Plate({ member, standing }: { readonly member: MemberView; readonly sta
 const NOT_POLLED = { client: true, address: true };
 
 function Figures({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
+  const t = useTranslate();
   const nt = useNodeTexts();
   const language = useLanguage();
   const count = (n: number | null) => (n === null ? '—' : formatCount(n, language));
@@ -104,7 +106,10 @@ function Figures({ ensemble, member }: { readonly ensemble: EnsembleView; readon
       </dl>
       <p className={`label ${css.foot}`}>
         <Age member={member} /> ·{' '}
-        {nt('member.poll', { command: ensemble.poll.command, ms: formatSpan(ensemble.poll.intervalMs) })}
+        {nt('member.poll', {
+          command: pollCommands(ensemble.poll, t),
+          ms: formatSpan(ensemble.poll.intervalMs),
+        })}
       </p>
     </>
   );

@@ -1,5 +1,6 @@
 import { parentOf } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/known.ts';
+import { ownerKind } from './owner-kind.ts';
 
 /** Actions on a node of the tree. */
 export type TreeCommand =
@@ -74,6 +75,7 @@ function commandAct(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): T
     case 'Enter':
       return { act: 'edit', path: row.path };
     case 'Insert':
+      if (row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session') return null;
       return { act: 'create', path: row.path };
     case 'F2':
       return row.path === '/' ? null : { act: 'rename', path: row.path };

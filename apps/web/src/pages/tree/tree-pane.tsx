@@ -62,7 +62,7 @@ export function TreePane({ onAct }: TreePaneProps) {
             className={css.filter}
             type="search"
             aria-label={nt('tree.filter')}
-            placeholder={nt('tree.filter')}
+            placeholder={nt('tree.filterHint')}
             value={q}
             onChange={(event) => void go({ q: event.target.value }, true)}
           />

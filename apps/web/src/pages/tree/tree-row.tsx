@@ -6,6 +6,7 @@ import { decodedName, visibleName } from '../../shared/path.ts';
 import type { NodeRow, NoteRow, Row } from '../../shared/stores/known.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from './en.ts';
+import { ownerKind } from './owner-kind.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 
@@ -106,11 +107,11 @@ function Sizes({ row }: { readonly row: NodeRow }) {
 
 interface SinceCellsProps {
   readonly since: NonNullable<NodeRow['since']>;
-  /** Size of the data then, or now for an added znode; null if it may not be read. */
+  /** Past size of the data, or the current size for a znode added since; null if reading is not permitted. */
   readonly bytes: number | null;
 }
 
-/** In a past tree: the size then, and what differs now. */
+/** Cells for a row of a past tree: the data size at that time, and what has changed since. */
 function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
@@ -127,7 +128,7 @@ function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
   );
 }
 
-/** Signs that carry a difference together with its word. */
+/** Symbols shown beside the label of each kind of difference. */
 const SIGNS = { removed: '−', changed: '~', added: '+', same: '' } as const;
 
 /** Returns whether the node is listed but cannot be read. */
@@ -190,15 +191,4 @@ function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
       ))}
     </div>
   );
-}
-
-/** Decodes the owner field of a stat. ZooKeeper marks containers and TTL nodes in its high bits. */
-export function ownerKind(owner: string): 'none' | 'container' | 'ttl' | 'session' {
-  // An alias: this page has no permission to see session ids.
-  if (owner.startsWith('s-')) return 'session';
-  const value = BigInt(owner);
-  if (value === 0n) return 'none';
-  if (value === 0x8000_0000_0000_0000n) return 'container';
-  if (value >> 56n === 0xffn) return 'ttl';
-  return 'session';
 }

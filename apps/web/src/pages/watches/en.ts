@@ -4,10 +4,10 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   title: 'Watches',
-  heading: ({ n, paths }) =>
+  heading: ({ n, watches }) =>
     n === 0
       ? 'Nobody watches anything.'
-      : `${many(n, 'session watches', 'sessions watch')} ${many(paths, 'path', 'paths')}.`,
+      : `${many(n, 'session has', 'sessions have')} ${many(watches, 'watch', 'watches')}.`,
   caption: 'who is notified',
   reading: 'Asking the members…',
   readAt: ({ age }) => `read ${age}`,
@@ -25,7 +25,7 @@ export const en = {
   'by.session': 'By session',
   path: 'Path',
   onlyPath: 'Only this path',
-  ask: 'Ask',
+  ask: 'Look up',
   sessions: 'Sessions',
   session: 'Session',
   count: 'Watches',
@@ -41,7 +41,7 @@ export const en = {
   and: ({ n }) => `and ${n} more`,
   herd: ({ n, path }) =>
     `Thundering herd: one change of ${path} wakes ${many(n, 'session', 'sessions')} at once.`,
-  herdAdvice: 'Let each client watch only the node before its own, as the recipes do.',
+  herdAdvice: 'Have each client watch only the node before its own, as the recipes do.',
 } satisfies Catalogue;
 
 export const useWatchTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -26,6 +26,7 @@ interface Line {
 export function WatchRows({ list, by }: { readonly list: WatchList; readonly by: 'path' | 'session' }) {
   const wt = useWatchTexts();
   const [filter, setFilter] = useState('');
+  const roles = useSessionRoles();
   const namesMax = useIsPhone() ? PHONE_NAMES_MAX : NAMES_MAX;
   const isByPath = by === 'path';
   const lines: readonly Line[] = isByPath
@@ -34,7 +35,8 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
         .map(({ session, paths }) => ({ key: session, names: paths }))
         .toSorted((a, b) => b.names.length - a.names.length);
   const word = filter.trim().toLowerCase();
-  const fits = (text: string) => text.toLowerCase().includes(word);
+  const fits = (text: string) =>
+    [text, roles.get(text)?.text].some((each) => each?.toLowerCase().includes(word));
   const wanted = lines.filter(({ key, names }) => fits(key) || names.some(fits));
   const shown = wanted.slice(0, ROWS_MAX);
   if (lines.length === 0) return <p className={css.wait}>{wt('empty')}</p>;
@@ -71,7 +73,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
             {shown.map(({ key, names }) => (
               <tr key={key} data-key={key}>
                 <th scope="row" className={table.name}>
-                  {isByPath ? <PathLink path={key} /> : <SessionName session={key} />}
+                  {isByPath ? <PathLink path={key} /> : <Watcher session={key} />}
                 </th>
                 <td className={`mono ${table.right}`}>{names.length}</td>
                 <td className={table.wrap}>
@@ -80,7 +82,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
                       .slice(0, namesMax)
                       .map((name) =>
                         isByPath ? (
-                          <SessionName key={name} session={name} />
+                          <Watcher key={name} session={name} />
                         ) : (
                           <PathLink key={name} path={name} />
                         ),
@@ -97,6 +99,12 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
       </Scroller>
     </>
   );
+}
+
+/** Link to a watching session. Unlike elsewhere, it names a group member, because the row lacks the member's znode. */
+function Watcher({ session }: { readonly session: string }) {
+  const known = useSessionRoles().get(session);
+  return <SessionName session={session}>{known?.role === 'member' ? known.text : undefined}</SessionName>;
 }
 
 function Herds({ list }: { readonly list: WatchList }) {

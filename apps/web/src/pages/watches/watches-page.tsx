@@ -17,12 +17,13 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import type { WatchesSearch } from '../../shared/url/page-search.ts';
 import { faultOf } from '../../shared/wire/call.ts';
 import { useWatchTexts } from './en.ts';
+import { exactPathCount } from './path-count.ts';
 import { WatchAnswers } from './watch-answers.tsx';
 import { WatchRows } from './watch-rows.tsx';
 import css from './watches.module.css';
 import { readWatches, type WatchAsk } from './watches-api.ts';
 
-/** Up to this many watches are listed without a request, because that costs the members little. */
+/** Up to this many watches are listed automatically, because that is cheap for the members. */
 const LISTED_AT_ONCE = 2_000;
 
 /** Reads watches once: listing them is costly for the members, so read again only on request. */
@@ -56,7 +57,7 @@ export function WatchesPage() {
   const nowMs = useNowMs() + skewMs;
   return (
     <>
-      <Heading list={totals.data} />
+      <Heading list={data} />
       <div className={css.page} data-answers={rows.data !== undefined}>
         <Pane
           title={wt('title')}
@@ -74,7 +75,7 @@ export function WatchesPage() {
             </>
           }
         >
-          <Totals list={data} />
+          <Totals list={data} isFiltered={path !== undefined} />
           {error === null ? null : <FaultNote fault={faultOf(error)} />}
           {data === undefined ? null : <BlindList blind={data.blind} />}
           <div className={css.ask}>
@@ -145,23 +146,34 @@ function Heading({ list }: { readonly list: WatchList | undefined }) {
   const wt = useWatchTexts();
   const totals = list?.totals ?? null;
   if (totals === null) return <Verdict />;
-  return <Verdict answer={<strong>{wt('heading', { n: totals.sessions, paths: totals.paths })}</strong>} />;
+  return (
+    <Verdict answer={<strong>{wt('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
+  );
 }
 
 /** Shows the totals, which are cheap to read. */
-function Totals({ list }: { readonly list: WatchList | undefined }) {
+function Totals({
+  list,
+  isFiltered,
+}: {
+  readonly list: WatchList | undefined;
+  readonly isFiltered: boolean;
+}) {
   const wt = useWatchTexts();
   const language = useLanguage();
   if (list === undefined) return <p className={css.wait}>{wt('reading')}</p>;
   const { totals } = list;
   if (totals === null) return <p className={css.wait}>{wt('noTotals')}</p>;
+  const paths = exactPathCount(list, isFiltered);
+  const figures = { ...totals, paths: paths ?? totals.paths };
   return (
     <dl className={css.totals} data-testid="watch-totals">
       {(['watches', 'paths', 'sessions'] as const).map((each) => (
         <div key={each}>
           <dt className="label">{wt(`total.${each}`)}</dt>
           <dd className="mono" data-figure={each}>
-            {formatCount(totals[each], language)}
+            {each === 'paths' && paths === null ? '≤' : null}
+            {formatCount(figures[each], language)}
           </dd>
         </div>
       ))}

@@ -4,8 +4,8 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: 'Watch',
-  heading: ({ n, paths }) =>
-    n === 0 ? '没有任何 watch。' : `${count(n)} 个会话正在 watch ${count(paths)} 个路径。`,
+  heading: ({ n, watches }) =>
+    n === 0 ? '没有任何 watch。' : `${count(n)} 个会话共注册了 ${count(watches)} 个 watch。`,
   caption: '谁会收到通知',
   reading: '正在读取…',
   readAt: ({ age }) => `${age}读取`,

@@ -22,8 +22,8 @@ export const en = {
   'role.master': ({ name }) => `HBase master ${name}`,
   'role.standby': ({ name }) => `standby master ${name}`,
   'role.regionServer': ({ name }) => `region server ${name}`,
-  'role.nameNode': ({ name }) => `name node ${name}`,
-  'role.resourceManager': ({ name }) => `resource manager ${name}`,
+  'role.nameNode': ({ name }) => `NameNode ${name}`,
+  'role.resourceManager': ({ name }) => `ResourceManager ${name}`,
   'role.coordinator': ({ name }) => `coordinator ${name}`,
   'role.overlord': ({ name }) => `overlord ${name}`,
   'role.historical': ({ name }) => `historical ${name}`,
@@ -36,7 +36,7 @@ export const en = {
   'role.provider': ({ name }) => `provider ${name}`,
   'role.consumer': ({ name }) => `consumer ${name}`,
   'role.instance': ({ name }) => `instance of ${name}`,
-  'role.member': ({ name }) => `member ${name}`,
+  'role.member': ({ name }) => `group member ${name}`,
 } satisfies Catalogue;
 
 export const useApplicationTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

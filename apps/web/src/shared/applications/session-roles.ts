@@ -17,9 +17,9 @@ export interface SessionRole {
  * Returns the roles of sessions by their aliases. Sessions that belong to no recognised application have none. With
  * `isLive`, they are read again every 10 s; use it once per page, because each use has its own timer.
  */
-export function useSessionRoles({ isLive = false } = {}): ReadonlyMap<string, SessionRole> {
+export function useSessionRoles({ isLive = false, isEnabled = true } = {}): ReadonlyMap<string, SessionRole> {
   const at = useApplicationTexts();
-  const data = useApplications(isLive);
+  const data = useApplications(isLive, isEnabled);
   return useMemo(() => rolesIn(data, at), [data, at]);
 }
 

@@ -36,5 +36,5 @@ export const zh: Record<keyof typeof en, Message> = {
   'role.provider': ({ name }) => `提供者 ${name}`,
   'role.consumer': ({ name }) => `消费者 ${name}`,
   'role.instance': ({ name }) => `${name} 的实例`,
-  'role.member': ({ name }) => `成员 ${name}`,
+  'role.member': ({ name }) => `组成员 ${name}`,
 };

@@ -1,12 +1,12 @@
 import type { Catalogue } from '../i18n/message.ts';
 
-/** Reasons why a connection fails; the same key after `fix.` says what to do. */
+/** Messages for connection failures. The entry `fix.<key>` has the remedy for `<key>`. */
 export const en = {
-  noAddress: ({ server }) => `${server} cannot be found: its name has no address here.`,
+  noAddress: ({ server }) => `${server} cannot be found: its name does not resolve.`,
   'fix.noAddress': 'Check the spelling, and the DNS of the machine that Vivarium runs on.',
   noNameServer: ({ server }) => `No DNS server answers the query for ${server}.`,
   'fix.noNameServer': 'Check the DNS of the machine that Vivarium runs on.',
-  refused: ({ server }) => `Nothing listens at ${server}.`,
+  refused: ({ server }) => `Nothing is listening at ${server}.`,
   'fix.refused': 'Check the port, and that ZooKeeper runs there.',
   noAnswer: ({ server }) => `${server} does not answer.`,
   'fix.noAnswer': 'Check the address and the firewall.',
@@ -36,7 +36,7 @@ export const en = {
   'fix.closed': 'If this address has too many connections there, raise maxClientCnxns.',
   notZooKeeper: ({ server }) => `The server at ${server} is not ZooKeeper.`,
   'fix.notZooKeeper': 'Check the port. The usual client port is 2181.',
-  notServing: ({ server }) => `${server} runs, but has no quorum and serves no requests.`,
+  notServing: ({ server }) => `${server} is running, but has no quorum and serves no requests.`,
   'fix.notServing': 'Start more members of the ensemble.',
   credentials: ({ server }) => `${server} refused the login: wrong user name or password.`,
   'fix.credentials': 'Correct the user name or the secret under auth in the connect config.',

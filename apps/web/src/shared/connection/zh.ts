@@ -66,7 +66,7 @@ export const zh: Record<keyof typeof en, Message> = {
   took: ({ ms }) => `${ms} ms`,
   'fix.resolve': '该主机名没有解析到允许访问的地址。请检查拼写和 DNS。',
   'fix.srvr': '对 srvr 没有应答。请检查端口和防火墙，以及 srvr 是否在 4lw.commands.whitelist 中。',
-  fine: '有应答。连接它：',
+  fine: '服务器有应答。连接方法：',
   copyYaml: '复制为 YAML',
   copiedYaml: '已复制。请粘贴到 vivarium.yaml 的 ensembles: 下面',
   fineTls: '通过 TLS 应答。用设置了 tls 的文件连接它：',

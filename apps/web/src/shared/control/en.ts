@@ -2,14 +2,14 @@ import type { Catalogue, Fill } from '../i18n/message.ts';
 import { many } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
-/** "2 of 3 voters remain", and how many more may fail. */
+/** Returns a text such as "2 of 3 voters remain". */
 const left = ({ after, voters }: Fill): string => `${after} of ${many(voters, 'voter', 'voters')} remain`;
 const spare = ({ after, needed }: Fill): string => {
   const n = Number(after) - Number(needed);
   return n === 0 ? 'one more failure would stop all writes' : `${n} more can fail without stopping writes`;
 };
 
-/** Controls of embedded members, their effects, and the question before them. */
+/** Texts for actions on embedded members (kill, pause, …): buttons, effects and the confirmation dialog. */
 export const en = {
   'act.kill': ({ name }) => `Kill ${name}`,
   'act.pause': ({ name, s }) => `Pause ${name} for ${s} s`,
@@ -64,8 +64,8 @@ export const en = {
   'did.rejoin': ({ name }) => `${name} is connected again`,
   'did.handOver': ({ name, ms }) =>
     Number(ms) === 0
-      ? `${name} has handed over`
-      : `${name} has handed over. Longest time without an acknowledged write: ${ms} ms`,
+      ? `${name} has handed over leadership`
+      : `${name} has handed over leadership. Longest time without an acknowledged write: ${ms} ms`,
   'did.cut': ({ n }) => `${many(n, 'link', 'links')} cut`,
   'did.heal': ({ n }) => `${many(n, 'link', 'links')} healed`,
   /** Separates two sentences. */

@@ -58,7 +58,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'did.isolate': ({ name }) => `${name} 已隔离`,
   'did.rejoin': ({ name }) => `${name} 已重新接入`,
   'did.handOver': ({ name, ms }) =>
-    Number(ms) === 0 ? `${name} 已移交` : `${name} 已移交。最长 ${ms} 毫秒没有写入得到确认`,
+    Number(ms) === 0
+      ? `${name} 已移交 leader 角色`
+      : `${name} 已移交 leader 角色。最长 ${ms} 毫秒没有写入得到确认`,
   'did.cut': ({ n }) => `已切断 ${n} 条链路`,
   'did.heal': ({ n }) => `已恢复 ${n} 条链路`,
   /** Separates two sentences. */

@@ -1,7 +1,7 @@
 import type { Catalogue } from '../i18n/message.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
-/** For example ` behind lock-0003`; empty if the text is unknown. */
+/** Returns a suffix such as ` behind lock-0003`; empty if `text` is missing. */
 const after = (word: string, text: string | number | undefined): string =>
   text === undefined || text === '' ? '' : word === '' ? ` ${text}` : ` ${word} ${text}`;
 
@@ -21,13 +21,13 @@ export const en = {
   simulated: 'simulated: only its znodes exist',
   removing: 'removing its data',
   trouble: 'waiting until it can write again',
-  taken: ({ path }) => `needs ${path}, which the demo did not create`,
+  taken: ({ path }) => `blocked: ${path} exists and is not demo data`,
   'actor.locks': 'Workers and a lock',
   'actor.masters': 'Master election',
   'actor.queue': 'Work queue',
   'actor.group': 'Group',
   'actor.configuration': 'Configuration',
-  'actor.registry': 'Kafka-shaped registry',
+  'actor.registry': 'Kafka-style registry',
   'actor.kafka': 'Kafka, 18,000 znodes',
   'actor.clickhouse': 'ClickHouse, 16,000 znodes',
   'actor.solr': 'Solr, 4,000 znodes',
@@ -39,7 +39,7 @@ export const en = {
     'Ends the sessions of all demo clients and deletes /demo and these paths, with everything below them:',
   'remove.other':
     'That includes what others put there, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
-  'remove.again': 'The demo can be started again from the palette.',
+  'remove.again': 'The demo can be started again from the command palette.',
   'remove.submit': 'Remove',
   'remove.keep': 'Cancel',
   'remove.begun': 'Removing the demo data',
@@ -51,25 +51,25 @@ export const en = {
   'state.running': 'running',
   'state.done': 'finished',
   'state.failed': 'stopped early',
-  failure: ({ why }) => `It did not finish: ${why}`,
+  failure: 'The example did not finish. Check that the ensemble has a quorum, then run it again.',
+  'failure.details': 'Error message',
   show: 'Show diagram',
   facts: 'What happens',
-  before: 'The last example',
   'scenario.masterElection': 'Master election',
-  'scenario.competingLock': 'Three compete for a lock',
-  'scenario.configurationBroadcast': 'A configuration for all',
-  'scenario.groupMembership': 'A group',
+  'scenario.competingLock': 'Three clients, one lock',
+  'scenario.configurationBroadcast': 'Configuration broadcast',
+  'scenario.groupMembership': 'Group membership',
   'scenario.workQueue': 'A work queue',
   'story.masterElection':
     'A registers as master-0000000000 and leads. B becomes master-0000000001 and waits. A crashes; when its session expires its node is deleted and B takes over. A returns as master-0000000002 and waits.',
   'story.competingLock':
-    'Three processes ask for one lock. Each gets a numbered ephemeral and watches the one ahead of it, so that a release wakes one client and not all.',
+    'Three processes ask for one lock. Each creates an ephemeral sequential node and watches the one ahead of it, so that a release wakes one client and not all.',
   'story.configurationBroadcast':
     'A publisher sets one node. Every subscriber watches it, is notified of each version, and reads it.',
   'story.groupMembership':
     'Members join with ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
   'story.workQueue':
-    'A producer adds items, consumers claim them one by one. A consumer crashes with an item in hand; another one finishes it, and none is lost.',
+    'A producer adds items, consumers claim them one by one. A consumer crashes while processing an item; another one finishes it, and none is lost.',
 
   'fact.connected': ({ client }) => `${client} connects`,
   'fact.died': ({ client }) => `${client} crashes`,

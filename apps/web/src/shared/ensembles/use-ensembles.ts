@@ -1,19 +1,27 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { EnsembleCard, EnsembleHours, EnsembleList } from '@vivarium/contract';
 import { ENSEMBLE_STATES } from '@vivarium/contract';
+import { useTranslate } from '../i18n/language.ts';
 import { get } from '../wire/call.ts';
 
-/** Time between two requests for the list, ms. */
+/** Polling interval of the ensemble list, ms. */
 export const LIST_MS = 5_000;
-/** A tab in the background only needs the list for its title. */
+/** Polling interval in a background tab, which needs the list only for its title, ms. */
 const HIDDEN_MS = 30_000;
 const HOURS_MS = 60_000;
 
-/** Returns the list of all ensembles, read again and again while it is shown. */
+/** Polls the list of all ensembles while `isShown` is true, and translates the title of the embedded one. */
 export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
+  const t = useTranslate();
   return useQuery({
     queryKey: ['ensembles'],
     queryFn: ({ signal }) => get<EnsembleList>('/api/server/ensembles', signal),
+    select: (list) => ({
+      ...list,
+      ensembles: list.ensembles.map((card) =>
+        card.embeddedSize === undefined ? card : { ...card, title: t('label.embedded', card.embeddedSize) },
+      ),
+    }),
     enabled: isShown,
     staleTime: 1_000,
     refetchInterval: () => (document.visibilityState === 'hidden' ? HIDDEN_MS : LIST_MS),
@@ -31,7 +39,7 @@ export function useHours(): EnsembleHours | undefined {
   }).data;
 }
 
-/** Tags in the order of the list; others follow, and ensembles without one come last. */
+/** Sort order of ensemble tags. Other tags follow, and untagged ensembles come last. */
 const TAGS = ['PROD', 'STAGING', 'DEV'];
 
 export function tagOrder(tag: string | null): number {
@@ -40,8 +48,8 @@ export function tagOrder(tag: string | null): number {
 }
 
 /**
- * Sorts the worst first, then those whose trouble lasts longest. Those that are well are sorted by tag and name, and
- * never by a figure that changes.
+ * Sorts ensembles by severity, then by the age of their problem, oldest first. Healthy ones are sorted only by tag and
+ * name, so that their order is stable.
  */
 export function worstFirst(cards: readonly EnsembleCard[]): EnsembleCard[] {
   const rank = ({ state }: EnsembleCard) => ENSEMBLE_STATES.indexOf(state);

@@ -28,7 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   'state.connecting': '正在连接成员',
   'state.unknown': '状态未知：没有成员应答',
-  'state.noQuorum': ({ n, all }) => `没有 quorum：${all} 个投票成员中 ${n} 个应答`,
+  'state.noQuorum': ({ n, all }) => `失去多数派：${all} 个投票成员中 ${n} 个应答`,
   'state.electing': ({ n, all }) => `正在选举 leader：${all} 个投票成员中 ${n} 个应答`,
   'state.led': ({ n, all }) => `${n}/${all} 个投票成员已同步`,
   'state.observers': ({ text, n }) => `${text}，${n} 个 observer`,
@@ -45,7 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.clients': ({ n }) => `${count(n)} 个客户端无法读写。`,
   'why.unknown': '无法确定客户端能否读写。',
   'why.split': '每台服务器各自提供自己的数据。',
-  'why.quorum': ({ n, all }) => `quorum 由 ${n}/${all} 个成员维持。`,
+  'why.quorum': ({ n, all }) => `多数派由 ${n}/${all} 个成员维持。`,
   'why.fragile': '再有一个投票成员故障，就无法写入。',
   'why.sentence': ({ text }) => `${text}。`,
   'why.no-leader': '无法写入。',
@@ -61,7 +61,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.no-approval': '有写入未经另一人批准',
   'why.audit': '页面上无法写入。',
 
-  'short.noQuorum': ({ time }) => `无 quorum ${time}`,
+  'short.noQuorum': ({ time }) => `失去多数派 ${time}`,
   'short.unknown': ({ time }) => `无应答 ${time}`,
   'short.split': '不是同一个集群',
   'short.silent': ({ n }) => `${count(n)} 个无应答`,

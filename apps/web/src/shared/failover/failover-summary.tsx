@@ -20,6 +20,8 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
 /** Shows how long the election took and how long writes were unavailable. */
 export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
+  // The start of an ensemble interrupts no writes.
+  const showsGap = summary.cause.kind !== 'started' || summary.gapMs !== null || summary.gapSinceMs !== null;
   return (
     <dl
       className={css.numbers}
@@ -33,17 +35,19 @@ export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary
           {summary.electionMs === null ? '—' : formatTook(summary.electionMs, t)}
         </dd>
       </div>
-      <div>
-        <dt>{t('failover.gap')}</dt>
-        <dd className="mono" data-testid="gap-ms" data-ms={summary.gapMs ?? ''}>
-          <Gap summary={summary} />
-        </dd>
-        {summary.gapBy === null ? null : (
-          <dd className="label">
-            {t(`failover.by.${summary.gapBy}`, { ms: formatMs(summary.gapResolutionMs ?? 0) })}
+      {showsGap ? (
+        <div>
+          <dt>{t('failover.gap')}</dt>
+          <dd className="mono" data-testid="gap-ms" data-ms={summary.gapMs ?? ''}>
+            <Gap summary={summary} />
           </dd>
-        )}
-      </div>
+          {summary.gapBy === null ? null : (
+            <dd className="label">
+              {t(`failover.by.${summary.gapBy}`, { ms: formatMs(summary.gapResolutionMs ?? 0) })}
+            </dd>
+          )}
+        </div>
+      ) : null}
     </dl>
   );
 }

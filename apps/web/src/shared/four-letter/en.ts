@@ -22,8 +22,9 @@ export const en = {
   noMatch: 'No name matches.',
   copyLine: 'Copy the line',
   copied: 'Copied',
-  refused: ({ member, word }) => `${member} blocks ${word}. To allow it, write in zoo.cfg:`,
-  refusedByKeeper: ({ member, word }) => `${member} blocks ${word}. To allow it, write in <keeper_server>:`,
+  refused: ({ member, word }) => `${member} blocks ${word}. To allow it, set this in zoo.cfg:`,
+  refusedByKeeper: ({ member, word }) =>
+    `${member} blocks ${word}. To allow it, set this in <keeper_server>:`,
   byAdminServer: ({ word, url }) => `${word} is not allowed as a four-letter command. Answered by ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
   blind: 'Commands without an answer',

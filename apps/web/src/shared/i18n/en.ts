@@ -2,7 +2,7 @@ import type { Catalogue } from './message.ts';
 import { many } from './plural.ts';
 
 /**
- * English texts of the frame and of parts that all pages use. ZooKeeper's own terms stay English in every
+ * English texts of the app shell and of components that all pages use. ZooKeeper's own terms stay English in every
  * language.
  */
 export const en = {
@@ -33,11 +33,14 @@ export const en = {
   'rail.wild': 'Recipes',
   'rail.record': 'History',
   'rail.tools': 'Tools',
-  'rail.narrow': 'Narrow the list of pages',
-  'rail.wide': 'Widen the list of pages',
+  'rail.narrow': 'Collapse the sidebar',
+  'rail.wide': 'Expand the sidebar',
   'title.noQuorum': 'No quorum',
   'title.newLeader': ({ name }) => `New leader ${name}`,
   'nav.more': 'More',
+  'label.embedded': ({ voters, observers }) =>
+    `local · ${voters}${observers ? `+${observers}` : ''} embedded`,
+  'poll.and': ' and ',
   'theme.label': 'Theme',
   'theme.system': 'System',
   'theme.light': 'Light',
@@ -46,7 +49,7 @@ export const en = {
   'notify.label': 'Notify me about new leaders and a lost quorum',
   'notify.isOn': 'The browser will notify you when the leader changes or the quorum is lost.',
   'notify.isOff': 'Notifications are off.',
-  'notify.refused': 'The browser blocks notifications of this page. Allow them in its site settings.',
+  'notify.refused': 'The browser blocks notifications from this site. Allow them in its site settings.',
   'path.label': 'Path of the node; paste one and press Enter',
   'path.copy': 'Copy path',
   'path.copied': 'Path copied',
@@ -60,10 +63,10 @@ export const en = {
   'link.ended': 'Your session ended. Your draft is kept in this tab.',
   'link.signIn': 'Sign in',
   'link.retry': 'Retry now',
-  'link.reload': 'Load the page again',
+  'link.reload': 'Reload the page',
   'link.asOf': ({ time, s }) => `Everything below is as of ${time}, ${s} s ago.`,
 
-  'version.newer': 'A newer version of the dashboard is being served.',
+  'version.newer': 'A newer version of the dashboard is available.',
   'part.fault': 'This part of the page could not be loaded. Reload the page to try again.',
 
   'verdict.connecting': 'Connecting to the members…',
@@ -82,7 +85,6 @@ export const en = {
   'verdict.counts': ({ nodes, connections }) =>
     `${many(nodes, 'znode', 'znodes')}, ${many(connections, 'connection', 'connections')}`,
 
-  'tree.below': ({ n }) => `${Number(n)} new below`,
   'tree.children': ({ n }) => many(n, 'child', 'children'),
 
   'kind.persistent': 'Persistent',
@@ -134,15 +136,15 @@ export const en = {
   'timeline.now': 'now',
   'timeline.each': ({ ms }) => `every ${ms}`,
   'timeline.noWrites': ({ s }) => `no writes for ${s} s`,
-  'timeline.resolution': ({ command, ms }) => `from ${command}, every ${ms}`,
-  'timeline.reads': ({ ms }) => `from a read at each member, every ${ms}`,
+  'timeline.resolution': ({ command, ms }) => `polled with ${command} every ${ms}`,
+  'timeline.reads': ({ ms }) => `polled by reading from each member every ${ms}`,
   'timeline.peak': ({ n, ms }) => `peak ${many(n, 'txn', 'txns')} in ${ms}`,
   'timeline.epoch': ({ epoch }) => `epoch ${epoch}`,
   'timeline.quiet': 'No transaction yet in this window.',
 
   'aged.read': ({ time, age }) => `Last updated ${time}, ${age}.`,
   'write.locked': 'Writing is off: this connection is locked. Unlock it in the top bar.',
-  'write.otherTree': 'Writing is off: another ensemble answers. See the top of the page.',
+  'write.otherTree': 'Writing is off: a different ensemble is at this address. See the top of the page.',
   'write.noServer': 'Writing is off: no connection to the Vivarium server.',
   'write.noSession': 'Writing is off: no ZooKeeper session.',
   'write.electing': 'Writing is off: a leader is being elected.',
@@ -150,7 +152,7 @@ export const en = {
   'gap.over': ({ took }) => `Writes work again after ${took}.`,
 
   'ensemble.title': 'Ensemble',
-  'ensemble.caption': ({ epoch }) => `epoch ${epoch}, messages as they travel`,
+  'ensemble.caption': ({ epoch }) => `epoch ${epoch}, live messages`,
   'glyph.leader': 'Leader',
   'glyph.follower': 'Follower',
   'glyph.observer': 'Observer',
@@ -166,13 +168,13 @@ export const en = {
   'ring.epoch': 'epoch',
   'ring.lookingRound': ({ round }) => `Electing, round ${round}`,
   'ring.leads': ({ epoch }) => `leads epoch ${epoch}`,
-  'ring.votes': ({ vote }) => `votes ${vote}`,
+  'ring.votes': ({ vote }) => `vote: ${vote}`,
   'ring.syncing': ({ how, n }) => `syncs by ${how}, ${many(n, 'txn', 'txns')}`,
   'ring.observes': 'receives updates, no vote',
   'ring.inStep': ({ leader }) => `in sync with ${leader}`,
-  'ring.behind': ({ n, leader }) => `${n} behind ${leader}`,
-  'ring.thinned': ({ n }) => `1 in ${n} shown`,
-  'legend.label': 'What travels',
+  'ring.behind': ({ n, leader }) => `${n} ${Number(n) === 1 ? 'txn' : 'txns'} behind ${leader}`,
+  'ring.thinned': ({ n }) => `messages: 1 in ${n} shown`,
+  'legend.label': 'Message types',
   'legend.proposal': 'proposal',
   'legend.ack': 'ack',
   'legend.commit': 'commit',
@@ -180,7 +182,7 @@ export const en = {
   'legend.vote': 'vote',
   'motion.pause': 'Pause motion',
   'motion.resume': 'Resume motion',
-  'motion.reduced': 'Reduced motion is set in your system, so the links show counts',
+  'motion.reduced': 'Reduced motion is set in your system, so the links show message counts',
   'members.title': 'Members',
   'members.caption': 'status of every member',
   'members.copy': 'Copy status',
@@ -196,8 +198,8 @@ export const en = {
   'links.summary': ({ n }) =>
     Number(n) === 0 ? 'Links between members' : `Links between members · ${n} cut`,
   'links.tool': 'Simulate a network partition',
-  'links.draw': 'Draw a line across the links to cut.',
-  'links.hint': 'Choose a link. The effect is shown here first.',
+  'links.draw': 'Drag across the links that you want to cut.',
+  'links.hint': 'Point at a link to preview cutting or healing it.',
   'links.cut': ({ a, b }) => `Cut ${a} – ${b}`,
   'links.heal': ({ a, b }) => `Heal ${a} – ${b}`,
   'links.hears': 'connected',
@@ -214,7 +216,7 @@ export const en = {
   'failover.election': 'Election took',
   'failover.gap': 'Writes unavailable for',
   'failover.noGap': 'unknown',
-  'failover.noGapShort': 'no gap measured',
+  'failover.noGapShort': 'no outage measured',
   'failover.heading': ({ what }) => `${what}.`,
   'failover.lastGap': ({ took }) => ` Writes were unavailable for ${took}.`,
   'failover.gapShort': ({ took }) => `${took} without writes`,
@@ -244,20 +246,20 @@ export const en = {
   'cause.restarted': ({ name }) => `${name} was restarted`,
   'cause.leaderLost': ({ name }) => `${name} stopped answering`,
   'cause.again': ({ began }) => `${began}, and leads again`,
-  'cause.handedOver': ({ name }) => `${name} handed over`,
+  'cause.handedOver': ({ name }) => `${name} handed over leadership`,
   'cause.then': ({ began, leader }) => `${began}, ${leader} leads now`,
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.voteSent': ({ member, to, vote, round }) => `${member} sends ${to} its vote ${vote}, round ${round}`,
   'mark.voteReceived': ({ member, from, vote, decided }) =>
     `${member} receives vote ${vote} of ${from}: ${decided}`,
   'mark.voteSeen': ({ member, state, vote, round }) =>
-    `${member} is seen ${state}, vote ${vote}, round ${round}`,
+    `${member} reports state ${state}, vote ${vote}, round ${round}`,
   'mark.firstCommit': ({ member, zxid }) =>
     `${member} commits ${zxid}, the first transaction seen in this epoch`,
   'mark.elected': ({ member, leader, round }) =>
     member === leader
       ? `${member} holds a quorum of votes, round ${round}`
-      : `${member} follows the votes for ${leader}, round ${round}`,
+      : `${member} accepts ${leader} as leader, round ${round}`,
   'mark.epochProposed': ({ member, epoch }) => `${member} proposes epoch ${epoch}`,
   'mark.epochAccepted': ({ member, epoch }) => `${member} accepts epoch ${epoch}`,
   'mark.syncing': ({ member, learner, how, n }) =>
@@ -293,13 +295,16 @@ export const en = {
   'notFound.connection': ({ name }) => `No ensemble has the name “${name}”, or you may not see it.`,
   'fault.next': 'Next:',
   'fault.role': ({ role }) => `It needs the role ${role}.`,
-  'fault.helpers': ({ names }) => `These people have it: ${names}.`,
-  'fault.why': 'Why may I not do this?',
+  'fault.helpers': ({ names }) => `People with this role: ${names}.`,
+  'fault.why': 'Why is this not allowed?',
   'role.viewer': 'viewer',
   'role.editor': 'editor',
   'role.operator': 'operator',
   'role.admin': 'admin',
   'nav.access': 'Access',
+  'between.clauses': ', ',
+  'between.items': ', ',
+  'between.sentences': ' ',
   'action.close': 'Close',
   'unit.bytes': ({ n }) => many(n, 'byte', 'bytes'),
   'age.days': ({ n }) => `${n} d ago`,

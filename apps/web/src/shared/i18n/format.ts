@@ -13,7 +13,7 @@ export function formatCount(n: number, language: Language): string {
 
 /** Time of day with seconds, in the browser's time zone. */
 export function formatTime(ms: number, language: Language): string {
-  times[language] ??= new Intl.DateTimeFormat(locale(language), { timeStyle: 'medium', hour12: false });
+  times[language] ??= new Intl.DateTimeFormat(locale(language), { timeStyle: 'medium', hourCycle: 'h23' });
   return times[language].format(ms);
 }
 

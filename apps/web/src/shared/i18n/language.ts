@@ -2,6 +2,7 @@ import type { Fault, FaultCode, FaultText } from '@vivarium/contract';
 import type { Reason, ReasonTexts } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
+import { plainReason } from './en-reasons.ts';
 import type { Fill, Message } from './message.ts';
 
 export type Language = 'en' | 'zh';
@@ -11,9 +12,9 @@ export type Translate = (key: Key, fill?: Fill) => string;
 interface Speech {
   readonly language: Language;
   readonly messages: Record<Key, Message>;
-  /** Null for English, because the server sends English texts with each fault. */
+  /** Translated error texts; null for English, because the server sends English texts with each error. */
   readonly faults: Record<FaultCode, FaultText> | null;
-  /** English comes from the server with each reason. */
+  /** Translated failure reasons; null for English, which comes from `plainReason` or from the server. */
   readonly reasons: ReasonTexts | null;
 }
 
@@ -30,8 +31,8 @@ export function registerArea(loadZh: () => Promise<unknown>): void {
 }
 
 /**
- * Waits for the code and, on the Chinese page, also for its texts, so that nothing suspends after it is
- * shown.
+ * Awaits a lazily imported module and, if the language is Chinese, its translations, so that the component does not
+ * suspend after it is shown.
  */
 export async function withWords<T>(code: Promise<T>): Promise<T> {
   const loaded = await code;
@@ -88,18 +89,19 @@ export function useFaultText(): (fault: Fault) => FaultText {
   };
 }
 
-/** Why something failed: a reason beside its English text; null where nothing failed. */
+/** Why something failed, as English text (`cause`) and in translatable form (`reason`); null if nothing failed. */
 export interface Explained {
   readonly cause: string | null;
   readonly reason: Reason | null;
 }
 export type Explain = (why: Explained) => string;
 
-/** Returns why something failed in the page's language; a reason this page does not know keeps the server's words. */
+/** Returns a function that translates a failure reason, falling back to the server's English text. */
 export function useExplain(): Explain {
   const texts = useStore(speech, (now) => now.reasons);
   return ({ cause, reason }) => {
-    if (texts === null || reason === null || !Object.hasOwn(texts, reason.code)) return cause ?? '';
+    if (reason === null) return cause ?? '';
+    if (texts === null || !Object.hasOwn(texts, reason.code)) return plainReason(reason) ?? cause ?? '';
     return (texts[reason.code] as (facts: Reason) => string)(reason);
   };
 }

@@ -1,6 +1,6 @@
 import type { FaultCode, FaultText } from '@vivarium/contract';
 
-/** Chinese texts for every fault code. English texts come with the fault. */
+/** Chinese texts for every API error code. The English texts are part of the error itself. */
 export const zhFaults: Record<FaultCode, FaultText> = {
   NONODE: { meaning: '此路径下没有节点。', next: '它可能刚被删除。查看父节点，或新建它。' },
   NODEEXISTS: { meaning: '此路径的节点已存在。', next: '打开它，或换一个名称。' },
@@ -126,7 +126,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   APPROVAL_NEEDED: {
     meaning: '须由另一人在 30 分钟内批准。',
-    next: '请有写入权限的人打开“任务”页批准。紧急情况下，管理员可以单独执行。',
+    next: '请有写入权限的人打开“任务”页批准。紧急情况下，管理员可以使用“跳过审批…”。',
   },
   APPROVAL_LATE: {
     meaning: '30 分钟内无人批准，没有写入任何内容。',
@@ -134,7 +134,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   OWN_PLAN: {
     meaning: '这是你自己发起的，须由他人批准。',
-    next: '请找有写入权限的人。紧急情况下，管理员可以单独执行。',
+    next: '请找有写入权限的人。紧急情况下，管理员可以使用“跳过审批…”。',
   },
   SUBTREE_BY_JOB: {
     meaning: '写入此集群的整个子树须由另一人批准，而命令行无法征求批准。',

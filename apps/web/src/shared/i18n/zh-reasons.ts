@@ -32,7 +32,7 @@ const EXPECTED: Readonly<Record<string, string>> = {
   newLeaderAck: 'NEWLEADER 的确认',
 };
 
-/** The Chinese text of each reason; its English text comes with it as `cause`. */
+/** The Chinese text of each reason code. The server sends the English text as `cause`. */
 export const zhReasons: ReasonTexts = {
   quoted: ({ text }) => `“${text}”`,
 
@@ -59,16 +59,16 @@ export const zhReasons: ReasonTexts = {
   statusBlocked: () => '任何成员的 4lw.commands.whitelist 中都没有 srvr',
   notZooKeeper: () => '没有成员像 ZooKeeper 服务器那样应答',
   noConfiguration: () => '服务器没有给出集群配置：它们是单机运行，或尚未应答',
-  sslQuorum: () => '成员之间使用 TLS（sslQuorum），探测和旁听不支持',
-  oldProtocol: () => 'ZooKeeper 3.4 上不启用：探测和旁听需要 3.5 的协议',
+  sslQuorum: () => '成员之间使用 TLS（sslQuorum），探测和订阅不支持',
+  oldProtocol: () => 'ZooKeeper 3.4 上不启用：探测和订阅需要 3.5 的协议',
   observersCounted: () =>
-    'ZooKeeper 3.5.4 之前不启用：那时 observer 会计入确定 epoch 的法定人数（ZOOKEEPER-2959）',
+    'ZooKeeper 3.5.4 之前不启用：那时 observer 会计入确定 epoch 的多数派（ZOOKEEPER-2959）',
   membersElsewhere: () => '在别处运行的成员不会主动报告',
-  singleServer: () => '单台服务器既没有选举端口，也没有仲裁端口',
-  belowChroot: () => '设有 chroot 时不启用，因为旁听会看到整棵树',
+  singleServer: () => '单台服务器既没有选举端口，也没有 quorum 端口',
+  belowChroot: () => '设有 chroot 时不启用，因为订阅会看到整棵树',
   probeNotStarted: () => '未启用：以 --probe 启动即可看到投票与状态',
   tapNotStarted: () => '未启用：以 --tap 启动即可看到每个事务',
-  noQuorumPort: () => '不知道任何投票成员的仲裁端口',
+  noQuorumPort: () => '不知道任何投票成员的 quorum 端口',
   onlyWholeCopy: () => 'leader 只能提供完整副本',
   historyTakenBack: () => 'leader 撤回了已提交的事务：它的历史与此处不同',
   historyTooSlow: () => '磁盘太慢，跟不上写入',
@@ -81,11 +81,11 @@ export const zhReasons: ReasonTexts = {
   electionPortClosedFirst: ({ at }) => `选举端口 ${at} 关闭了连接：它可能要求 TLS 或 SASL`,
   electionPortFailed: ({ at, error }) => `选举端口 ${at} 出错：“${error}”`,
   electionPortGarbled: ({ at, error }) => `选举端口 ${at} 的应答无法读取：“${error}”`,
-  quorumPortBusy: ({ at }) => `仲裁端口 ${at} 没有接受连接`,
-  quorumPortRefused: ({ at }) => `仲裁端口 ${at} 拒绝连接：只有 leader 在监听`,
-  quorumPortClosed: ({ at }) => `仲裁端口 ${at} 已关闭`,
+  quorumPortBusy: ({ at }) => `quorum 端口 ${at} 没有接受连接`,
+  quorumPortRefused: ({ at }) => `quorum 端口 ${at} 拒绝连接：只有 leader 在监听`,
+  quorumPortClosed: ({ at }) => `quorum 端口 ${at} 已关闭`,
   quorumPortClosedAtGreeting: ({ at }) =>
-    `${at} 在问候时关闭了连接：它的仲裁端口要求 TLS 或 SASL，或者它自己还没有仲裁`,
+    `${at} 在问候时关闭了连接：它的 quorum 端口要求 TLS 或 SASL，或者它自己还没有形成多数派`,
   quorumPortClosedWhile: ({ at, phase }) => `${at} 关闭了连接，当时处于 ${phase} 阶段`,
   leaderClosed: ({ at }) => `leader ${at} 关闭了连接`,
   nextCopy: ({ minutes }) => `${minutes} 分钟后取下一份副本`,
@@ -113,6 +113,7 @@ export const zhReasons: ReasonTexts = {
 
   epochUsedUp: () => '此 epoch 的计数器已用尽',
   noQuorumSupport: () => '没有得到过半成员的支持',
+  membersChanged: () => '集群成员已变更',
   leaderGone: ({ leader }) => `leader ${leader} 已不在`,
   handedOver: ({ leader }) => `leader 角色已移交给 ${leader}`,
   leaderUnknown: ({ leader }) => `配置中没有 leader ${leader}`,
@@ -166,7 +167,7 @@ export const zhReasons: ReasonTexts = {
   linkCut: ({ at }) => `与 ${at} 的链路已被切断`,
   dialTimeout: ({ withinMs }) => `${withinMs} ms 内没有应答`,
   electionPortError: ({ error }) => `选举端口：“${error}”`,
-  quorumPortError: ({ why }) => `仲裁端口：${textOf(zhReasons, why)}`,
+  quorumPortError: ({ why }) => `quorum 端口：${textOf(zhReasons, why)}`,
 
   tlsMissing: () => '对方没有使用 TLS，而 sslQuorum=true 要求使用',
   tlsClosed: () => '对方在 TLS 握手期间关闭了连接，原因可能在其日志中',

@@ -1,8 +1,7 @@
 import type { Fault, JobView } from '@vivarium/contract';
 import { useState } from 'react';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
-import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
+import { useLabel } from '../stores/use-label.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -17,7 +16,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
   const [fault, setFault] = useState<Fault | null>(null);
   const [isSending, setSending] = useState(false);
   const { done, total } = job;
-  const connection = useStore(live, (now) => now.guard?.connection ?? '');
+  const connection = useLabel() ?? '';
   const written = writtenPaths(job);
   const draft = useGuardDraft(...written);
   const isReading = written.length === 0;

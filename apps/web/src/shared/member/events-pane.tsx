@@ -28,6 +28,11 @@ const ICONS = {
 
 /** Height of a line, as in the style sheet, px. */
 const LINE_PX = 24;
+/** Width that a line needs for its age, icon, verb and count, px. */
+const BESIDE_PATH_PX = 190;
+/** Width of a character in the monospace font, px. */
+const CHAR_PX = 7.2;
+const PATH_CHARS_MIN = 22;
 
 type Shown = 'important' | 'all';
 
@@ -36,7 +41,7 @@ export interface EventsPaneProps {
   readonly first: Shown;
   /** Replaces the list of important events. */
   readonly important?: ReactNode;
-  /** Below the list. */
+  /** Footer to render below the list. */
   readonly foot?: ReactNode;
 }
 
@@ -50,11 +55,12 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
   const all = useDeferredValue(useStore(live, (now) => now.events));
   const [shown, setShown] = useState(first);
   const events = useMemo(() => (shown === 'all' ? all : all.filter(isImportant)), [all, shown]);
-  // Deferred like the list, so that it is not called empty before it is rendered.
+  // Deferred like the events, so that the empty-list message does not flash before they render.
   const isKnown = useDeferredValue(useStore(live, (now) => now.ensemble !== null));
   const [isScrolled, setScrolled] = useState(false);
   // Every new line costs a link and an icon, so render only those in sight until the user scrolls down.
-  const [list, { height }] = useSize<HTMLOListElement>({ width: 0, height: 0 });
+  const [list, { width, height }] = useSize<HTMLOListElement>({ width: 0, height: 0 });
+  const pathChars = Math.max(PATH_CHARS_MIN, Math.floor((width - BESIDE_PATH_PX) / CHAR_PX));
   const inSight = isScrolled ? events.length : Math.ceil(height / LINE_PX) + 1;
   return (
     <Pane
@@ -86,7 +92,7 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
             onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > 0)}
           >
             {events.slice(0, inSight).map((event) => (
-              <Line key={event.id} event={event} />
+              <Line key={event.id} event={event} pathChars={pathChars} />
             ))}
             {events.length > inSight ? (
               <li aria-hidden="true" style={{ height: (events.length - inSight) * LINE_PX }} />
@@ -99,8 +105,13 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
   );
 }
 
+interface LineProps {
+  readonly event: EventView;
+  readonly pathChars: number;
+}
+
 /** Memoised, because many events arrive in a second and the other lines do not change. */
-const Line = memo(function Line({ event }: { readonly event: EventView }) {
+const Line = memo(function Line({ event, pathChars }: LineProps) {
   const t = useTranslate();
   const explain = useExplain();
   const Icon = ICONS[event.what];
@@ -125,7 +136,7 @@ const Line = memo(function Line({ event }: { readonly event: EventView }) {
             className={`mono ${css.path}`}
             title={event.path}
           >
-            {shortPath(visible(event.path), 22)}
+            {shortPath(visible(event.path), pathChars)}
           </Link>
           <span className={css.verb}>
             {t(`event.${event.what}`)}
@@ -137,7 +148,8 @@ const Line = memo(function Line({ event }: { readonly event: EventView }) {
   );
 });
 
-function detailOf({ what, detail, reason, mode }: EventView, explain: Explain): string {
+/** Returns the mode or the cause of an event in the language of the page. */
+export function detailOf({ what, detail, reason, mode }: EventView, explain: Explain): string {
   if (what === 'modeChanged') return mode ?? 'unknown';
   return explain({ cause: detail, reason: reason ?? null });
 }

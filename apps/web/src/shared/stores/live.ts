@@ -48,13 +48,19 @@ const BEFORE_FIRST: Live = {
   guard: null,
 };
 
-/** Ignore smaller differences: they come from network delay, and each new value would redraw all ages. */
+/** Ignore changes of the clock skew up to this, ms: they are network jitter, and each would re-render all ages. */
 const SKEW_KEPT_MS = 50;
 
-/** Tag of ensembles that look different on every page. */
+/** Ensembles with this tag are highlighted on every page. */
 export const LOUD_TAG = 'PROD';
 
 export const live = createStore<Live>(BEFORE_FIRST);
+
+/** Returns whether too few voters answer to elect a leader. */
+export function isQuorumLost({ ensemble }: Live): boolean {
+  const kind = ensemble?.standing.verdict.kind;
+  return kind === 'noQuorum' || kind === 'unreachable';
+}
 
 /** Applies a server message to the state that every page shares. Other changes are sent through `changes`. */
 export function foldMessage(state: Live, message: ServerMessage, nowMs: number): Live {
@@ -131,7 +137,7 @@ function withFailover(ensemble: EnsembleView | null, failover: FailoverSummary):
 export function noteJob(job: JobView): void {
   const now = live.get();
   const known = now.jobs.find(({ id }) => id === job.id);
-  // The socket may have been faster than this answer.
+  // Keep the stored job if the WebSocket has already delivered a newer state than this HTTP response.
   if (known !== undefined && (known.done > job.done || known.endedAtMs !== null)) {
     if (known.startedAtMs >= job.startedAtMs) return;
   }
@@ -148,12 +154,12 @@ function withJob(jobs: readonly JobView[], job: JobView): readonly JobView[] {
 /** Returns whether an event concerns members or sessions instead of a znode. */
 export const isImportant = ({ path, what }: EventView): boolean => path === null && what !== 'eventsThinned';
 
-/** Adds an event, newest first. A line that only counts replaces its earlier version. */
+/** Prepends an event. If the newest event has the same id (its count was updated), replaces that one. */
 function withEvent(events: readonly EventView[], event: EventView): readonly EventView[] {
   const rest = events[0]?.id === event.id ? events.slice(1) : events;
-  const all = [event, ...rest];
-  if (all.length <= EVENTS_KEPT) return all;
-  // Drop writes first, because they are frequent and would push out events of members.
-  const oldest = all.findLastIndex((each) => !isImportant(each));
-  return all.toSpliced(oldest, 1);
+  if (rest.length < EVENTS_KEPT) return [event, ...rest];
+  // Drop writes first, because they are frequent and would push out events of members. Without a write, the
+  // index is -1, which drops the oldest event.
+  const oldest = rest.findLastIndex((each) => !isImportant(each));
+  return [event, ...rest.toSpliced(oldest, 1)];
 }

@@ -21,7 +21,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.SYNTAX': ({ line }) => `第 ${line} 行：无法读取`,
   'finding.FIELD': ({ line, about }) => `第 ${line} 行：“${about}”缺失或有误`,
   'finding.PATH': ({ line }) => `第 ${line} 行：路径无效`,
-  'finding.OUTSIDE_ROOT': ({ line }) => `第 ${line} 行：在文件的根路径之外`,
+  'finding.OUTSIDE_ROOT': ({ line }) => `第 ${line} 行：不在文件声明的根路径之下`,
   'finding.BASE64': ({ line }) => `第 ${line} 行：数据不是 base64`,
   'finding.ACL': ({ line }) => `第 ${line} 行：无法读取其 ACL`,
   'finding.REPEATED': ({ line }) => `第 ${line} 行：重复，以第一个为准`,
@@ -45,6 +45,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.start': ({ n }) => `导入，写入 ${n} 次`,
   'import.nothing': '无须写入：内容都已存在。',
   'import.another': '换一个目标或文件',
-  'import.done': ({ n }) => `已导入，写入 ${n} 个`,
+  'import.done': ({ n }) => `已导入，写入 ${n} 个节点`,
   close: '关闭',
 };

@@ -23,10 +23,12 @@ export function FaultNote({ fault }: { readonly fault: Fault }) {
           </>
         ) : (
           <>
-            {t('fault.role', { role: t(`role.${fault.needs.role}`) })}{' '}
+            {t('fault.role', { role: t(`role.${fault.needs.role}`) })}
+            {t('between.sentences')}
             {fault.needs.helpers.length === 0
               ? null
-              : t('fault.helpers', { names: fault.needs.helpers.join(', ') })}{' '}
+              : t('fault.helpers', { names: fault.needs.helpers.join(', ') })}
+            {t('between.sentences')}
             <a href={pageAddress(whyAddress(fault))}>{t('fault.why')}</a>
           </>
         )}

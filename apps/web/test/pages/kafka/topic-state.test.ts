@@ -15,7 +15,11 @@ const partition = (leader: number | null, isr: readonly number[] = []): Partitio
 });
 const state = (partitions: readonly PartitionNode[], assigned = '{"version":1,"partitions":{"0":[1,3]}}') => {
   const topic = { name: 't', path: '/', assignment: readAssignment(assigned), partitions };
-  return topicState(topic, (key, fill) => [key, ...Object.values(fill ?? {})].join(' '));
+  return topicState(
+    topic,
+    (key, fill) => [key, ...Object.values(fill ?? {})].join(' '),
+    () => '，',
+  );
 };
 
 describe('state of a Kafka topic', () => {
@@ -30,7 +34,7 @@ describe('state of a Kafka topic', () => {
   it('lists the worst problem first', () => {
     expect(state([partition(-1, [1]), partition(null)])).toEqual({
       isBad: true,
-      text: 'topic.leaderless 1, topic.lagging 1, topic.someNotKnown 1',
+      text: 'topic.leaderless 1，topic.lagging 1，topic.someNotKnown 1',
     });
   });
 });

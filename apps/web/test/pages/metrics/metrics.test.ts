@@ -50,6 +50,10 @@ describe('answers', () => {
     expect(answersOf(leaderless, [], null).pace.is).toBe('leaderless');
   });
 
+  it('say that there is no leader during an outage, although the last samples had one', () => {
+    expect(answersOf(page(member(1, {})), [], null, true).pace).toEqual({ is: 'leaderless' });
+  });
+
   it('name the longest time without writes', () => {
     const failovers = [failover(1, 60_000, 120), failover(2, 120_000, 410), failover(3, 990_000, 9_000)];
     expect(answersOf(page(member(1, {})), failovers, null).pace).toEqual({
@@ -75,9 +79,17 @@ describe('answers', () => {
       ms: 50,
       untilMs: 300_000,
     });
-    // None of them stands out if all are as slow.
+    // No member is singled out if all are equally slow.
     const all = [1, 2, 3].map((id) => member(id, { latencyMs: same(50) }));
     expect(answersOf(page(...all), [], null).slow.is).toBe('fine');
+  });
+
+  it('call a znode near its limit from 75 %, as the Overview does', () => {
+    const files = { openFiles: same(800), openFilesMax: same(1_000) };
+    const limitsAt = (bytes: number) =>
+      answersOf(page(member(1, { ...files, largestZnodeBytes: same(bytes) })), [], null).limits;
+    expect(limitsAt(815_000)).toMatchObject({ is: 'near', what: 'largestZnodeBytes', percent: 78 });
+    expect(limitsAt(700_000)).toMatchObject({ is: 'fine', what: 'openFiles', percent: 80 });
   });
 
   it('find the closest limit', () => {
@@ -93,7 +105,7 @@ describe('answers', () => {
       member: 'zk-1',
       percent: 90,
     });
-    // A figure that was last reported long ago is not near a limit now.
+    // A stale metric must not count as near its limit.
     const old = {
       openFiles: [950, 950, 950, null, null, null, null, null, null, null],
       openFilesMax: same(1_000),
@@ -158,7 +170,7 @@ describe('charts', () => {
     expect(scale('outstanding', 0)?.ticks).toEqual([0, 1, 2]);
     expect(scale('outstanding', 19)?.ticks).toEqual([0, 10, 20]);
     expect(scale('znodes', 46_000)).toMatchObject({ low: 43_500, high: 46_500 });
-    // A limit in sight is drawn; one far away would flatten the curve.
+    // A limit close to the values is drawn; a distant one would flatten the curve.
     expect(scale('openFiles', 1_000, 4_000)?.high).toBeGreaterThan(4_000);
     expect(scale('openFiles', 100, 20_000)?.high).toBeLessThan(300);
   });

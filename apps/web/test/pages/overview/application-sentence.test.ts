@@ -1,13 +1,15 @@
 import type { ApplicationFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { applicationSentence } from '../../../src/pages/overview/application-sentence.ts';
-import { en, type OverviewTranslate } from '../../../src/pages/overview/en.ts';
+import { en } from '../../../src/pages/overview/en.ts';
 import { zh } from '../../../src/pages/overview/zh.ts';
+import { en as sharedEn } from '../../../src/shared/i18n/en.ts';
 import type { Fill, Message } from '../../../src/shared/i18n/message.ts';
+import { zh as sharedZh } from '../../../src/shared/i18n/zh.ts';
 
 const translate =
-  (messages: Record<string, Message>): OverviewTranslate =>
-  (key, fill: Fill = {}) => {
+  (messages: Record<string, Message>) =>
+  (key: string, fill: Fill = {}) => {
     const message = messages[key] as Message;
     return typeof message === 'function' ? message(fill) : message;
   };
@@ -22,10 +24,10 @@ it.each<[ApplicationFacts, string, string]>([
   ],
   [
     { kind: 'hdfs', active: by('nn1 (host-1)') },
-    'nn1 (host-1) is the active name node',
+    'nn1 (host-1) is the active NameNode',
     'nn1 (host-1) 是当前 NameNode',
   ],
-  [{ kind: 'yarn', active: { is: 'vacant' } }, 'no active resource manager', '没有可用的 ResourceManager'],
+  [{ kind: 'yarn', active: { is: 'vacant' } }, 'no active ResourceManager', '没有可用的 ResourceManager'],
   [
     { kind: 'druid', servers: 5, coordinator: by('d-1:8081'), overlord: { is: 'unknown' } },
     '5 servers online, d-1:8081 is the leading coordinator, leading overlord unknown',
@@ -58,6 +60,6 @@ it.each<[ApplicationFacts, string, string]>([
   ],
   [{ kind: 'group', members: 4 }, '4 members online', '4 个成员在线'],
 ])('says in one sentence what %j does', (facts, english, chinese) => {
-  expect(applicationSentence(facts, translate(en))).toBe(english);
-  expect(applicationSentence(facts, translate(zh))).toBe(chinese);
+  expect(applicationSentence(facts, translate(en), translate(sharedEn))).toBe(english);
+  expect(applicationSentence(facts, translate(zh), translate(sharedZh))).toBe(chinese);
 });

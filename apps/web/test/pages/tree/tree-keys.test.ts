@@ -8,7 +8,7 @@ const row = (path: string, depth: number, open = false, numChildren = 0): NodeRo
   path,
   name: path.slice(path.lastIndexOf('/') + 1) || '/',
   depth,
-  stat: { numChildren } as StatView,
+  stat: { numChildren, ephemeralOwner: '0x0' } as StatView,
   mark: null,
   open,
   loading: false,
@@ -25,6 +25,11 @@ const rows = [
 const press = (key: string, typed = '', ctrl = false) => ({ key, typed, ctrl, pageRows: 10 });
 
 describe('keyboard control of the tree', () => {
+  it('ignores Insert on an ephemeral node, which cannot have children', () => {
+    const leaf = { ...row('/leaf', 1), stat: { ephemeralOwner: '0x77' } as StatView };
+    expect(treeAct([leaf], '/leaf', press('Insert'))).toBeNull();
+  });
+
   it.each([
     ['/', 'ArrowDown', { act: 'go', path: '/apple' }],
     ['/avocado', 'ArrowDown', { act: 'go', path: '/avocado' }],

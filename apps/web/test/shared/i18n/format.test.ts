@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timeOf } from '../../../src/shared/failover/mark-list.tsx';
-import { formatTook } from '../../../src/shared/i18n/format.ts';
+import { formatTime, formatTook } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 
 describe('duration', () => {
@@ -19,6 +19,12 @@ describe('duration', () => {
     [3_780_000, '1 h 3 min'],
   ])('of %d ms is formatted as %s', (ms, text) => {
     expect(formatTook(ms, english)).toBe(text);
+  });
+});
+
+describe('time of day', () => {
+  it.each(['en', 'zh'] as const)('begins with 00 after midnight: %s', (language) => {
+    expect(formatTime(new Date(2026, 0, 1, 0, 0, 13).getTime(), language)).toBe('00:00:13');
   });
 });
 

@@ -96,6 +96,17 @@ describe('state of the page', () => {
     ]);
   });
 
+  it('lists a new write when the list is full of events of members', () => {
+    const events = Array.from(
+      { length: EVENTS_KEPT },
+      (_, at): EventView => ({ ...event(EVENTS_KEPT - at), what: 'memberUp', path: null }),
+    );
+    const write = event(EVENTS_KEPT + 1);
+    const changes = [{ kind: 'event' as const, event: write }];
+    const now = foldMessage({ ...before, events }, { type: 'batch', seq: 1, nowMs: 0, changes }, 0);
+    expect(now.events).toEqual([write, ...events.slice(0, -1)]);
+  });
+
   it('replaces the ensemble’s state, and a failover record that is still running', () => {
     const standing = { epoch: 7 } as EnsembleView['standing'];
     const failover = (id: number, gapMs: number | null) =>

@@ -3,7 +3,8 @@ import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { detailOf } from '../../../shared/member/events-pane.tsx';
 import { useStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
@@ -27,7 +28,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when another panel opens.
   useEffect(() => {
-    // In some browsers it returns a promise, but an effect must return nothing.
+    // Do not return this call's result: it is a promise in some browsers, and an effect must not return one.
     box.current?.scrollIntoView({ block: 'nearest' });
   }, [panel, member.id]);
   return (
@@ -73,6 +74,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
 function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
   const wt = useWordTexts();
+  const explain = useExplain();
   const language = useLanguage();
   const events = useStore(live, (now) => now.events);
   const own = events.filter(({ member }) => member === name);
@@ -84,7 +86,7 @@ function MemberEvents({ name }: { readonly name: string }) {
         <li key={event.id}>
           <span className="mono">{formatTime(event.atMs, language)}</span>
           <span>
-            {t(`event.${event.what}`, { member: name, detail: event.detail ?? '', n: event.count })}
+            {t(`event.${event.what}`, { member: name, detail: detailOf(event, explain), n: event.count })}
           </span>
         </li>
       ))}

@@ -13,21 +13,21 @@ export const en = {
   'memberDown.losable': ({ n }) =>
     Number(n) === 0
       ? 'If one more voter fails, nothing can be written.'
-      : `Writes go on until ${many(Number(n) + 1, 'more voter fails', 'more voters fail')}.`,
+      : `Writes continue until ${many(Number(n) + 1, 'more voter fails', 'more voters fail')}.`,
   'memberDown.next': ({ name }) => `Open ${name}`,
   'memberBehind.title': ({ name, n }) => `${name} is ${many(n, 'transaction', 'transactions')} behind`,
   'memberBehind.text': ({ span }) =>
-    `For ${span}. Its clients read old data. Check its disk and its network.`,
+    `For ${span}. Its clients read stale data. Check its disk and its network.`,
   'sessionSilent.title': ({ who }) => `${who} has gone silent`,
   'sessionSilent.text': ({ heard, left }) => `Last heard ${heard} ago, its session expires in ${left}.`,
   'sessionSilent.loses': ({ n }) => `Then ${many(n, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
   'sessionSilent.next': 'Show session',
   'role.other': ({ name }) => `The client at ${name}`,
-  'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} falls behind`,
+  'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} is lagging`,
   'replicationQueue.text': ({ table, n }) =>
-    `${many(n, 'entry waits', 'entries wait')} in the replication queue of ${table}. Queries there miss new rows. See system.replication_queue for the reason.`,
+    `${many(n, 'entry is', 'entries are')} waiting in the replication queue of ${table}. Queries there miss new rows. See system.replication_queue for the reason.`,
   'replicationQueue.next': 'Open queue',
-  'replicationQueue.clause': ({ replica }) => `${replica} falls behind.`,
+  'replicationQueue.clause': ({ replica }) => `${replica} is lagging.`,
   'replicationQueue.figure': ({ n }) => `${count(n)} waiting`,
   'shrunkIsr.title': ({ n }) =>
     `${many(n, 'Kafka partition has', 'Kafka partitions have')} replicas out of sync`,
@@ -35,16 +35,16 @@ export const en = {
     `For ${span}, in ${topics}. If another broker fails, their data may be unavailable. Check the brokers that are missing.`,
   'shrunkIsr.next': 'Open topics',
   'shrunkIsr.clause': ({ n }) => `${many(n, 'partition', 'partitions')} out of sync.`,
-  'lockHeld.title': ({ holder }) => `${holder} does not release a lock`,
+  'lockHeld.title': ({ holder }) => `${holder} is not releasing a lock`,
   'lockHeld.text': ({ path, span, n }) =>
-    `It has held ${path} for ${span}, and ${many(n, 'client waits', 'clients wait')}. If it hangs, end its session.`,
+    `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If it hangs, end its session.`,
   'lockHeld.next': 'Open lock',
   'lockHeld.clause': ({ span }) => `Held for ${span}.`,
-  'queueGrows.title': ({ path }) => `${path} fills up`,
+  'queueGrows.title': ({ path }) => `${path} is filling up`,
   'queueGrows.text': ({ n, rate, span }) =>
-    `${many(n, 'item waits', 'items wait')}, ${rate} more each minute for ${span}. Its consumers are too slow or gone.`,
+    `${many(n, 'item is', 'items are')} waiting; the queue has grown by ${rate} a minute for ${span}. Work is delayed, and the queue may get too long to list. Check that its consumers are running, or add more.`,
   'queueGrows.next': 'Open queue',
-  'queueGrows.clause': 'The queue fills up.',
+  'queueGrows.clause': 'The queue is filling up.',
   'manyConnections.title': ({ host, n }) =>
     `${host} has ${many(n, 'connection', 'connections')} to one member`,
   'manyConnections.text': ({ name, limit }) =>
@@ -52,22 +52,21 @@ export const en = {
   'manyConnections.next': 'Show sessions',
   'largeZnode.title': ({ name, size }) => `${name} is ${size}`,
   'largeZnode.text': ({ limit }) =>
-    `ZooKeeper refuses more than ${limit} (jute.maxbuffer), and then nobody can change it. Store less in one znode.`,
-  'largeZnode.list.title': ({ name, size }) => `The children of ${name} have ${size} of names`,
+    `ZooKeeper refuses more than ${limit} (jute.maxbuffer), so larger writes to this znode will fail. Store less in one znode.`,
+  'largeZnode.list.title': ({ name, size }) => `The child names of ${name} total ${size}`,
   'largeZnode.list.text': ({ limit }) =>
     `Above ${limit} (jute.maxbuffer) nobody can list them. Delete some, or spread them over several parents.`,
-  'largeZnode.assumed': ' This is the default; the members may have another limit.',
+  'largeZnode.assumed': ' This is the default; the members may have a different limit.',
   'largeZnode.next': 'Open znode',
-  'largeZnode.clause': ({ name }) => `${name} is near the limit.`,
+  'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.one': ({ needed, voters }) =>
     `One of them is enough: ${needed} of ${voters} voters can elect a leader.`,
   'outage.start.more': ({ n, needed, voters }) =>
     `${n} of them are needed: ${needed} of ${voters} voters can elect a leader.`,
-  'outage.none': 'No voter answers. Check whether the servers run and can be reached from here.',
+  'outage.none': 'No voter answers. Check whether the servers are running and can be reached from here.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',
-  'outage.comma': ', ',
   'outage.clients': ({ n }) => `${many(n, 'client is', 'clients are')} cut off`,
   'outage.clients.text':
     'Their sessions do not expire while there is no leader, so locks and ephemeral znodes stay.',

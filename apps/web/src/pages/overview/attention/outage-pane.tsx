@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { Plug, TriangleAlert } from 'lucide-react';
+import { type Translate, useTranslate } from '../../../shared/i18n/language.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
@@ -11,6 +12,7 @@ const conn = { conn: here } as const;
 /** Says what to do while too few voters answer. */
 export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const at = useAttentionTexts();
+  const t = useTranslate();
   const { verdict } = ensemble.standing;
   if (verdict.kind !== 'noQuorum' && verdict.kind !== 'unreachable') return null;
   const clients = Math.max(0, ...ensemble.members.map(({ sessions }) => sessions ?? 0));
@@ -21,7 +23,7 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
           <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
           {verdict.kind === 'noQuorum' && verdict.silent.length > 0 ? (
             <>
-              <strong>{at('outage.start', { names: oneOf(verdict.silent, at) })}</strong>
+              <strong>{at('outage.start', { names: oneOf(verdict.silent, at, t) })}</strong>
               <p>{enough(verdict, at)}</p>
             </>
           ) : (
@@ -47,10 +49,10 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
 }
 
 /** Returns the names as a choice: `zk-1, zk-3 or zk-4`. */
-function oneOf(silent: readonly { readonly name: string }[], at: AttentionTranslate): string {
+function oneOf(silent: readonly { readonly name: string }[], at: AttentionTranslate, t: Translate): string {
   const names = silent.map(({ name }) => name);
   const last = names.pop() ?? '';
-  return names.length === 0 ? last : names.join(at('outage.comma')) + at('outage.or') + last;
+  return names.length === 0 ? last : names.join(t('between.items')) + at('outage.or') + last;
 }
 
 function enough(

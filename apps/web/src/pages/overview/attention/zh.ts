@@ -22,15 +22,15 @@ export const zh: Record<keyof typeof en, Message> = {
   'sessionSilent.loses': ({ n }) => `届时会删除 ${count(n)} 个临时节点。`,
   'sessionSilent.next': '查看会话',
   'role.other': ({ name }) => `位于 ${name} 的客户端`,
-  'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} 跟不上`,
+  'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} 复制滞后`,
   'replicationQueue.text': ({ table, n }) =>
     `${table} 的复制队列中有 ${count(n)} 项在等待，在该副本上查询会缺少新数据。原因见 system.replication_queue。`,
   'replicationQueue.next': '打开队列',
-  'replicationQueue.clause': ({ replica }) => `${replica} 跟不上。`,
+  'replicationQueue.clause': ({ replica }) => `${replica} 复制滞后。`,
   'replicationQueue.figure': ({ n }) => `${count(n)} 项等待`,
   'shrunkIsr.title': ({ n }) => `${count(n)} 个 Kafka 分区有副本未同步`,
   'shrunkIsr.text': ({ span, topics }) =>
-    `已持续 ${span}，涉及 ${topics}。若再有 broker 失效，这些数据可能不可用。请检查缺失的 broker。`,
+    `已持续 ${span}，涉及 ${topics}。若再有 broker 故障，这些数据可能不可用。请检查缺失的 broker。`,
   'shrunkIsr.next': '打开 topic',
   'shrunkIsr.clause': ({ n }) => `${count(n)} 个分区未同步。`,
   'lockHeld.title': ({ holder }) => `${holder} 一直不释放锁`,
@@ -40,7 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'lockHeld.clause': ({ span }) => `已持有 ${span}。`,
   'queueGrows.title': ({ path }) => `${path} 不断积压`,
   'queueGrows.text': ({ n, rate, span }) =>
-    `${count(n)} 项在等待，${span}以来每分钟增加 ${rate} 项。消费者太慢或已离开。`,
+    `${count(n)} 项在等待，${span}以来每分钟增加 ${rate} 项。任务会延迟，队列过长时将无法列出。请检查消费者是否在运行，或增加消费者。`,
   'queueGrows.next': '打开队列',
   'queueGrows.clause': '队列不断积压。',
   'manyConnections.title': ({ host, n }) => `${host} 与同一成员有 ${count(n)} 个连接`,
@@ -49,13 +49,13 @@ export const zh: Record<keyof typeof en, Message> = {
   'manyConnections.next': '查看会话',
   'largeZnode.title': ({ name, size }) => `${name} 达到 ${size}`,
   'largeZnode.text': ({ limit }) =>
-    `ZooKeeper 拒绝超过 ${limit} 的数据（jute.maxbuffer），届时将无法修改它。请减少单个 znode 中的数据。`,
+    `ZooKeeper 拒绝超过 ${limit} 的数据（jute.maxbuffer），更大的写入会失败。请减少单个 znode 中的数据。`,
   'largeZnode.list.title': ({ name, size }) => `${name} 的子节点名称共 ${size}`,
   'largeZnode.list.text': ({ limit }) =>
     `超过 ${limit}（jute.maxbuffer）后将无法列出子节点。请删除一部分，或分散到多个父节点下。`,
   'largeZnode.assumed': '这是默认值，成员的实际上限可能不同。',
   'largeZnode.next': '打开 znode',
-  'largeZnode.clause': ({ name }) => `${name} 接近上限。`,
+  'largeZnode.clause': ({ name }) => `${name} 接近大小上限。`,
   'outage.start': ({ names }) => `启动 ${names}`,
   'outage.start.one': ({ needed, voters }) =>
     `启动其中一个即可：${voters} 个投票成员中有 ${needed} 个就能选出 leader。`,
@@ -64,7 +64,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'outage.none': '没有投票成员应答。请检查服务器是否在运行，以及能否从这里访问。',
   'outage.next': '打开集群页',
   'outage.or': '或',
-  'outage.comma': '、',
   'outage.clients': ({ n }) => `${count(n)} 个客户端连接中断`,
   'outage.clients.text': '没有 leader 时会话不会过期，因此锁和临时节点都会保留。',
   'outage.clients.next': '查看会话',

@@ -5,10 +5,11 @@ import { type Head, type LargePart, largePlants } from './large-plants.ts';
 import type { Need } from './small-columns.ts';
 import { GROUND, smallPlants } from './small-plants.ts';
 
-/** Width of a plant whose parts are drawn instead of its znodes, px. */
+/** Width of an application's plant in a large tree, where subtrees are drawn instead of single znodes, px. */
 const PLANT_WIDTH = 170;
-/** Width of the patch of grass for all applications that find no room, px. */
+/** Width of the patch of grass that represents all applications that do not fit into the drawing, px. */
 const GRASS_WIDTH = 94;
+const BLADES_MIN = 3;
 const BLADES_MAX = 9;
 
 export interface Arrangement {
@@ -22,7 +23,7 @@ export interface Arrangement {
 export interface ArrangeOptions {
   readonly size: Size;
   readonly measure: MeasureText;
-  /** Largest need so far of each plant in a small tree. */
+  /** Largest width that each plant of a small tree has needed so far. */
   readonly widest: Map<string, Need>;
   /** Paths that need attention. Their applications are always drawn. */
   readonly troubled: readonly string[];
@@ -31,7 +32,7 @@ export interface ArrangeOptions {
   readonly partsOf: (application: OutlineApplication) => readonly LargePart[];
 }
 
-/** Chooses the applications that have room, and draws their znodes or, in a large tree, their parts. */
+/** Lays out the applications that fit, each as a plant: with every znode in a small tree, by subtree in a large one. */
 export function arrange(outline: OutlineView, options: ArrangeOptions): Arrangement {
   return (outline.nodes === null ? null : arrangeSmall(outline, options)) ?? arrangeLarge(outline, options);
 }
@@ -44,7 +45,7 @@ function arrangeSmall(outline: OutlineView, options: ArrangeOptions): Arrangemen
     const room = { ...size, width: size.width - (others.count > 0 ? GRASS_WIDTH : 0) };
     const roots = chosen.map(({ path }) => path);
     const drawn = smallPlants(outline.nodes ?? [], roots, room, measure, widest);
-    // With fewer than half of the applications, their parts say more.
+    // Give up if even half of the applications do not fit; drawing parts instead of znodes then shows more.
     if (drawn !== null) return withGrass(drawn, others, size);
     if (count <= outline.applications.length / 2) return null;
   }
@@ -77,7 +78,10 @@ function arrangeLarge(outline: OutlineView, options: ArrangeOptions): Arrangemen
   return withGrass({ columns, stems, marks: inOrder }, others, size);
 }
 
-/** Returns the largest applications and those with a problem, by name, so that nothing moves when sizes change. */
+/**
+ * Picks the applications to draw: those with a problem, then the largest. The result is ordered by name, so that
+ * nothing moves when sizes change.
+ */
 function choose(
   { applications }: OutlineView,
   count: number,
@@ -108,7 +112,7 @@ function withGrass(
 ): Arrangement {
   if (others.count === 0) return { ...drawn, others };
   const ground = height - GROUND;
-  const blades = Math.min(BLADES_MAX, others.count);
+  const blades = Math.min(BLADES_MAX, Math.max(BLADES_MIN, others.count));
   const stems = Array.from({ length: blades }, (_, at): Stem => {
     const lean = (at - (blades - 1) / 2) * 1.6;
     const x = width - GRASS_WIDTH / 2 + (at - (blades - 1) / 2) * 8;

@@ -10,21 +10,21 @@ import { useOverviewTexts } from '../en.ts';
 import { Pace, PaceBars } from '../pace.tsx';
 import css from './tags.module.css';
 
-/** More writes per minute than this are busy. */
+/** An application counts as busy above this many writes per minute. */
 const BUSY = 60;
 
 export interface TagProps {
   readonly application: OutlineApplication;
-  /** Its path as far as it is not that of all applications. */
+  /** Path of the application without the prefix that all applications share. */
   readonly name: string;
   readonly description: Description;
-  /** Most urgent problem there; null if there is none. */
+  /** The application's most urgent problem; null if there is none. */
   readonly trouble: { readonly text: string; readonly tone: 'bad' | 'warn' } | null;
-  /** Whether it is large enough to state its size. */
+  /** Whether the application is large enough for the label to show its size. */
   readonly hasSize: boolean;
 }
 
-/** The label on which a plant stands: what it is, what it does now, and how busy it is. */
+/** Label below an application's plant: its type, current state and write rate. */
 export const Tag = memo(function Tag({ application, name, description, trouble, hasSize }: TagProps) {
   const t = useTranslate();
   const ct = useOverviewTexts();
@@ -49,7 +49,12 @@ export const Tag = memo(function Tag({ application, name, description, trouble, 
       )}
       <span className={css.does}>
         {sentence}
-        {trouble === null ? null : <span data-tone={trouble.tone}> {trouble.text}</span>}
+        {trouble === null ? null : (
+          <span data-tone={trouble.tone}>
+            {t('between.sentences')}
+            {trouble.text}
+          </span>
+        )}
       </span>
       {hasSize ? (
         <span className={css.size}>
@@ -65,7 +70,7 @@ export const Tag = memo(function Tag({ application, name, description, trouble, 
   );
 });
 
-/** The label of all applications that found no room. */
+/** Shared label for the applications that do not fit into the drawing. */
 export function OthersTag({ count, znodes }: { readonly count: number; readonly znodes: number | null }) {
   const ct = useOverviewTexts();
   const language = useLanguage();

@@ -10,14 +10,14 @@ const SHARED_MIN = 4;
 export interface Twig {
   readonly node: PlantNode;
   readonly text: string;
-  /** Numbered nodes and what is below them have no name: their parent's name says enough. */
+  /** Whether to omit the label: for sequential znodes and their descendants, the parent's name is enough. */
   readonly isMute: boolean;
   readonly children: readonly Twig[];
   /** Number of children that are not drawn. */
   readonly folded: number;
 }
 
-/** Returns one plant for each application. Of each node at most `most` children without children are drawn. */
+/** Returns one plant for each application, with at most `most` leaves under each node. */
 export function twigsOf(nodes: readonly PlantNode[], roots: readonly string[], most: number): Twig[] {
   const below = new Map<string, PlantNode[]>();
   for (const node of nodes) {
@@ -28,7 +28,7 @@ export function twigsOf(nodes: readonly PlantNode[], roots: readonly string[], m
   const grow = (node: PlantNode, siblings: readonly string[], isBelowMute: boolean): Twig => {
     const name = nameOf(node.path);
     const isMute = isBelowMute || (/^\d+$/.test(name) && node.kind !== 'ephemeral');
-    const children = [...(below.get(node.path) ?? [])].sort((a, b) => compareNames(orderOf(a), orderOf(b)));
+    const children = [...(below.get(node.path) ?? [])].sort(bySequence);
     const leaves = children.filter(({ path }) => !below.has(path));
     const hidden = new Set(leaves.length > most ? leaves.slice(most - 1) : []);
     const names = children.map(({ path }) => nameOf(path));
@@ -46,9 +46,14 @@ export function twigsOf(nodes: readonly PlantNode[], roots: readonly string[], m
   });
 }
 
-/** Numbered nodes are in the order of their numbers, whatever their prefix. */
-function orderOf({ path }: PlantNode): string {
-  return recipeName(path);
+/** Orders sequential znodes by their counter, whatever their prefix. Other znodes come first, by name. */
+function bySequence(a: PlantNode, b: PlantNode): number {
+  return counterOf(a) - counterOf(b) || compareNames(a.path, b.path);
+}
+
+/** Returns the ten-digit counter at the end of a znode's name; -1 if there is none. */
+function counterOf({ path }: PlantNode): number {
+  return Number(/\D(\d{10})$/.exec(path)?.[1] ?? -1);
 }
 
 /** Shortens a name: `mails-claims` beside `mails` is `…claims`. */

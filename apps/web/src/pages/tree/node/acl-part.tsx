@@ -3,6 +3,7 @@ import type { AclView, Fault, NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { jobsApi } from '../../../shared/jobs/jobs-api.ts';
 import { useJob, useJobEnd } from '../../../shared/jobs/use-job.ts';
@@ -18,7 +19,7 @@ import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 import { aclText, isMasked, PERMS, permsFor } from './perms.ts';
 
-/** Refusals that the user may override. */
+/** Error codes for an ACL that would lock someone out. The user may override them. */
 const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD'];
 
 /** Shows the ACL and the permissions it gives the dashboard, and edits it, also for all nodes below. */
@@ -47,6 +48,7 @@ export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly 
 
 /** Shows the identities of the dashboard and their permissions; `acl` is null if it could not be read. */
 export function Identities({ acl }: { readonly acl: readonly AclView[] | null }) {
+  const t = useTranslate();
   const nt = useNodeTexts();
   const { data } = useQuery({ queryKey: ['identity'], queryFn: ({ signal }) => nodeApi.identity(signal) });
   if (data === undefined) return null;
@@ -59,7 +61,8 @@ export function Identities({ acl }: { readonly acl: readonly AclView[] | null })
         ? null
         : may.length === 0
           ? nt('acl.mineNothing')
-          : nt('acl.mine', { may: may.join(', ') })}{' '}
+          : nt('acl.mine', { may: may.join(t('between.items')) })}
+      {t('between.sentences')}
       {who === undefined ? '' : nt('acl.who', { who })}
     </p>
   );
@@ -114,7 +117,7 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
     } catch (error) {
       const answer = faultOf(error);
       setFault(answer);
-      // The next attempt must expect the version that is displayed next.
+      // Show the current stat from the error, so that a retry expects the version that the user sees.
       if (answer.current) setSeen(answer.current.stat);
     }
   };

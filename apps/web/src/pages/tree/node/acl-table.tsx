@@ -1,11 +1,14 @@
 import type { NodeView } from '@vivarium/contract';
 import { Lock } from 'lucide-react';
+import { useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
+import plain from '../../../shared/ui/plain-table.module.css';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { lettersOf, PERMS } from './perms.ts';
 
 export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclFault'> }) {
+  const t = useTranslate();
   const nt = useNodeTexts();
   if (node.aclFault !== null) {
     return (
@@ -17,7 +20,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <section className={css.list} tabIndex={0} aria-label={nt('node.acl')}>
-      <table className={css.table}>
+      <table className={`${plain.table} ${css.table}`}>
         <thead>
           <tr className="label">
             <th scope="col">{nt('acl.scheme')}</th>
@@ -36,7 +39,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
               <td>
                 {PERMS.filter((perm) => (entry.perms & perm.bit) !== 0)
                   .map((perm) => nt(perm.key))
-                  .join(', ') || '—'}
+                  .join(t('between.items')) || '—'}
               </td>
               <td className={`mono ${css.right}`} data-testid="acl-perms">
                 {lettersOf(entry.perms)}

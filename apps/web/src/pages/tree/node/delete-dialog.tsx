@@ -11,7 +11,7 @@ import { api } from '../../../shared/wire/api.ts';
 import { bytesOfText } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/call.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../tree-row.tsx';
+import { ownerKind } from '../owner-kind.ts';
 import { DeleteTree } from './delete-tree.tsx';
 
 export interface DeleteDialogProps {
@@ -23,7 +23,7 @@ export interface DeleteDialogProps {
 /** Deletes a node, or its whole subtree after counting it. */
 export function DeleteDialog({ node, onClose, onGone }: DeleteDialogProps) {
   const nt = useNodeTexts();
-  // Children may be created or deleted meanwhile; keep the dialog that was opened.
+  // Choose single or recursive delete on opening, so that live updates of the children do not switch the dialog.
   const [hasChildren, setHasChildren] = useState(node.stat.numChildren > 0);
   return (
     <Dialog title={hasChildren ? nt('delete.treeTitle') : nt('delete.title')} danger onClose={onClose}>
@@ -64,7 +64,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         return;
       }
       setFault(answer);
-      // The next attempt must expect the version that is displayed next.
+      // Show the current stat from the error, so that a retry expects the version that the user sees.
       if (answer.current) setSeen(answer.current.stat);
       setSending(false);
     }

@@ -19,7 +19,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { api } from '../../../shared/wire/api.ts';
 import { faultOf } from '../../../shared/wire/call.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../tree-row.tsx';
+import { ownerKind } from '../owner-kind.ts';
 import { AclPart } from './acl-part.tsx';
 import { DataPart } from './data-part.tsx';
 import { HistoryPart } from './history-part.tsx';
@@ -57,6 +57,7 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
   const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && last !== undefined;
   const isAway =
     isGone || (node === undefined && query.error !== null && faultOf(query.error).code !== 'NOAUTH');
+  const isEphemeral = node !== undefined && ownerKind(node.stat.ephemeralOwner) === 'session';
   const decoded = decodedName(nameOf(path));
   const tab: Tab = search.tab ?? 'data';
   const Value = node?.isMasked === true ? MaskedPart : DataPart;
@@ -73,7 +74,7 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
       className={css.pane}
       end={
         <>
-          <WriteButton icon={Plus} onWrite={() => onCreate(path)} disabled={isAway}>
+          <WriteButton icon={Plus} onWrite={() => onCreate(path)} disabled={isAway || isEphemeral}>
             {nt('node.create')}
           </WriteButton>
           <WriteButton
@@ -169,7 +170,7 @@ function ReadAge({ node }: { readonly node: NodeView }) {
       <span className="mono" data-testid="node-version">
         {nt('node.version', { version: node.stat.version })}
       </span>
-      {/* Nodes that the server created itself have no time. */}
+      {/* Znodes that ZooKeeper created itself have an mtime of 0, so show no age. */}
       {node.stat.mtimeMs === 0 ? '' : <span>{formatAge(nowMs + skewMs - node.stat.mtimeMs, t)}</span>}
     </span>
   );

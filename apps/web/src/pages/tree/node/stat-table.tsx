@@ -7,11 +7,12 @@ import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { live } from '../../../shared/stores/live.ts';
+import plain from '../../../shared/ui/plain-table.module.css';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
-import { ownerKind } from '../tree-row.tsx';
+import { ownerKind } from '../owner-kind.ts';
 import css from './node.module.css';
 
 /** Lists all fields of the stat, explained and raw. */
@@ -48,7 +49,7 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <section className={css.scroll} tabIndex={0} aria-label={nt('node.stat')}>
-      <table className={`${css.table} ${css.stat}`}>
+      <table className={`${plain.table} ${css.table} ${css.stat}`}>
         <thead>
           <tr className="label">
             <th scope="col">{nt('stat.field')}</th>

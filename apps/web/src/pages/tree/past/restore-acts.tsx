@@ -6,7 +6,7 @@ import { nameOf, visible } from '../../../shared/path.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { ownerKind } from '../tree-row.tsx';
+import { ownerKind } from '../owner-kind.ts';
 import { usePastTreeTexts } from './en.ts';
 import { useNow } from './now-part.tsx';
 import css from './past.module.css';
@@ -14,12 +14,12 @@ import css from './past.module.css';
 /** Selection to restore. */
 export interface Restoring {
   readonly path: string;
-  /** Whether everything below it is included. */
+  /** Whether the znode's descendants are restored too. */
   readonly isWhole: boolean;
 }
 
 export interface RestoreActsProps {
-  /** The znode as it was. */
+  /** Past state of the znode. */
   readonly node: NodeView;
   readonly moment: PastMoment;
   readonly onRestore: (what: Restoring) => void;
@@ -68,7 +68,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   );
 }
 
-/** Whether the znode itself differs, and not only those below it. */
+/** Whether the znode itself has changed, as opposed to only its descendants. */
 function isChanged(path: string, { list }: PastChanges): boolean {
   return list.some((each) => each.path === path && each.what === 'changed');
 }

@@ -33,7 +33,7 @@ const application = (path: string, znodes: number): OutlineApplication => ({
   recipe: null,
 });
 
-/** An outline of the given leaves and all nodes above them. */
+/** Builds a tree outline from the given leaf paths and all their ancestors. */
 function outlineOf(leaves: readonly string[]): OutlineView {
   const all = new Set(
     leaves.flatMap((leaf) => leaf.split('/').map((_, at, all) => all.slice(0, at + 1).join('/'))),
@@ -177,4 +177,10 @@ describe('the plants of a large tree', () => {
     expect(nextMark(marks, '/a3/small', 'ArrowDown')).toBe('/a3');
     expect(nextMark(marks, '/a3', 'Enter')).toBeNull();
   });
+});
+
+it('draws three blades of grass for one application that has no room', () => {
+  const outline = outlineOf(['/app/node']);
+  const { stems } = draw({ ...outline, others: { count: 1, znodes: 1 } });
+  expect(stems).toHaveLength(draw(outline).stems.length + 3);
 });

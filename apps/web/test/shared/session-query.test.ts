@@ -1,7 +1,7 @@
 import type { SessionView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { isPublic, matching, readQuery } from '../../../src/pages/sessions/session-query.ts';
-import { sessionView } from './session-view.ts';
+import { isPublic, matching, readQuery } from '../../src/shared/session-query.ts';
+import { sessionView } from '../pages/sessions/session-view.ts';
 
 const ID = '0x100000f01170011';
 const SESSIONS = [

@@ -1,6 +1,6 @@
 import { hostOf, type SessionView } from '@vivarium/contract';
 
-/** Fewest hex digits of a whole session id: those of member 0 begin with zeros, which no log prints. */
+/** Minimum number of hex digits in a full session id. Ids from server 0 have leading zeros, which logs omit. */
 const WHOLE_DIGITS = 13;
 const HEX_ID = /(?<![\w-])0x([0-9a-f]{13,16})(?![\w-])/i;
 /** Some clients, such as the one in Go, print ids as signed decimal numbers. */
@@ -10,7 +10,7 @@ const PATH = /(?:^|[\s'"=([,])(\/[^\s'",)\]]+)/g;
 /** Addresses in server logs begin with a slash, too. */
 const ADDRESS = /^\/(?:[\w.[\]:%-]+:\d+|\d+(?:\.\d+){3})$/;
 
-/** Fewest words of a log line. In shorter texts every word must match. */
+/** Text with at least this many words may be a pasted log line. In shorter text every word must match. */
 const LINE_WORDS = 4;
 
 /** Meaning of a search text: a session id, a znode, or else words. */
@@ -22,11 +22,11 @@ export interface SessionQuery {
   readonly path: string | null;
 }
 
-/** Reads what a user typed, or a line of a client's or server's log. */
+/** Parses the search text of the session list: typed input, or a line pasted from a client or server log. */
 export function readQuery(typed: string): SessionQuery {
   const text = typed.trim();
   if (text.startsWith('/') && !ADDRESS.test(text)) {
-    // A single path may contain spaces.
+    // Treat the whole text as one znode path, because paths may contain spaces.
     return { text, digits: null, isWholeId: false, path: text.replace(/(?<=.)\/+$/, '') };
   }
   const decimal = DECIMAL_ID.exec(text)?.[0];
@@ -44,7 +44,7 @@ export function readQuery(typed: string): SessionQuery {
   };
 }
 
-/** Returns whether the text may be in the page's address: session ids are credentials. */
+/** Returns whether the text may be in the page's URL: session ids are credentials. */
 export function isPublic(typed: string): boolean {
   return !/0x|[0-9a-f]{13}/i.test(typed) && !(ONLY_DIGITS.test(typed.trim()) && typed.trim().length > 8);
 }
@@ -69,7 +69,7 @@ export function matching(
     const facts = `${alias} ${path === null ? '/' : ''}${address ?? ''} ${memberName(session)}`.toLowerCase();
     return words.every((word) => facts.includes(word));
   });
-  // The address of a session that has ended may belong to another one.
+  // Never fall back to the address for a full session id: if that session ended, another may have its address.
   if (direct.length > 0 || isWholeId || words.length < LINE_WORDS) return direct;
   const named = sessions.filter(({ address }) => address !== null && isPart(address, text));
   if (named.length > 0) return named;

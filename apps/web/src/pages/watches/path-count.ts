@@ -1,0 +1,13 @@
+import type { WatchList } from '@vivarium/contract';
+
+/**
+ * Returns the number of distinct watched paths; null without a complete list by path. `totals.paths` is only an upper
+ * bound, because it counts a path once for each member on which it is watched.
+ */
+export function exactPathCount(
+  { totals, byPath, more, blind }: WatchList,
+  isFiltered: boolean,
+): number | null {
+  if (byPath.length > 0 && !isFiltered && !more && blind.length === 0) return byPath.length;
+  return totals?.paths === 0 ? 0 : null;
+}

@@ -1,0 +1,111 @@
+import type { Reason, ReasonTexts } from '@vivarium/timeline';
+
+/**
+ * Replacements for unclear `cause` texts, which the server cannot reword because released versions parse them. The
+ * other texts come from the server, which keeps the initial bundle small.
+ */
+const PLAIN: Partial<ReasonTexts> = {
+  notServing: ({ at }) => `${at} is running but not serving requests yet`,
+  noConnection: ({ at, withinMs }) => `${at} did not accept a connection within ${withinMs} ms`,
+  notAsked: ({ command }) => `${command} was not sent: the member does not answer srvr`,
+  memberStopped: () => 'the member is not running',
+  watchesIncomplete: () =>
+    'wchc omits child watches and does not mark recursive ones, so more sessions may be notified',
+  serverIdKnown: () => 'its server id has been identified',
+
+  noConfiguration: () => 'the servers report no configuration: they are standalone or not answering yet',
+  sslQuorum: () => 'the members use TLS between them (sslQuorum), which the probe and the tap do not support',
+  membersElsewhere: () => 'members outside this process do not report internal events',
+  belowChroot: () => 'off with a chroot, because the tap would see the whole tree',
+  onlyWholeCopy: () => 'the leader offers only a full sync',
+  historyTakenBack: () => 'the leader rolled back committed transactions: its history has diverged',
+  historyTooSlow: () => 'the disk cannot keep up with the writes',
+  unknownServerIds: ({ at }) =>
+    `the server id of ${at.join(', ')} is unknown: add conf to 4lw.commands.whitelist, or the client port to the server lines of zoo.cfg`,
+  electionPortBusy: ({ at }) => `election port ${at} does not accept connections`,
+  electionPortRefused: ({ at }) => `election port ${at} refused the connection`,
+  electionPortFailed: ({ at, error }) => `election port ${at} failed: ${error}`,
+  quorumPortBusy: ({ at }) => `quorum port ${at} did not accept the connection`,
+  quorumPortClosedAtGreeting: ({ at }) =>
+    `${at} closed the connection during the handshake: its quorum port requires TLS or SASL, or it has no quorum yet`,
+  quorumPortClosedWhile: ({ at, phase }) => `${at} closed the connection in phase ${phase}`,
+  nextCopy: ({ minutes }) => `next full sync in ${minutes} min`,
+  copyCutOff: ({ at, minutes }) =>
+    `${at} closed the connection during a full sync; retrying in ${minutes} min`,
+
+  recovering: () => 'loading its data directory',
+  threadEnded: () => 'it was stopped',
+  saidByOthers: () => 'reported by another member',
+
+  epochUsedUp: () => 'the zxid counter of this epoch is exhausted',
+  noQuorumSupport: () => 'no quorum supports this member as leader',
+  leaderUnknown: ({ leader }) => `the leader ${leader} is not in the configuration of this member`,
+  leaderSilent: ({ limit, ticks }) => `the leader did not answer within ${limit} (${ticks} ticks)`,
+  noQuorumInSync: ({ ticks, phase }) => `no quorum synced within initLimit (${ticks} ticks), phase ${phase}`,
+  tooFewVoters: ({ inTouch, voters }) => `only ${inTouch} of ${voters} voters are reachable`,
+  learnerAhead: ({ server, epoch, zxid }) =>
+    `server ${server} has newer data than this member (epoch ${epoch}, zxid ${zxid})`,
+  badEpoch: ({ epoch }) => `LEADERINFO has the invalid epoch ${epoch}`,
+  epochTooLow: ({ epoch, accepted }) =>
+    `the leader's epoch ${epoch} is older than the accepted epoch ${accepted}`,
+  truncBeyondLog: ({ to, end }) => `the leader asked to truncate to ${to}, but the log ends at ${end}`,
+  cannotTruncate: ({ to, end }) =>
+    `cannot roll back to ${to}: the data files end at ${end} and hold no earlier state`,
+  snapBeyondEpoch: ({ zxid, epoch }) => `the snapshot at ${zxid} is newer than epoch ${epoch}`,
+  commitGap: ({ zxid, next }) => `received a commit for ${zxid}, expected ${next ?? 'none'}`,
+  newLeaderTooSoon: ({ zxid, phase, epoch }) =>
+    `unexpected NEWLEADER for ${zxid} in phase ${phase} of epoch ${epoch}`,
+  upToDateTooSoon: ({ phase }) => `unexpected UPTODATE in phase ${phase}`,
+  packetFromLeader: ({ packet }) => `unexpected ${packet} from the leader`,
+
+  tooManySilentLinks: () => 'too many connections have not sent a handshake',
+  learnerTooFarBehind: () => 'it fell too far behind while syncing',
+  proposalUnacknowledged: () => 'it did not acknowledge a proposal within syncLimit',
+  learnerReturned: () => 'the same member reconnected',
+  syncBacklog: () => 'too many requests are queued behind a sync',
+  laterConfiguration: () => "its configuration is newer than the leader's",
+  learnerHasOurSid: () => 'it uses the same server id as the leader',
+  tooManyLearners: () => 'too many followers and observers are connected',
+  learnerSilent: ({ limit }) => `it did not answer within ${limit}`,
+  packetWhile: ({ packet, phase }) => `unexpected ${packet} in phase ${phase}`,
+  packetFromLearner: ({ packet, phase }) => `unexpected ${packet} from a member in phase ${phase}`,
+  voterAsObserver: ({ server }) => `server ${server} is a voter but connected as an observer`,
+  badAcceptedEpoch: ({ epoch }) => `it reports the invalid accepted epoch ${epoch}`,
+
+  closedByOther: () => 'the other side closed the connection',
+  notLeading: () => 'this member is not the leader',
+  diskBacklog: () => 'too much data is waiting to be written to disk',
+  linkSilent: () => 'the connection was idle for too long',
+  largerSidDials: () => 'the member with the higher server id will reconnect',
+  sidTaken: () => 'another server uses the same server id',
+  weDialBack: () => 'this member has the higher server id and will reconnect',
+  memberReturned: () => 'the member reconnected',
+  tooManyStrangers: () => 'too many connections from servers outside the configuration',
+  newerLink: () => 'replaced by a newer connection from the same member',
+  dialledMeanwhile: () => 'the other member connected first',
+  linkCut: ({ at }) => `a simulated network partition blocks ${at}`,
+
+  noLeaderForWrites: () => 'there is no leader, and the client does not allow read-only mode',
+  noSessionInTime: () => 'the client did not open a session in time',
+  frameTooLong: ({ bytes, maxBytes }) => `a request of ${bytes} bytes exceeds jute.maxbuffer (${maxBytes})`,
+  clientAhead: ({ seen, last }) => `the client has seen zxid ${seen}, but this member is only at ${last}`,
+  noLeaderForSession: ({ session }) => `there is no leader to validate session ${session}`,
+  sessionRefused: ({ session }) => `session ${session} is expired or unknown, or its password is wrong`,
+};
+
+/** Text prefixes for reasons that wrap another reason in their `why` field. */
+const PREFIXES = {
+  leaderLinkClosed: 'lost the connection to the leader',
+  leaderUnreachable: 'the leader cannot be reached',
+  quorumPortError: 'quorum port',
+};
+
+/** Returns the page's English text for a reason; null if the server's `cause` is to be shown. */
+export function plainReason(reason: Reason): string | null {
+  if ('why' in reason && Object.hasOwn(PREFIXES, reason.code)) {
+    const why = reason.why.code === 'quoted' ? reason.why.text : plainReason(reason.why);
+    return why === null ? null : `${PREFIXES[reason.code]}: ${why}`;
+  }
+  if (!Object.hasOwn(PLAIN, reason.code)) return null;
+  return (PLAIN[reason.code] as (facts: Reason) => string)(reason);
+}
