@@ -4,11 +4,11 @@ import type { Operation } from './load/job.ts';
 export interface Cell {
   readonly name: string;
   readonly unit: string;
-  /** Whether more or less is better; decides on which side of the floor the ratio must be. */
+  /** Whether more or less is better; decides on which side of the goal the ratio must be. */
   readonly better: 'higher' | 'lower';
-  /** Required ratio; null when the figure is only shown for orientation. */
-  readonly floor: number | null;
-  /** Upper limit of our own figure, for cells without a ratio. */
+  /** Required ratio of our result to Apache's; null if the row is only informative. */
+  readonly goal: number | null;
+  /** Absolute upper limit of our own result, for rows that have no required ratio. */
   readonly most?: number;
   /** Quantile of the repetitions that is compared; the median when absent. */
   readonly quantile?: number;
@@ -20,7 +20,7 @@ export interface LoadCell extends Cell {
   readonly inFlight: number;
   readonly dataBytes: number;
   readonly figure: 'perSecond' | 'p50' | 'p99';
-  /** Requests per second at fixed times; 0 sends the next request as soon as a reply arrives. */
+  /** Fixed request rate, per second; 0 sends the next request as soon as a reply arrives. */
   readonly ratePerSecond: number;
 }
 
@@ -31,18 +31,18 @@ interface Shape {
   readonly dataBytes?: number;
 }
 
-/** Required ratios: with one member, and with three. */
-type Floors = readonly [number | null, number | null];
+/** Required ratios of our result to Apache's: for one server, and for an ensemble of three. */
+type Goals = readonly [number | null, number | null];
 
-type LoadCellOfBoth = Omit<LoadCell, 'floor'> & { readonly floors: Floors };
+type LoadCellOfBoth = Omit<LoadCell, 'goal'> & { readonly goals: Goals };
 
-function throughput(label: string, floors: Floors, shape: Shape): LoadCellOfBoth {
+function throughput(label: string, goals: Goals, shape: Shape): LoadCellOfBoth {
   const { connections, inFlight } = shape;
   return {
     name: `${label}, ${connections} x ${inFlight}`,
     unit: '/s',
     better: 'higher',
-    floors,
+    goals,
     figure: 'perSecond',
     ratePerSecond: 0,
     dataBytes: 100,
@@ -50,15 +50,9 @@ function throughput(label: string, floors: Floors, shape: Shape): LoadCellOfBoth
   };
 }
 
-function latency(
-  label: string,
-  floors: Floors,
-  shape: Shape,
-  figure: 'p50' | 'p99',
-  rate = 0,
-): LoadCellOfBoth {
+function latency(label: string, goals: Goals, shape: Shape, figure: 'p50' | 'p99', rate = 0): LoadCellOfBoth {
   return {
-    ...throughput(label, floors, shape),
+    ...throughput(label, goals, shape),
     name: label,
     unit: 'ms',
     better: 'lower',
@@ -67,24 +61,24 @@ function latency(
   };
 }
 
-/** Cells with one kind of request, a number of connections and a number of requests in flight on each. */
+/** Benchmark rows defined by a request type, a number of connections, and the requests in flight on each. */
 const LOAD_CELLS: readonly LoadCellOfBoth[] = [
-  throughput('get', [4, 4], { operation: 'get', connections: 100, inFlight: 100 }),
+  throughput('get', [15, 4], { operation: 'get', connections: 100, inFlight: 100 }),
   throughput('get', [4, 4], { operation: 'get', connections: 10, inFlight: 100 }),
-  throughput('get', [3, 3], { operation: 'get', connections: 100, inFlight: 16 }),
-  throughput('get', [0.8, 0.8], { operation: 'get', connections: 100, inFlight: 1 }),
-  latency('get, 1 x 1, p50', [0.4, 0.4], { operation: 'get', connections: 1, inFlight: 1 }, 'p50'),
-  throughput('getChildren of 100', [2, 2], { operation: 'children', connections: 100, inFlight: 16 }),
-  throughput('set 100 B', [1, null], { operation: 'set', connections: 100, inFlight: 1 }),
-  throughput('set 100 B', [3, 2], { operation: 'set', connections: 100, inFlight: 16 }),
-  throughput('set 100 B', [3, 2], { operation: 'set', connections: 100, inFlight: 100 }),
+  throughput('get', [8, 3], { operation: 'get', connections: 100, inFlight: 16 }),
+  throughput('get', [2, 0.8], { operation: 'get', connections: 100, inFlight: 1 }),
+  latency('get, 1 x 1, p50', [0.33, 0.4], { operation: 'get', connections: 1, inFlight: 1 }, 'p50'),
+  throughput('getChildren of 100', [4, 2], { operation: 'children', connections: 100, inFlight: 16 }),
+  throughput('set 100 B', [2, null], { operation: 'set', connections: 100, inFlight: 1 }),
+  throughput('set 100 B', [5, 2], { operation: 'set', connections: 100, inFlight: 16 }),
+  throughput('set 100 B', [8, 2], { operation: 'set', connections: 100, inFlight: 100 }),
   throughput('set 1 KiB', [5, 3], { operation: 'set', connections: 100, inFlight: 100, dataBytes: 1024 }),
-  latency('set 100 B, 1 x 1, p50', [0.6, 0.7], { operation: 'set', connections: 1, inFlight: 1 }, 'p50'),
-  throughput('90/10 mix', [1, null], { operation: 'mix', connections: 100, inFlight: 1 }),
-  throughput('90/10 mix', [3, 3], { operation: 'mix', connections: 100, inFlight: 16 }),
-  throughput('create', [2, 1.5], { operation: 'create', connections: 100, inFlight: 16 }),
-  throughput('multi of 5 sets', [2, 1.5], { operation: 'multi', connections: 100, inFlight: 16 }),
-  throughput('ephemeral create and delete', [2, 1.5], {
+  latency('set 100 B, 1 x 1, p50', [0.67, 0.7], { operation: 'set', connections: 1, inFlight: 1 }, 'p50'),
+  throughput('90/10 mix', [2, null], { operation: 'mix', connections: 100, inFlight: 1 }),
+  throughput('90/10 mix', [6, 3], { operation: 'mix', connections: 100, inFlight: 16 }),
+  throughput('create', [4, 1.5], { operation: 'create', connections: 100, inFlight: 16 }),
+  throughput('multi of 5 sets', [4, 1.5], { operation: 'multi', connections: 100, inFlight: 16 }),
+  throughput('ephemeral create and delete', [3, 1.5], {
     operation: 'ephemeral',
     connections: 100,
     inFlight: 16,
@@ -98,19 +92,20 @@ const LOAD_CELLS: readonly LoadCellOfBoth[] = [
   ),
 ];
 
-/** Returns the load cells with the floors for this number of members. */
+/** Returns the rows of the load benchmark, with the goals for this number of members. */
 export function loadCells(members: number): LoadCell[] {
-  return LOAD_CELLS.map(({ floors, ...cell }) => ({ ...cell, floor: floors[members === 1 ? 0 : 1] }));
+  return LOAD_CELLS.map(({ goals, ...cell }) => ({ ...cell, goal: goals[members === 1 ? 0 : 1] }));
 }
 
-function other(name: string, unit: string, better: 'higher' | 'lower', floor: number | null): Cell {
-  return { name, unit, better, floor };
+function other(name: string, unit: string, better: 'higher' | 'lower', goal: number | null): Cell {
+  return { name, unit, better, goal };
 }
 
 const SESSION_KIB_MAX = 20;
+const HAND_OVER_MS_MAX = 50;
 const SIMULATION_CPU_SECONDS_MAX = 3;
 
-/** Cells that need more than a load; each is measured by a function in `special-cells.ts`. */
+/** Benchmark rows that are not a plain request load; each is measured by a function in `special-cells.ts`. */
 export const SPECIAL_CELLS = {
   sessions: (count: number, members: number) =>
     other(`${count} sessions opened`, '/s', 'higher', members === 1 ? 1.5 : 1),
@@ -133,6 +128,12 @@ export const FAILOVER_CELLS: readonly Cell[] = [
   { ...other('leader killed to next acknowledged write, median', 'ms', 'lower', 0.3), quantile: 0.5 },
   { ...other('leader killed to next acknowledged write, p90', 'ms', 'lower', 0.5), quantile: 0.9 },
 ];
+
+/** Longest time between two acknowledged writes during a hand-over. Apache's leaders cannot hand over. */
+export const HAND_OVER_CELL: Cell = {
+  ...other('leader hands over, longest wait for a write', 'ms', 'lower', null),
+  most: HAND_OVER_MS_MAX,
+};
 
 /** CPU time of the simulator. Apache has nothing to compare it with. */
 export const SIMULATION_CELL: Cell = {

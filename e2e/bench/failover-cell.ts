@@ -1,15 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { EnsembleClient } from '../harness/ensemble-client.ts';
-import { FAILOVER_CELLS } from './cells.ts';
+import { FAILOVER_CELLS, HAND_OVER_CELL } from './cells.ts';
 import { type Figures, TARGETS } from './figures.ts';
-import { type Subject, startSubject } from './subject.ts';
+import { type Subject, startMembers, startSubject } from './subject.ts';
 
 const PATH = '/failover';
 const SESSION_TIMEOUT_MS = 20_000;
 const SILENCE_MS = 5_000;
-/** Short, so that the client's own retry delay does not add to the result. */
+/** Delay before the client reconnects. It is short so that it does not add to the measured failover time. */
 const RETRY_AFTER_MS = 2;
-/** Pause between the return of the last member and the next kill. */
+/** Pause between the killed member's rejoining and the next kill. */
 const CALM_MS = 500;
 
 /**
@@ -36,6 +36,27 @@ export async function measureFailover(repetitions: number, members: number, figu
     clients[target].close();
     await subjects[target].stop();
   }
+}
+
+/** Asks the leader to hand over while a client writes one request at a time, and measures its longest wait. */
+export async function measureHandOver(repetitions: number, members: number, figures: Figures): Promise<void> {
+  // Without skipACL, only an administrator may ask for a hand-over.
+  const subject = await startMembers('vivarium', members, { skipACL: 'yes' });
+  const client = await clientOf(subject);
+  for (let repetition = 0; repetition < repetitions; repetition++) {
+    const before = await subject.ensemble?.untilLed();
+    let lastMs = performance.now();
+    let gapMs = 0;
+    await client.call((session) => session.reconfig({ members: 'nextLeader=any' }));
+    for (const endMs = lastMs + CALM_MS; lastMs < endMs; lastMs = performance.now()) {
+      while (!(await write(client)));
+      gapMs = Math.max(gapMs, performance.now() - lastMs);
+    }
+    if (before === (await subject.ensemble?.untilLed())) throw new Error('the leader did not hand over');
+    figures.note(HAND_OVER_CELL, 'vivarium', gapMs);
+  }
+  client.close();
+  await subject.stop();
 }
 
 async function clientOf({ ports }: Subject): Promise<EnsembleClient> {

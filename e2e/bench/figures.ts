@@ -20,7 +20,7 @@ export function summarize(values: readonly number[]): Summary {
   return { median, min: sorted[0] as number, max: sorted.at(-1) as number, runs: sorted.length };
 }
 
-/** All measured values per cell, in the order in which the cells were first measured. */
+/** All measured values of each benchmark row (cell), in the order in which the rows were first measured. */
 export class Figures {
   readonly #values = new Map<string, { cell: Cell; of: Record<Target, number[]> }>();
 
@@ -37,13 +37,13 @@ export class Figures {
   table(): string {
     const rows = [...this.#values.values()].map(({ cell, of }) => row(cell, of));
     return [
-      '| Cell | Apache 3.8.0, median (min to max) | ours, median (min to max) | ratio | floor | |',
+      '| Cell | Apache 3.8.0, median (min to max) | ours, median (min to max) | ratio | goal | |',
       '|---|---|---|---|---|---|',
       ...rows,
     ].join('\n');
   }
 
-  /** Returns the names of the cells that miss their floor. */
+  /** Returns the names of the cells that miss their goal. */
   missed(): string[] {
     return [...this.#values.values()]
       .filter(({ cell, of }) => verdict(cell, of) === 'NOT REACHED')
@@ -66,21 +66,21 @@ function verdict(cell: Cell, of: Record<Target, number[]>): string {
   if (cell.most !== undefined) {
     return summarize(of.vivarium).median <= cell.most ? 'reached' : 'NOT REACHED';
   }
-  if (of.apache.length === 0 || cell.floor === null) return '';
+  if (of.apache.length === 0 || cell.goal === null) return '';
   const ratio = ratioOf(cell, of);
-  return (cell.better === 'higher' ? ratio >= cell.floor : ratio <= cell.floor) ? 'reached' : 'NOT REACHED';
+  return (cell.better === 'higher' ? ratio >= cell.goal : ratio <= cell.goal) ? 'reached' : 'NOT REACHED';
 }
 
-function floorOf({ most, unit, floor, better }: Cell): string {
+function goalOf({ most, unit, goal, better }: Cell): string {
   if (most !== undefined) return `<= ${most} ${unit}`;
-  if (floor === null) return '';
-  return `${better === 'higher' ? '>=' : '<='} ${floor}`;
+  if (goal === null) return '';
+  return `${better === 'higher' ? '>=' : '<='} ${goal}`;
 }
 
 function row(cell: Cell, of: Record<Target, number[]>): string {
   const both = of.apache.length > 0 && of.vivarium.length > 0;
   const ratio = both ? ratioOf(cell, of).toFixed(2) : '';
-  const cells = [cell.name, shown(cell, of.apache), shown(cell, of.vivarium), ratio, floorOf(cell)];
+  const cells = [cell.name, shown(cell, of.apache), shown(cell, of.vivarium), ratio, goalOf(cell)];
   return `| ${cells.join(' | ')} | ${verdict(cell, of)} |`;
 }
 

@@ -4,7 +4,7 @@ import { isAvailable, removeWorkDirectories } from '../harness/index.ts';
 import { loadCells } from './cells.ts';
 import { measureClients } from './client-cell.ts';
 import { measureDashboard } from './dashboard/run.ts';
-import { measureFailover } from './failover-cell.ts';
+import { measureFailover, measureHandOver } from './failover-cell.ts';
 import { Figures } from './figures.ts';
 import { Generators } from './generators.ts';
 import { measureLoadCell, prepareKeys, type Timing } from './load-cells.ts';
@@ -17,8 +17,8 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, children, search,
                  activity, pixel, value, busy, crowd, deaf, past, outage, team)
   --cells TEXT   only cells whose name contains this; may be given more than once
-                 (special ones: sessions, children, nodes, start, failover, simulator)
-  --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover
+                 (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
+  --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over
   --quick        smaller and shorter: for a look, not for a claim
   --reps N       repetitions of each cell (default 5, quick 3)
   --generators N processes that make the load (default 2)
@@ -77,6 +77,7 @@ async function main(): Promise<number> {
     console.error('failover');
     await measureFailover(failovers, members, figures);
   }
+  if (members > 1 && wanted('hand-over')) await measureHandOver(failovers, members, figures);
   if (wanted('simulator')) {
     console.error('simulator');
     measureSimulation(repetitions, figures);
@@ -87,7 +88,7 @@ async function main(): Promise<number> {
       `${repetitions} repetitions of ${timing.durationMs} ms, in turn\n\n${figures.table()}`,
   );
   const missed = figures.missed();
-  console.log(missed.length === 0 ? '\nEvery floor is reached.' : `\nNot reached: ${missed.join('; ')}`);
+  console.log(missed.length === 0 ? '\nEvery goal is reached.' : `\nNot reached: ${missed.join('; ')}`);
   removeWorkDirectories();
   return 0;
 }

@@ -22,7 +22,7 @@ const TICK_TIME_MS = 2_000;
 const READY_TIMEOUT_MS = 300_000;
 
 export function startSubject(kind: Target, members: number): Promise<Subject> {
-  return members === 1 ? startSingle(kind) : startThree(kind, members);
+  return members === 1 ? startSingle(kind) : startMembers(kind, members);
 }
 
 async function startSingle(kind: Target): Promise<Subject> {
@@ -48,12 +48,17 @@ async function startSingle(kind: Target): Promise<Subject> {
   return subject();
 }
 
-async function startThree(kind: Target, members: number): Promise<Subject> {
+/** Starts an ensemble, with `settings` in addition to those of every benchmark. */
+export async function startMembers(
+  kind: Target,
+  members: number,
+  settings: Readonly<Record<string, string>> = {},
+): Promise<Subject> {
   const startedMs = performance.now();
   const ensemble = await startEnsemble({
     members: Array.from({ length: members }, () => kind),
     tickTimeMs: TICK_TIME_MS,
-    config: { ...CONFIG, initLimit: '10', syncLimit: '5' },
+    config: { ...CONFIG, initLimit: '10', syncLimit: '5', ...settings },
     label: 'bench',
   });
   const servers = ensemble.members.map((member) => member.server);

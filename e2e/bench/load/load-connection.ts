@@ -6,8 +6,11 @@ import type { RequestSource } from './requests.ts';
 const SESSION_TIMEOUT_MS = 40_000;
 const EVENT_XID = -1;
 const REPLY_HEADER_BYTES = 16;
+const NOTHING = new Uint8Array(0);
+/** All connections read into one buffer, so that the generator leaves more of the cores to the server. */
+const READ_BUFFER = new Uint8Array(64 * 1024);
 
-/** A request for a new session. */
+/** Encoded connect request that asks for a new session. */
 export const CONNECT_FRAME: Uint8Array = (() => {
   const writer = new ByteWriter();
   writer.skipI32();
@@ -49,7 +52,7 @@ export class LoadConnection {
   onEvent: () => void = () => undefined;
   readonly #socket: Socket;
   readonly #sentAt: Float64Array;
-  #pending: Uint8Array = new Uint8Array(0);
+  #pending: Uint8Array = NOTHING;
   #sent = 0;
   #ended = false;
 
@@ -57,7 +60,6 @@ export class LoadConnection {
     this.#socket = socket;
     this.#sentAt = new Float64Array(window);
     socket.setNoDelay(true);
-    socket.on('data', (chunk) => this.#receive(chunk));
     socket.on('error', (error) => this.#fail(error.message));
     socket.on('close', () => this.#fail('closed by the server'));
   }
@@ -65,15 +67,25 @@ export class LoadConnection {
   /** Opens a session; at most `window` requests may be in flight. */
   static open(port: number, window: number): Promise<LoadConnection> {
     return new Promise((resolve, reject) => {
-      const socket = connect({ host: '127.0.0.1', port, noDelay: true });
+      let connection: LoadConnection | null = null;
+      const callback = (length: number): boolean => {
+        if (connection !== null) connection.#receive(READ_BUFFER.subarray(0, length));
+        else if (length < 41 || int(READ_BUFFER, 8) <= 0) reject(new Error('session refused'));
+        else {
+          connection = new LoadConnection(socket, window);
+          resolve(connection);
+        }
+        return true;
+      };
+      const socket = connect({
+        host: '127.0.0.1',
+        port,
+        noDelay: true,
+        onread: { buffer: READ_BUFFER, callback },
+      });
       socket.once('error', reject);
       socket.once('close', () => reject(new Error('closed while connecting')));
       socket.once('connect', () => socket.write(CONNECT_FRAME));
-      socket.once('data', (answer) => {
-        socket.removeAllListeners();
-        if (answer.length < 41 || int(answer, 8) <= 0) reject(new Error('session refused'));
-        else resolve(new LoadConnection(socket, window));
-      });
     });
   }
 
@@ -119,7 +131,9 @@ export class LoadConnection {
       this.#reply(bytes, at + 4, now);
       at = end;
     }
-    this.#pending = bytes.subarray(at);
+    // The next read overwrites the chunk, so copy what is left of it.
+    if (at === bytes.length) this.#pending = NOTHING;
+    else this.#pending = bytes === chunk ? chunk.slice(at) : bytes.subarray(at);
     const answered = this.replies - before;
     if (answered === 0) return;
     if (this.source !== null) this.send(answered, this.source);
