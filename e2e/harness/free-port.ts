@@ -2,14 +2,14 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
- * Ports below Linux's ephemeral range, because any outgoing connection could take a port before the server does. Also
- * below those of embedded ensembles (from 21,000), which other processes may start at the same time.
+ * Start of the port range for tests. The range is below Linux's ephemeral ports, which any outgoing connection could
+ * take first, and below those of embedded ensembles (from 21,000), which other processes may start at the same time.
  */
 const LOWEST = 10_000;
 const HIGHEST = 21_000;
-/** Workers of the unit tests and of the browser tests run at the same time, so each takes ports from a range of its own. */
+/** Size of each test worker's own port range. Workers of unit tests and browser tests run at the same time. */
 const EACH_WORKER = 1_000;
-/** Unit tests have fewer workers than this. */
+/** Offset of the browser tests' worker numbers; the workers of the unit tests have lower numbers. */
 const BROWSER_WORKERS_FROM = 7;
 const { VITEST_POOL_ID, TEST_PARALLEL_INDEX } = process.env;
 const worker =
@@ -19,19 +19,18 @@ const worker =
 const lowest = worker === 0 ? LOWEST : LOWEST + (((worker - 1) * EACH_WORKER) % (HIGHEST - LOWEST));
 const highest = worker === 0 ? HIGHEST : lowest + EACH_WORKER;
 
-/** Ports that this process has returned, until none is left. */
-const given = new Set<number>();
+/** Ports of the range that have not been tried; refilled when it is used up. */
+let untried: number[] = [];
 
-/** Returns a free loopback port that this process has not returned before. */
+/** Returns a free loopback port. Repeats one only after the whole range has been tried; rejects if none is free. */
 export async function freePort(): Promise<number> {
-  for (;;) {
-    if (given.size === highest - lowest) given.clear();
-    const port = randomInt(lowest, highest);
-    if (!given.has(port) && (await isFree(port))) {
-      given.add(port);
-      return port;
-    }
+  const length = highest - lowest;
+  for (let left = untried.length + length; left > 0; left -= 1) {
+    if (untried.length === 0) untried = Array.from({ length }, (_, index) => lowest + index);
+    const [port] = untried.splice(randomInt(untried.length), 1) as [number];
+    if (await isFree(port)) return port;
   }
+  throw new Error(`no port from ${lowest} to ${highest - 1} is free on 127.0.0.1`);
 }
 
 function isFree(port: number): Promise<boolean> {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run } from './children.ts';
 
-/** Keeps downloaded jars between runs. */
+/** Directory that caches downloaded jars between runs. */
 const cache = fileURLToPath(new URL('../../.cache/jars', import.meta.url));
 const MAVEN_MS = 300_000;
 /**
@@ -12,6 +12,9 @@ const MAVEN_MS = 300_000;
  */
 const LOGGERS = ['ch.qos.logback:logback-classic', 'org.slf4j:slf4j-log4j12', 'org.slf4j:slf4j-reload4j'];
 
+/** Running downloads. Suites run side by side, and two downloads of one name would share their work folder. */
+const downloads = new Map<string, Promise<string>>();
+
 export function jarsOf(name: string): string {
   return join(cache, name);
 }
@@ -19,6 +22,12 @@ export function jarsOf(name: string): string {
 /** Fetches artifacts, written as `group:artifact:version`, with their dependencies, and resolves with their folder. */
 export async function fetchJars(name: string, artifacts: readonly string[]): Promise<string> {
   if (existsSync(jarsOf(name))) return jarsOf(name);
+  const running = downloads.get(name) ?? download(name, artifacts).finally(() => downloads.delete(name));
+  downloads.set(name, running);
+  return running;
+}
+
+async function download(name: string, artifacts: readonly string[]): Promise<string> {
   const work = join(cache, `.${name}-${process.pid}`);
   mkdirSync(work, { recursive: true });
   try {

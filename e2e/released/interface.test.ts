@@ -72,7 +72,7 @@ describe('of the first release, a running dashboard', () => {
     }
   });
 
-  it('has members that answer its four-letter words, with its figures in mntr', async () => {
+  it('has members that answer its four-letter commands, with its figures in mntr', async () => {
     const answers = await Promise.all(released.fourLetterWords.map((word) => vivarium.ask(word)));
     expect(released.fourLetterWords.filter((_, at) => answers[at] === '')).toEqual([]);
     const told = new Set<string>();

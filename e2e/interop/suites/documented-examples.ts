@@ -1,78 +1,71 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import { ZooKeeper } from '@vivarium/client';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import {
-  freePort,
-  freshDirectory,
-  run,
-  vivariumCommand,
-  vivariumScript,
-  writeConfig,
-} from '../../harness/index.ts';
+import { freePort, freshDirectory, writeConfig } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
+import { tryLaunchers, tryMaintenance, tryMoveFromApache } from './documented-members.ts';
+import {
+  example,
+  expect,
+  expectChildren,
+  localised,
+  replace,
+  shell,
+  untilPrinted,
+  vivarium,
+  withClient,
+} from './documented-shell.ts';
+import { trySchema, tryServe } from './documented-team.ts';
 
-const docs = fileURLToPath(new URL('../../../docs', import.meta.url));
 const CONNECTED_TRIES = 300;
 const CONNECTED_PAUSE_MS = 200;
-const vivarium = [vivariumCommand.file, ...vivariumCommand.args].join(' ');
 
 /** Runs the examples of the manual as they are printed, with only paths, ports and tokens replaced. */
 export const documentedExamplesSuite: Suite = {
   name: 'documented examples',
   async run(report) {
+    await report.check('vivarium up starts an ensemble, and connects to a running one', tryUp);
     await report.check('the HTTP API by curl', tryHttpApi);
     await report.check('a tree in YAML is imported', tryImport);
     await report.check('back up, restore, restart', tryBackup);
+    await report.check('metrics, and snapshot, restore and its undo by the AdminServer', tryAdminServer);
     await report.check('a TLS port, its certificates and a client', tryTls);
+    await report.check('a server starts in the background, and in the foreground with a flag', tryLaunchers);
+    await report.check("Vivarium continues with the data of Apache's server", tryMoveFromApache);
+    await report.check('vivarium schema writes a JSON Schema', trySchema);
+    await report.check('vivarium serve accepts a token until it is removed', tryServe);
+    await tryMaintenance(report);
   },
 };
 
-/** Returns the only code block of a page that contains this text. */
-export function example(page: string, containing: string): string {
-  const blocks = [...readFileSync(join(docs, page), 'utf8').matchAll(/^```\w*\n([\s\S]*?)^```$/gm)]
-    .map(([, block]) => block as string)
-    .filter((block) => block.includes(containing));
-  if (blocks.length !== 1) throw new Error(`${page} has ${blocks.length} examples with "${containing}"`);
-  return blocks[0] as string;
-}
-
-/** Runs shell commands, with texts replaced, and returns their output. Rejects if one of them fails. */
-async function shell(
-  cwd: string,
-  commands: string,
-  replaced: Readonly<Record<string, string>>,
-): Promise<string> {
-  const env = { PATH: `${dirname(vivariumScript)}:${process.env.PATH}` };
-  const script = `cd '${cwd}'\n${replace(commands, replaced)}`;
-  const { code, stdout, stderr } = await run('bash', ['-e', '-o', 'pipefail', '-c', script], {
-    env,
-    leavesServer: true,
-  });
-  if (code !== 0) throw new Error(`exit code ${code}\n${script}\n${stdout}\n${stderr}`);
-  return stdout;
-}
-
-function replace(text: string, replaced: Readonly<Record<string, string>>): string {
-  return Object.entries(replaced).reduce((now, [from, to]) => now.replaceAll(from, to), text);
-}
-
-function expect(text: string, part: string): void {
-  if (!text.includes(part)) throw new Error(`no "${part}" in\n${text}`);
-}
-
 /**
- * Repeats a request that the dashboard has not sent, because it is not connected: a script is faster than a user, and a
- * busy machine may lose the connection.
+ * Retries a request that fails with CONNECTIONLOSS. The dashboard may not be connected to ZooKeeper yet, or may lose
+ * its connection on a busy machine.
  */
 async function onceConnected(...request: Parameters<typeof shell>): Promise<string> {
   for (let tries = 1; ; tries += 1) {
     const answer = await shell(...request);
     if (!answer.includes('CONNECTIONLOSS') || tries === CONNECTED_TRIES) return answer;
     await delay(CONNECTED_PAUSE_MS);
+  }
+}
+
+async function tryUp(): Promise<void> {
+  const [starting = '', connecting = ''] = example('dashboard.md', 'vivarium up --connect').split('\n');
+  const flagsOf = (line: string) => line.replace(/ +#.*/, '').split(' ').slice(2);
+  const first = await Vivarium.up(...flagsOf(starting));
+  let second: Vivarium | undefined;
+  try {
+    const here = { 'zk1:2181,zk2:2181,zk3:2181': first.members.join(',') };
+    second = await Vivarium.up(...flagsOf(localised(connecting, here)));
+    const dashboard = await DashboardClient.enter(second);
+    const children = async () => JSON.stringify(await dashboard.get('/api/tree/children', { path: '/' }));
+    await untilPrinted(children, '"name":"demo"');
+  } finally {
+    await second?.discard();
+    await first.discard();
   }
 }
 
@@ -134,23 +127,51 @@ async function tryBackup(): Promise<void> {
     await withClient(port, (client) => client.create('/after-the-backup', null));
     await shell(cwd, example('operations.md', 'tar -xzf'), here);
     await shell(cwd, start, here);
-    await withClient(port, async (client) => {
-      const { children } = await client.getChildren('/');
-      expect(children.sort().join(' '), 'kept zookeeper');
-    });
+    await expectChildren(port, 'kept zookeeper');
     expect(await shell(cwd, example('operations.md', 'zkServer.sh restart'), here), 'Mode: standalone');
   } finally {
     await shell(cwd, 'zkServer.sh stop /etc/zookeeper/conf/zoo.cfg', here);
   }
 }
 
-async function withClient(port: number, use: (client: ZooKeeper) => Promise<unknown>): Promise<void> {
-  const client = new ZooKeeper(`127.0.0.1:${port}`);
+async function tryAdminServer(): Promise<void> {
+  const cwd = freshDirectory('admin-example');
+  const [adminPort, metricsPort] = [await freePort(), await freePort()];
+  const { configPath, port, dataDir } = await writeConfig(cwd, {
+    'admin.enableServer': 'true',
+    'admin.serverAddress': '127.0.0.1',
+    'admin.serverPort': String(adminPort),
+  });
+  const here = {
+    ':8080/': `:${adminPort}/`,
+    ':7000/': `:${metricsPort}/`,
+    'httpPort=7000': `httpPort=${metricsPort}`,
+    '/etc/zookeeper/conf/zoo.cfg': configPath,
+    '/var/lib/zookeeper': dataDir,
+  };
+  // Examples are selected by their address, so that none runs with a port that was not replaced.
+  const curl = (address: string) => shell(cwd, example('server.md', `http://127.0.0.1${address}`), here);
+  appendFileSync(configPath, replace(example('server.md', 'httpPort=7000'), here));
   try {
-    await client.connect();
-    await use(client);
+    await shell(cwd, 'zkServer.sh start /etc/zookeeper/conf/zoo.cfg', here);
+    await withClient(port, (client) => client.create('/kept', null));
+    expect(await curl(':7000/metrics'), '# TYPE znode_count');
+    expect(await curl(':8080/commands/monitor'), '"znode_count"');
+    expect(await curl(':8080/commands/snapshot'), 'last_zxid');
+    await withClient(port, (client) => client.create('/later', null));
+    await curl(':8080/commands/restore');
+    await expectChildren(port, 'kept zookeeper');
+    const replaced = readdirSync(join(dataDir, 'version-2')).find((name) =>
+      name.startsWith('before-restore-'),
+    );
+    if (replaced === undefined) throw new Error('restore did not keep the replaced files');
+    await shell(cwd, example('operations.md', 'before-restore-1a'), {
+      ...here,
+      'before-restore-1a': replaced,
+    });
+    await expectChildren(port, 'kept later zookeeper');
   } finally {
-    await client.close();
+    await shell(cwd, 'zkServer.sh stop /etc/zookeeper/conf/zoo.cfg', here);
   }
 }
 
@@ -166,7 +187,10 @@ async function tryTls(): Promise<void> {
   mkdirSync(join(cwd, 'data'));
   await shell(cwd, example('server.md', 'openssl req'), here);
   const config = replace(example('server.md', 'ssl.clientAuth=need'), here);
-  writeFileSync(join(cwd, 'zoo.cfg'), `${config}secureClientPortAddress=127.0.0.1\n`);
+  writeFileSync(
+    join(cwd, 'zoo.cfg'),
+    `${config}secureClientPortAddress=127.0.0.1\nadmin.enableServer=false\n`,
+  );
   writeFileSync(join(cwd, 'client.yaml'), replace(example('server.md', 'name: secured'), here));
   try {
     await shell(cwd, 'zkServer.sh start /etc/zookeeper/conf/zoo.cfg', here);

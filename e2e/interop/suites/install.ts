@@ -5,11 +5,11 @@ import { chromium, expect } from '@playwright/test';
 import { freshDirectory, type RunOptions, run, spawnGroup } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
-import { example } from './documented-examples.ts';
+import { example } from './documented-shell.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const CHROMIUM = '/usr/bin/chromium';
-/** npm downloads the tools of the build, and other suites use the CPU meanwhile. */
+/** Timeout for installing from git: npm downloads the build tools, and other suites use the CPU meanwhile. */
 const GIT_MS = 600_000;
 const PATIENCE_MS = 60_000;
 
@@ -36,7 +36,7 @@ export const installSuite: Suite = {
       // The checkout may belong to another user than the one who runs the tests.
       const env = {
         ...{ GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'safe.directory', GIT_CONFIG_VALUE_0: '*' },
-        // Set by `npm run` from the .npmrc of this repository, which a newcomer’s npm does not read.
+        // Unset this: `npm run` takes it from this repository's .npmrc, which a new user's npm does not read.
         npm_config_ignore_scripts: undefined,
       };
       const started = performance.now();
@@ -51,7 +51,7 @@ export const installSuite: Suite = {
   },
 };
 
-/** Packs the build that the other suites test. */
+/** Packs the build that the other suites test into an npm tarball. */
 async function packed(): Promise<string> {
   const folder = freshDirectory('tarball');
   const { stdout } = await command('npm', ['run', 'package', '--', '--pack-destination', folder], {
@@ -80,7 +80,7 @@ async function command(
 async function opensPage(file: string, words: readonly string[], cwd = freshDirectory('up')): Promise<void> {
   const dataDir = join(cwd, 'data');
   const args = [...words, 'up', '--no-demo', '--port', '0', '--data', dataDir];
-  // npx starts the command in a process of its own, which ends with the group.
+  // Use a process group, so that the child process in which npx runs the command is killed too.
   const vivarium = await Vivarium.of(
     spawnGroup(file, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] }),
     dataDir,
@@ -126,7 +126,7 @@ const cluster = await TestingCluster.start({ members: 1 });\n${text}await cluste
     mkdirSync(join(project, 'node_modules', '@types'));
     symlinkSync(join(root, 'node_modules/@types/node'), join(project, 'node_modules/@types/node'));
     const options = ['--strict', '--noEmit', '--module', 'nodenext', '--target', 'es2022', '--types', 'node'];
-    // JavaScript needs no marks for values that can be null.
+    // The examples are JavaScript, so add the non-null assertions that strict TypeScript needs.
     const typed = (text: string): string => text.replace(/\((data|cluster\.leader)\)/g, '($1!)');
     writeFileSync(join(project, 'client.ts'), typed(readFileSync(join(project, 'client.js'), 'utf8')));
     writeFileSync(join(project, 'cluster.ts'), typed(cluster));

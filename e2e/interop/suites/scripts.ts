@@ -8,9 +8,9 @@ import { kindOf, type Side } from '../subject.ts';
 const apacheScripts = '/usr/share/zookeeper/bin';
 
 /**
- * A command of zkServer.sh. Its output must be the same, or only its exit code if the output names the product. For
- * an unknown command, both scripts must list the known ones; Apache's then exits with 0, ours with 2 like any other
- * command.
+ * A zkServer.sh command to run with Apache's script and ours. The output must match, or only the exit code if the
+ * output names the product. For an unknown command, both must list the known ones; Apache's then exits with 0, and ours
+ * with 2, like all our commands.
  */
 interface Verb {
   readonly verb: string;
@@ -71,7 +71,7 @@ async function answersOf(side: Side): Promise<string[]> {
 }
 
 /** Copies Debian's script. The original always logs to /var/log; the copy logs to the server's own directory. */
-function copyOfApacheScript(dir: string): string {
+export function copyOfApacheScript(dir: string): string {
   const copies = join(dir, 'bin');
   mkdirSync(copies);
   const environment = readFileSync(join(apacheScripts, 'zkEnv.sh'), 'utf8');

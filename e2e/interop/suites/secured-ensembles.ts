@@ -19,7 +19,7 @@ import { killLeader } from './killed-leader.ts';
 
 const VERSION = '3.9.6';
 const KIND = `apache-${VERSION}` as const;
-/** Time limit for the page to show the error after it can be opened. */
+/** Time within which the page must show the connection error, counted from when the page can be opened. */
 const CAUSE_MS = 60_000;
 
 /**
@@ -135,7 +135,7 @@ async function makeRoot(address: string): Promise<void> {
   }
 }
 
-/** Starts `vivarium up` with a configuration file for each entry. */
+/** Tests entries of `ensembles:` by starting `vivarium up` with a configuration file for each. */
 class Declarations {
   readonly #report: SuiteReport;
   readonly #folder: string;
@@ -146,7 +146,7 @@ class Declarations {
     this.#folder = folder;
   }
 
-  /** Checks that all operations of the page on a tree work with this entry. */
+  /** Checks that all tree operations of the dashboard work with this `ensembles:` entry. */
   async works(what: string, entry: Entry): Promise<void> {
     await this.#report.check(`with ${what}`, async () => {
       const file = this.#write(entry);
@@ -197,7 +197,9 @@ class Declarations {
         await dashboard.until(
           'a session and a leader',
           ({ client, members }) =>
-            client.state === 'connected' && members.some(({ mode }) => mode === 'leader'),
+            client.state === 'connected' &&
+            members.some(({ mode }) => mode === 'leader') &&
+            members.every(({ mode }) => mode === 'leader' || mode === 'follower'),
         );
         await killLeader(this.#report, dashboard, ensemble);
         await dashboard.until('a session again', ({ client }) => client.state === 'connected');
@@ -212,7 +214,7 @@ class Declarations {
     });
   }
 
-  /** Checks that the page reports this mistake. */
+  /** Checks that the page reports a problem of this kind for a misconfigured `ensembles:` entry. */
   async fails(what: string, entry: Entry, kind: ProblemKind): Promise<void> {
     await this.#report.check(`names ${what}`, async () => {
       const vivarium = await Vivarium.start('--connect-config', this.#write(entry));

@@ -8,7 +8,7 @@ import {
 import { mask } from '../masks.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
-import { type Answers, answersIn, type Section, sections, zkCli, zkCliEnv } from './zkcli.ts';
+import { type Answers, answersIn, type Section, sections, serverConfig, zkCli, zkCliEnv } from './zkcli.ts';
 
 const shellScript = new URL('../transcripts/zkcli-shell.txt', import.meta.url);
 
@@ -70,8 +70,7 @@ function scripts(): Section[] {
 async function sessionsOf(
   pairing: Pairing,
 ): Promise<{ readonly answers: Answers[]; readonly oneShots: string[] }> {
-  const config = { extendedTypesEnabled: 'true', enforceQuota: 'true' };
-  const server = await startServer({ kind: pairing.server, config });
+  const server = await startServer({ kind: pairing.server, config: serverConfig });
   try {
     const answers: Answers[] = [];
     for (const section of scripts()) answers.push(await session(pairing, server, section));

@@ -13,6 +13,17 @@ export const zkCliEnv = {
   TZ: 'UTC',
 };
 
+/**
+ * Settings of the servers that are compared. Sessions outlast the scripts: Apache's shell does not close the one whose
+ * `addauth` was refused, and its expiry would shift the zxids of later sections.
+ */
+export const serverConfig = {
+  extendedTypesEnabled: 'true',
+  enforceQuota: 'true',
+  minSessionTimeout: '3600000',
+  maxSessionTimeout: '3600000',
+};
+
 export interface Section {
   readonly title: string;
   readonly commands: string;
@@ -48,8 +59,7 @@ export function sections(from: URL = script): Section[] {
 }
 
 async function answersOf(side: Side): Promise<Answers[]> {
-  const config = { extendedTypesEnabled: 'true', enforceQuota: 'true' };
-  const server = await startServer({ kind: kindOf[side], config });
+  const server = await startServer({ kind: kindOf[side], config: serverConfig });
   try {
     const answers: Answers[] = [];
     for (const section of sections()) answers.push(await session(server, section));
@@ -59,10 +69,7 @@ async function answersOf(side: Side): Promise<Answers[]> {
   }
 }
 
-/**
- * Runs one section. It ends with `quit`: at the end of the input the shell leaves its session open, and on a slow machine
- * its expiry would shift the zxids of later sections.
- */
+/** Runs one section in a shell of its own. */
 async function session(server: RunningServer, { title, commands }: Section): Promise<Answers> {
   const shell = `exec ${zkCli} -server ${server.address} -waitforconnection 2>&1`;
   const finished = await run('bash', ['-c', shell], {
@@ -86,7 +93,7 @@ export function answersIn({ stdout, code }: Finished, port: number, title: strin
   // Ignore the final event of a closing session: the order in which threads end decides whether it is printed.
   const isFarewell = (event: string): boolean => event.startsWith('WatchedEvent state:Closed');
   const isNoise = (line: string): boolean => line === '' || line.startsWith('SLF4J:');
-  // After a refused login the shell prints either error: its threads decide which one is first.
+  // After a refused login, a race between the shell's threads decides which of two errors it prints.
   const isRefused = (line: string): boolean => line.startsWith('KeeperErrorCode = AuthFailed for ');
   const printed = lines
     .filter((line) => !isNoise(line))

@@ -1,0 +1,121 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseConnectString } from '@vivarium/client';
+import { loadEnsemble, readZooConfig } from '@vivarium/host';
+import { readTeamFile } from '@vivarium/server';
+import { afterAll, describe, expect, it } from 'vitest';
+import { launcher, run } from './built.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'documented-configuration-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const page = (name: string): string =>
+  readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8');
+
+/** Returns the first code block of a page that contains this text, or else the first such code span. */
+function example(name: string, containing: string): string {
+  const text = page(name);
+  const found = [...text.matchAll(/^```\w*\n([\s\S]*?)^```$/gm), ...text.matchAll(/`([^`\n]+)`/g)]
+    .map(([, code = '']) => code)
+    .find((code) => code.includes(containing));
+  if (found === undefined) throw new Error(`${name} has no example with "${containing}"`);
+  return found;
+}
+
+function saved(name: string, text: string): string {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+/** Writes a vivarium.yaml with these sections, and with the other sections that the examples rely on. */
+function teamFile(sections: string): string {
+  const others = Object.entries({
+    version: '1',
+    ensembles: '[{ name: prod, tag: PROD, connect: zk1 }, { name: staging, tag: STAGING, connect: zk2 }]',
+    login: '{ local: true }',
+    access: "[{ role: admin, to: [local:ada], on: ['*'] }]",
+  }).filter(([key]) => !`\n${sections}`.includes(`\n${key}:`));
+  return saved('vivarium.yaml', others.map(([key, value]) => `${key}: ${value}\n`).join('') + sections);
+}
+
+describe('the YAML examples of the manual', () => {
+  it.each(['team.md', 'operations.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
+    const blocks = [...page(name).matchAll(/^```yaml\n([\s\S]*?)^```$/gm)];
+    expect(blocks).not.toEqual([]);
+    for (const [, block = ''] of blocks)
+      await expect(readTeamFile(teamFile(block)), block).resolves.toBeDefined();
+  });
+
+  it('include a valid list of alert rules', async () => {
+    const rules = example('operations.md', '[{ when:');
+    const { alerts } = await readTeamFile(
+      teamFile(example('operations.md', 'alerts:').replace('default', rules)),
+    );
+    expect(alerts?.rules).toHaveLength(2);
+  });
+
+  it('include a valid file for --connect-config', async () => {
+    const file = saved('client.yaml', example('connecting.md', 'chroot: /payments'));
+    expect(await loadEnsemble(file, null, parseConnectString)).toMatchObject({
+      name: 'prod',
+      auth: [{ scheme: 'digest' }, { scheme: 'sasl' }],
+    });
+  });
+});
+
+describe('the commands in docs/team.md', () => {
+  function vivarium(command: string) {
+    const file = teamFile(example('team.md', 'role: viewer'));
+    const [, ...args] = command.replace(/^\$ /, '').split(' ');
+    return run(
+      launcher,
+      args.map((arg) => (arg === 'vivarium.yaml' ? file : arg)),
+    );
+  }
+
+  it('check the file', async () => {
+    expect((await vivarium(example('team.md', 'vivarium check'))).stdout).toContain('has no mistakes');
+  });
+
+  it.each(['account', 'token'])('add a login with vivarium %s', async (kind) => {
+    const { code, stderr } = await vivarium(
+      `${example('team.md', `vivarium ${kind} add`)} --config vivarium.yaml`,
+    );
+    expect(code, stderr).toBe(0);
+  });
+
+  it('explain a refusal as printed', async () => {
+    const [command = '', ...printed] = example('team.md', 'access explain').split('\n');
+    const anyLine = (text: string) => text.replace(/line \d+/, 'line N');
+    expect(anyLine((await vivarium(command)).stdout)).toBe(anyLine(printed.join('\n')));
+  });
+});
+
+describe('the zoo.cfg and JAAS examples in docs/server.md', () => {
+  const block = (containing: string) => example('server.md', containing);
+
+  function memberConfig(lines: string) {
+    saved('myid', '1\n');
+    const jaas = saved('jaas.conf', block('user_bob') + block('QuorumLearner {'));
+    const [, flags = ''] = block('export SERVER_JVMFLAGS').split('"');
+    const members = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('');
+    const text = `dataDir=${folder}\nclientPort=2181\ninitLimit=10\nsyncLimit=5\n${members}${lines}`;
+    return readZooConfig(saved('zoo.cfg', text), {
+      SERVER_JVMFLAGS: flags.replace('/etc/zookeeper/jaas.conf', jaas),
+    });
+  }
+
+  it.each(['sslQuorum=', 'authProvider.sasl=', 'quorum.auth.enableSasl=', 'metricsProvider.className='])(
+    'with %s take effect without a warning',
+    (key) => {
+      const config = memberConfig(block(key));
+      expect(config.warnings).toEqual([]);
+      expect(config).not.toEqual(memberConfig(''));
+    },
+  );
+
+  it('declare the users of SASL', () => {
+    expect(memberConfig('').sasl?.passwords.get('bob')).toBe('another secret');
+  });
+});

@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { UP_HELP } from '../src/up-help.ts';
+
+const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
+const flagsIn = (lines: readonly string[] | null): string[] =>
+  (lines ?? []).flatMap((line) => line.match(/(?<=--)[a-z-]+/g) ?? []).sort();
+
+/** Flags that the help omits, because they are only safe in a container. */
+const FOR_CONTAINERS = ['host', 'published-on-loopback'];
+
+describe('the flags of vivarium up', () => {
+  const accepted = [...(read('../src/up.ts').match(/[a-z-]+(?='?: \{ type: ')/g) ?? [])].sort();
+
+  it('are those in the tables of docs/dashboard.md', () => {
+    expect(accepted).toContain('port');
+    expect(flagsIn(read('../../../docs/dashboard.md').match(/^\| `--[^`]+`/gm))).toEqual(accepted);
+  });
+
+  it('are those in its help, apart from the flags for containers', () => {
+    expect([...flagsIn(UP_HELP.match(/^ {2}--\S+/gm)), ...FOR_CONTAINERS].sort()).toEqual(accepted);
+  });
+});

@@ -1,0 +1,53 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { freePort, freshDirectory, startServer } from '../../harness/index.ts';
+import {
+  example,
+  expect,
+  inlineExample,
+  localised,
+  shell,
+  untilPrinted,
+  vivarium,
+  whileRunning,
+} from './documented-shell.ts';
+
+const command = (page: string, verb: string): string =>
+  inlineExample(page, `vivarium ${verb}`).replace('vivarium', vivarium);
+
+export async function trySchema(): Promise<void> {
+  const cwd = freshDirectory('schema-example');
+  await shell(cwd, command('team.md', 'schema'), {});
+  const { properties } = JSON.parse(readFileSync(join(cwd, 'vivarium.schema.json'), 'utf8'));
+  expect(Object.keys(properties).join(' '), 'ensembles');
+}
+
+/** Serves the smallest file of the manual, with the sections added that a token needs. */
+export async function tryServe(): Promise<void> {
+  const cwd = freshDirectory('serve-example');
+  const listen = `127.0.0.1:${await freePort()}`;
+  const member = await startServer({ kind: 'vivarium' });
+  try {
+    const smallest = localised(example('team.md', 'zk-staging.example.com'), {
+      'zk1.example.com:2181,zk2.example.com:2181': member.address,
+      'zk-staging.example.com:2181': member.address,
+    });
+    const access = `access: [{ role: admin, ${inlineExample('http-api.md', 'to: ')}, on: ['*'] }]`;
+    writeFileSync(
+      join(cwd, 'vivarium.yaml'),
+      `${smallest}server: { listen: '${listen}' }\nlogin: { local: true }\n${access}\n`,
+    );
+    const token = (await shell(cwd, command('http-api.md', 'token add'), {})).trim();
+    const curl = localised(example('http-api.md', 'Bearer $TOKEN'), {
+      'https://zk.example.com': `http://${listen}`,
+      $TOKEN: token,
+    });
+    await whileRunning(cwd, command('team.md', 'serve --config'), async () => {
+      await untilPrinted(() => shell(cwd, curl, {}), 'token:ci');
+      await shell(cwd, command('http-api.md', 'token remove'), {});
+      await untilPrinted(() => shell(cwd, curl, {}), 'BAD_TOKEN');
+    });
+  } finally {
+    await member.stop();
+  }
+}
