@@ -1,5 +1,6 @@
+import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { configDefaults, defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig, type Plugin } from 'vitest/config';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const ALL = ['packages/*/test/**/*.test.ts', 'apps/*/test/**/*.test.{ts,tsx}', 'e2e/released/*.test.ts'];
@@ -10,14 +11,34 @@ const QUICK = [
   'apps/web/test/**/*.test.{ts,tsx}',
 ];
 const FUZZ = ['packages/engine/test/fuzz/*.test.ts'];
+const isQuick = process.env.VIVARIUM_QUICK === '1';
+/** `npm test` sets this after it has built everything. */
+const isBuilt = process.env.VIVARIUM_BUILT === '1';
+const conditions = [...(isBuilt ? [] : ['@vivarium/source']), 'module', 'node', 'default'];
+const SOURCE = /\/(packages\/[^/]+|apps\/(?:cli|server))\/src\/(.+)\.ts$/;
+const COMPILED = /\/(packages|apps)\/[^/]+\/dist\//;
+
+/**
+ * Lets tests import the compiled modules, which Node.js loads itself. Modules that vitest transforms reach each import
+ * through a getter, which slows the engine down.
+ */
+const compiledModules: Plugin = {
+  name: 'compiled-modules',
+  enforce: 'pre',
+  async resolveId(name, importer, options) {
+    const found = await this.resolve(name, importer, options);
+    return found === null ? null : { ...found, id: found.id.replace(SOURCE, '/$1/dist/$2.js') };
+  },
+};
 
 export default defineConfig({
   root,
-  resolve: { conditions: ['@vivarium/source', 'module', 'node', 'default'] },
-  ssr: { resolve: { conditions: ['@vivarium/source', 'module', 'node', 'default'] } },
+  plugins: isBuilt ? [compiledModules] : [],
+  resolve: { conditions },
+  ssr: { resolve: { conditions } },
   test: {
-    // The long tests wait half of the time, for servers and timeouts.
-    maxWorkers: 3,
+    // Use at least 5 workers, because the long tests spend half of their time waiting for servers and timeouts.
+    maxWorkers: Math.max(5, availableParallelism()),
     // Long enough for a very busy machine; no test normally needs this time.
     testTimeout: 300_000,
     expect: { poll: { timeout: 60_000 } },
@@ -25,16 +46,21 @@ export default defineConfig({
     passWithNoTests: false,
     // CI repeats a failed test once and lists it as flaky.
     retry: process.env.CI === undefined ? 0 : 1,
-    // Loading the modules again for each file takes longer than running its tests.
+    // Share modules between test files, because reloading them for each file takes longer than its tests.
     isolate: false,
+    setupFiles: ['packages/tooling/vitest.setup.ts'],
+    server: { deps: { external: [COMPILED] } },
     projects: [
-      { extends: true, test: { name: 'quick', include: QUICK } },
       {
         extends: true,
-        test: { name: 'long', include: ALL, exclude: [...configDefaults.exclude, ...QUICK, ...FUZZ] },
+        test: {
+          name: 'shared',
+          include: isQuick ? QUICK : ALL,
+          exclude: [...configDefaults.exclude, ...FUZZ],
+        },
       },
       // These measure memory and need a process of their own.
-      { extends: true, test: { name: 'fuzz', include: FUZZ, isolate: true } },
+      ...(isQuick ? [] : [{ extends: true as const, test: { name: 'fuzz', include: FUZZ, isolate: true } }]),
     ],
   },
 });

@@ -6,49 +6,40 @@ import { join } from 'node:path';
 import { ensureTestBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
-import { Aside, bin, node } from './steps/run.mjs';
+import { bin, node } from './steps/run.mjs';
 import { Tally } from './steps/tally.mjs';
 
-const selection = process.argv
-  .slice(2)
-  .map((argument) => (argument === '--quick' ? '--project=quick' : argument));
+const selection = process.argv.slice(2).filter((argument) => argument !== '--quick');
+const isQuick = selection.length < process.argv.length - 2;
+const isWhole = !isQuick && selection.length === 0;
 await ensureInstalled();
-if (!selection.includes('--project=quick')) await ensureBuilt();
+if (!isQuick) await ensureBuilt();
+const chromium = isWhole ? await ensureTestBrowser() : '';
 
 const reports = mkdtempSync(join(tmpdir(), 'vivarium-test-'));
 const tally = new Tally();
 
-// All of these wait a good part of the time, so the static checks and the browser tests run beside the unit tests. Their
-// output comes afterwards.
-const isWhole = selection.length === 0;
-const browserReport = join(reports, 'browser.json');
-const aside = new Aside();
-const others = isWhole ? runOthers(await ensureTestBrowser()) : null;
+// The static checks use the processor time that the unit tests leave while they wait.
+const checks = isWhole ? node(['packages/tooling/scripts/check.mjs', '--beside-tests']) : null;
 const unitReport = join(reports, 'unit.json');
-const unit = await node([
-  bin('vitest/vitest.mjs'),
-  'run',
-  '--config=packages/tooling/vitest.config.ts',
-  '--reporter=default',
-  '--reporter=json',
-  `--outputFile.json=${unitReport}`,
-  // The browser tests have two workers.
-  ...(isWhole ? ['--maxWorkers=2'] : selection),
-]);
+const unit = await node(
+  [
+    bin('vitest/vitest.mjs'),
+    'run',
+    '--config=packages/tooling/vitest.config.ts',
+    '--reporter=default',
+    '--reporter=json',
+    `--outputFile.json=${unitReport}`,
+    ...selection,
+  ],
+  { env: { ...process.env, ...(isQuick ? { VIVARIUM_QUICK: '1' } : { VIVARIUM_BUILT: '1' }) } },
+);
 tally.addReport('vitest', unitReport, unit);
 
-if (others !== null) {
-  aside.show();
-  const { checks, browser } = await others;
-  tally.addCheck('the static checks', checks);
-  tally.addReport('Playwright', browserReport, browser);
-}
-tally.close();
-
-/** Runs the static checks and then the browser tests; resolves with their exit codes. */
-async function runOthers(chromium) {
-  const checks = await aside.run(['packages/tooling/scripts/check.mjs', '--beside-tests']);
-  const browser = await aside.run(
+if (isWhole) {
+  tally.addCheck('the static checks', await checks);
+  const browserReport = join(reports, 'browser.json');
+  const browser = await node(
     [
       bin('@playwright/test/cli.js'),
       'test',
@@ -56,11 +47,14 @@ async function runOthers(chromium) {
       '--reporter=list,json',
     ],
     {
-      ...process.env,
-      VIVARIUM_CHROMIUM: chromium,
-      PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport,
-      PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',
+      env: {
+        ...process.env,
+        VIVARIUM_CHROMIUM: chromium,
+        PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport,
+        PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',
+      },
     },
   );
-  return { checks, browser };
+  tally.addReport('Playwright', browserReport, browser);
 }
+tally.close();

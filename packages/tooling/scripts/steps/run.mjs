@@ -8,13 +8,11 @@ const NPM = process.platform === 'win32' ? 'npm.cmd' : 'npm';
 
 /**
  * Runs a program in the root folder with our standard input and output; resolves with its exit code. Passes signals on
- * to it, so that it never outlives this script. `print` receives its output instead, and then it has no input.
+ * to it, so that it never outlives this script.
  */
-export function run(command, args, { print, ...options } = {}) {
+export function run(command, args, options = {}) {
   return new Promise((resolve, reject) => {
-    const stdio = print === undefined ? 'inherit' : ['ignore', 'pipe', 'pipe'];
-    const child = spawn(command, args, { cwd: root, stdio, ...options });
-    for (const stream of [child.stdout, child.stderr]) stream?.on('data', print);
+    const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options });
     const forward = (signal) => child.kill(signal);
     process.on('SIGINT', forward);
     process.on('SIGTERM', forward);
@@ -25,30 +23,6 @@ export function run(command, args, { print, ...options } = {}) {
       resolve(signal === null ? code : 1);
     });
   });
-}
-
-/**
- * Runs Node.js programs in the root folder beside others, one after the other. `show` prints what they have printed so far
- * and everything that follows.
- */
-export class Aside {
-  #pieces = [];
-  #isShown = false;
-
-  /** Resolves with the exit code of a program. */
-  run(args, env = process.env) {
-    return node(args, { env, print: (piece) => this.#print(piece) });
-  }
-
-  show() {
-    this.#isShown = true;
-    for (const piece of this.#pieces.splice(0)) process.stdout.write(piece);
-  }
-
-  #print(piece) {
-    if (this.#isShown) process.stdout.write(piece);
-    else this.#pieces.push(piece);
-  }
 }
 
 /** Runs a step that must succeed; if it fails, exits with the same code. */

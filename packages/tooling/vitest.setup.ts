@@ -1,0 +1,27 @@
+// Runs in each vitest worker before a test file is loaded.
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+
+/**
+ * Makes Node.js cache the real path of every workspace package. Its `realpathSync` skips symbolic links if the last
+ * `stat` of the process found a socket, such as the lock of a data directory. A package that is first imported then is
+ * loaded a second time, through node_modules, and `instanceof` fails for its classes.
+ */
+function resolvePackages(): void {
+  const links = join(import.meta.dirname, '../../node_modules/@vivarium');
+  // Make sure that the last `stat` did not find a socket.
+  statSync(links);
+  const withoutIndex = ['e2e', 'tooling', 'web'];
+  for (const name of readdirSync(links))
+    if (!withoutIndex.includes(name)) import.meta.resolve(`@vivarium/${name}`);
+}
+
+/** Compares byte arrays of one class natively; vitest's own comparison needs seconds for a megabyte. */
+function equalBytes(a: unknown, b: unknown): boolean | undefined {
+  const areBytes = a instanceof Uint8Array && b instanceof Uint8Array && a.constructor === b.constructor;
+  return areBytes ? Buffer.compare(a, b) === 0 : undefined;
+}
+
+resolvePackages();
+expect.addEqualityTesters([equalBytes]);
