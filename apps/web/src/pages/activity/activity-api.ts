@@ -5,7 +5,6 @@ import type {
   AliasResult,
   FoldGroups,
   FoldQuery,
-  NodeHistory,
   WritesQuery,
 } from '@vivarium/contract';
 import { get, post } from '../../shared/wire/call.ts';
@@ -19,8 +18,6 @@ export const activityApi = {
   writes: (query: WritesQuery, signal?: AbortSignal) =>
     get<ActivityWrites>(`/api/activity/writes${queryText(query)}`, signal),
   alias: (id: string) => post<AliasResult>('/api/activity/alias', { id }),
-  history: (path: string, signal?: AbortSignal) =>
-    get<NodeHistory>(`/api/history?path=${encodeURIComponent(path)}`, signal),
 };
 
 function queryText(query: object): string {

@@ -1,4 +1,5 @@
 import type { ActivityEntry } from '@vivarium/contract';
+import { zxidBefore } from '../../shared/past/node-history.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 
 /** Returns the URL of the tree as it was just before an entry; null if the entry has no single time. */
@@ -11,7 +12,7 @@ export function treeBefore(
   if (isWrite && entry.write.zxid === '0x0') return null;
   const atMs = (isWrite ? entry.write.atMs : entry.atMs) - 1;
   // For a write, use the previous zxid instead of a time: several transactions can share a millisecond.
-  const at = isWrite ? `0x${(BigInt(entry.write.zxid) - 1n).toString(16)}` : String(Math.floor(atMs));
+  const at = isWrite ? zxidBefore(entry.write.zxid) : String(Math.floor(atMs));
   const path = isWrite ? entry.write.path : 'path' in entry.facts ? entry.facts.path : null;
   return { atMs, search: { at, ...(path === null ? {} : { path }) } };
 }

@@ -1,13 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ActivityWrite, NodeHistory } from '@vivarium/contract';
+import type { ActivityWrite } from '@vivarium/contract';
+import { dataBefore, fetchHistory } from '../../shared/past/node-history.ts';
 import { visible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
-import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
-import { activityApi } from './activity-api.ts';
+import { bytesOfBase64, textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './details.module.css';
 import { useActivityTexts } from './en.ts';
 
-type Version = NodeHistory['versions'][number];
+/** Data as text; undefined if unknown, null if binary. */
+type DataText = string | null | undefined;
 
 /** Shows the data of a znode before and after a write, from the history. */
 export function ValueChange({ write }: { readonly write: ActivityWrite }) {
@@ -16,12 +17,12 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
   const hasData = op === 'create' || op === 'setData' || op === 'delete';
   const { data, isPending } = useQuery({
     queryKey: ['activity-value', path, zxid],
-    queryFn: ({ signal }) => activityApi.history(path ?? '/', signal),
+    queryFn: ({ signal }) => fetchTexts(write, signal),
     enabled: hasData && path !== null,
     gcTime: 0,
   });
   if (!hasData || isPending) return null;
-  const [before, after] = textsOf(data?.versions ?? [], write);
+  const [before, after] = data ?? [];
   const isGone = op === 'delete';
   return (
     <>
@@ -44,20 +45,12 @@ function visibleText(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }
 
-/** Returns the data before and after a write as text; each is undefined if unknown, null if binary. */
-function textsOf(versions: readonly Version[], { zxid, op }: ActivityWrite): (string | null | undefined)[] {
-  const index = versions.findIndex((each) => each.txn.zxid === zxid);
-  if (index === -1) return [undefined, undefined];
-  const earlier = versions.slice(0, index).findLast((each) => each.change !== 'acl');
-  const before = op === 'create' ? '' : textOf(earlier);
-  return [before, op === 'delete' ? '' : textOf(versions[index])];
-}
-
-function textOf(version: Version | undefined): string | null | undefined {
-  if (version === undefined || (version.data === null && version.change !== 'deleted')) return undefined;
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytesOfBase64(version.data ?? ''));
-  } catch {
-    return null;
-  }
+/** Fetches the data before and after a write. */
+async function fetchTexts({ path, zxid, op }: ActivityWrite, signal: AbortSignal): Promise<DataText[]> {
+  if (path === null) return [];
+  const history = await fetchHistory(path, signal);
+  const index = history.versions.findIndex((each) => each.txn.zxid === zxid);
+  const before = await dataBefore(history, index, signal);
+  const after = op === 'delete' ? '' : history.versions[index]?.data;
+  return before === null || after == null ? [] : [textOfBytes(before), textOfBytes(bytesOfBase64(after))];
 }

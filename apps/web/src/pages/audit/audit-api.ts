@@ -1,4 +1,4 @@
-import type { AuditCheck, AuditPage, AuditQuery, NodeHistory } from '@vivarium/contract';
+import type { AuditCheck, AuditPage, AuditQuery } from '@vivarium/contract';
 import { get } from '../../shared/wire/call.ts';
 
 /** API client for the audit log. Calls reject with `ApiFault`. */
@@ -6,8 +6,6 @@ export const auditApi = {
   search: (query: AuditQuery, signal?: AbortSignal) =>
     get<AuditPage>(`/api/audit${queryText(query)}`, signal),
   check: () => get<AuditCheck>('/api/audit/check'),
-  history: (path: string, signal?: AbortSignal) =>
-    get<NodeHistory>(`/api/history?path=${encodeURIComponent(path)}`, signal),
 };
 
 function queryText(query: AuditQuery): string {

@@ -12,10 +12,11 @@ import { Diff } from '../../shared/ui/diff.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { UndoDialog } from '../../shared/undo/undo-dialog.tsx';
 import { here } from '../../shared/wire/address.ts';
+import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
 import { Outcome } from './audit-table.tsx';
 import { useAuditTexts } from './en.ts';
-import { findKept, textOfBytes } from './kept-data.ts';
+import { findKept } from './kept-data.ts';
 
 /** Jobs that change nothing, so there is nothing to undo. */
 const LOOKS: ReadonlySet<string> = new Set(['search', 'sizes', 'export', 'deletePlan', 'importPlan']);

@@ -260,6 +260,7 @@ export const en = {
   'history.deleted': 'deleted',
   'history.before': 'Before',
   'history.after': ({ n }) => `After, ${n} bytes`,
+  'history.noBefore': 'The data before this change is unknown, so all lines are shown as added.',
   'history.noData': 'The data of this version is unknown.',
   'history.withheld.acl': 'No permission to read its data.',
   'history.withheld.size': 'The data is too large to show here.',

@@ -254,6 +254,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'history.deleted': '删除',
   'history.before': '之前',
   'history.after': ({ n }) => `之后，${n} 字节`,
+  'history.noBefore': '此次修改之前的数据未知，因此所有行都显示为新增。',
   'history.noData': '此版本的数据未知。',
   'history.withheld.acl': '无权读取其数据。',
   'history.withheld.size': '数据过大，无法在此显示。',

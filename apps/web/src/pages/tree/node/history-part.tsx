@@ -1,7 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import type { NodeVersion, NodeView } from '@vivarium/contract';
+import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { formatStamp } from '../../../shared/i18n/format.ts';
+import { dataBefore, fetchHistory } from '../../../shared/past/node-history.ts';
 import { visible } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -14,7 +15,6 @@ import { useNodeTexts } from '../en.ts';
 import { latin1, utf8 } from './decode/charsets.ts';
 import { draftOf } from './draft.ts';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 
 export interface HistoryPartProps {
   readonly node: NodeView;
@@ -32,7 +32,7 @@ export function HistoryPart({ node, canWrite, onRestore }: HistoryPartProps) {
   const [open, setOpen] = useState<string | null>(null);
   const { data, error } = useQuery({
     queryKey: ['history', node.path, node.stat.mzxid, node.stat.aversion],
-    queryFn: ({ signal }) => nodeApi.history(node.path, signal),
+    queryFn: ({ signal }) => fetchHistory(node.path, signal),
     staleTime: 0,
   });
   if (error !== null) {
@@ -59,11 +59,11 @@ export function HistoryPart({ node, canWrite, onRestore }: HistoryPartProps) {
           {more ? ` ${nt('history.more')}` : ''}
         </p>
         <ol className={css.versions}>
-          {versions.toReversed().map((version, index) => (
+          {versions.toReversed().map((version) => (
             <Version
               key={version.txn.zxid + version.change}
               version={version}
-              before={lastData(versions, versions.length - 1 - index)}
+              history={data}
               isOpen={open === version.txn.zxid}
               onToggle={() => setOpen(open === version.txn.zxid ? null : version.txn.zxid)}
               onRestore={canWrite ? restore : null}
@@ -75,28 +75,18 @@ export function HistoryPart({ node, canWrite, onRestore }: HistoryPartProps) {
   );
 }
 
-/** Returns the data before this version: that of the last version before it that changed the data. */
-function lastData(versions: readonly NodeVersion[], at: number): string | null {
-  for (let index = at - 1; index >= 0; index -= 1) {
-    const version = versions[index];
-    if (version?.change === 'deleted') return null;
-    if (version?.data != null) return version.data;
-  }
-  return null;
-}
-
 interface VersionProps {
   readonly version: NodeVersion;
-  readonly before: string | null;
+  readonly history: NodeHistory;
   readonly isOpen: boolean;
   readonly onToggle: () => void;
   readonly onRestore: ((text: string) => void) | null;
 }
 
-function Version({ version, before, isOpen, onToggle, onRestore }: VersionProps) {
+function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps) {
   const nt = useNodeTexts();
   const { go } = usePlace();
-  const { txn, change, data, dataLength, withheld } = version;
+  const { txn, change, data, withheld } = version;
   const text = data === null ? null : utf8.decode(bytesOfBase64(data));
   return (
     <li data-change={change}>
@@ -114,12 +104,7 @@ function Version({ version, before, isOpen, onToggle, onRestore }: VersionProps)
               {withheld === null ? nt('history.noData') : nt(`history.withheld.${withheld}`)}
             </p>
           ) : (
-            <Diff
-              before={before === null ? '' : textOf(before)}
-              after={textOf(data)}
-              beforeLabel={nt('history.before')}
-              afterLabel={nt('history.after', { n: dataLength })}
-            />
+            <DataChange history={history} version={version} />
           )}
           <div className={css.actions}>
             <Button onClick={() => void go({ at: txn.zxid })}>{nt('history.then')}</Button>
@@ -133,7 +118,28 @@ function Version({ version, before, isOpen, onToggle, onRestore }: VersionProps)
   );
 }
 
-function textOf(data: string): string {
-  const bytes = bytesOfBase64(data);
+/** Shows a version's data, as a diff if the data before it is known. */
+function DataChange({ history, version }: Pick<VersionProps, 'history' | 'version'>) {
+  const nt = useNodeTexts();
+  const { data: before, isPending } = useQuery({
+    queryKey: ['data before', history.path, version.txn.zxid, version.version],
+    queryFn: ({ signal }) => dataBefore(history, history.versions.indexOf(version), signal),
+    gcTime: 0,
+  });
+  if (isPending) return <p className={css.soft}>{nt('history.reading')}</p>;
+  return (
+    <>
+      {before == null ? <p className={css.soft}>{nt('history.noBefore')}</p> : null}
+      <Diff
+        before={before == null ? '' : textOf(before)}
+        after={textOf(bytesOfBase64(version.data ?? ''))}
+        beforeLabel={nt('history.before')}
+        afterLabel={nt('history.after', { n: version.dataLength })}
+      />
+    </>
+  );
+}
+
+function textOf(bytes: Uint8Array): string {
   return utf8.decode(bytes) ?? visible(latin1.decode(bytes) ?? '');
 }

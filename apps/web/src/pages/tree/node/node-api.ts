@@ -4,7 +4,6 @@ import type {
   AclResult,
   AuthBody,
   IdentityView,
-  NodeHistory,
   NodeView,
   QuotaBody,
   QuotaView,
@@ -19,7 +18,6 @@ export const nodeApi = {
   sessions: (path: string, signal?: AbortSignal) =>
     get<ZnodeSessions>(`/api/sessions/of?${at(path)}`, signal),
   reveal: (path: string) => get<NodeView>(`/api/tree/node?${at(path)}&reveal=true`),
-  history: (path: string, signal?: AbortSignal) => get<NodeHistory>(`/api/history?${at(path)}`, signal),
   quota: (path: string, signal?: AbortSignal) => get<QuotaView>(`/api/quota?${at(path)}`, signal),
   setQuota: (body: QuotaBody) => post<QuotaView>('/api/quota', body),
   setAcl: (body: AclBody) => post<AclResult>('/api/tree/acl', body),

@@ -1,0 +1,39 @@
+import type { NodeHistory } from '@vivarium/contract';
+import { api } from '../wire/api.ts';
+import { bytesOfBase64 } from '../wire/bytes.ts';
+import { ApiFault, get } from '../wire/call.ts';
+
+/** Fetches the recorded versions of a znode. Rejects with `ApiFault`. */
+export function fetchHistory(path: string, signal?: AbortSignal): Promise<NodeHistory> {
+  return get<NodeHistory>(`/api/history?path=${encodeURIComponent(path)}`, signal);
+}
+
+/** Returns the zxid just before this one. The tree at that zxid is what the transaction changed. */
+export function zxidBefore(zxid: string): string {
+  return `0x${(BigInt(zxid) - 1n).toString(16)}`;
+}
+
+/**
+ * Returns a znode's data before the version at `index`; null if it is not kept or may not be read. Data that was
+ * written before the history began is in no version, so it is read from the tree at that time.
+ */
+export async function dataBefore(
+  { path, versions }: NodeHistory,
+  index: number,
+  signal?: AbortSignal,
+): Promise<Uint8Array<ArrayBuffer> | null> {
+  const write = versions[index];
+  if (write === undefined) return null;
+  if (write.change === 'created') return new Uint8Array();
+  const earlier = versions.slice(0, index).findLast(({ change }) => change !== 'acl');
+  // Versions are missing where the observer tap was disconnected.
+  const isPrevious = write.change !== 'data' || earlier?.version === write.version - 1;
+  if (earlier?.data != null && isPrevious) return bytesOfBase64(earlier.data);
+  try {
+    const node = await api.node(path, signal, zxidBefore(write.txn.zxid));
+    return node.isMasked === true ? null : bytesOfBase64(node.data);
+  } catch (error) {
+    if (error instanceof ApiFault) return null;
+    throw error;
+  }
+}
