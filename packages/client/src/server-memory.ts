@@ -2,7 +2,10 @@ import { ServerAbilities } from './machine/server-abilities.ts';
 
 /** How long a server's version is cached. It can change when the server restarts. */
 const VERSION_FRESH_MS = 60_000;
-/** How long an operation is cached as unsupported: the server may only have crashed, or been upgraded since. */
+/**
+ * How long an operation is cached as unsupported. The entry expires because the server may have been upgraded, or may
+ * have closed the connection because it crashed and not because of the operation.
+ */
 const REFUSALS_FRESH_MS = 600_000;
 
 /** Cache of the servers' versions and unsupported operations, by address. */

@@ -184,8 +184,8 @@ export class SessionDriver {
   }
 
   /**
-   * Delivers results and events in order. A callback may make requests; their results are queued behind those that are
-   * waiting.
+   * Delivers results and events in order. If a callback makes new requests, their results are delivered after the ones
+   * that are already queued.
    */
   private deliver(): void {
     if (this.delivering) return;

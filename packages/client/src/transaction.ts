@@ -58,7 +58,10 @@ export class Transaction {
     return this.add(path, { op: OpCode.setData, path: server, body });
   }
 
-  /** Fails the transaction with BADVERSION unless the node has this version (-1: with NONODE unless it exists). */
+  /**
+   * Fails the transaction with BADVERSION unless the node has this version. Version -1 only checks that the node
+   * exists, and fails with NONODE if it does not.
+   */
   check(path: string, { version = ANY_VERSION }: { readonly version?: number } = {}): this {
     const server = this.server(path);
     return this.add(path, { op: OpCode.check, path: server, body: { path: server, version } });

@@ -140,7 +140,7 @@ export class ZooKeeper {
     return this.make(operations.CREATE, path, data, options);
   }
 
-  /** Like `create`, but resolves to the path only. Needs one request on every server version. */
+  /** Like `create`, but resolves to the path only, so even servers before 3.5 need no second request for the stat. */
   createNode(
     path: string,
     data: NodeData = null,

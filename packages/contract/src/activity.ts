@@ -204,7 +204,7 @@ export const writesQuery = Type.Object(
     op: Type.Optional(activityWrite.properties.op),
     /** Return the newest writes instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
-    /** Include znodes that were deleted together with an ancestor. */
+    /** Also list the deletes of descendants, which are otherwise merged into the delete of their subtree's root. */
     joined: Type.Optional(Type.Literal('true')),
   },
   closed,

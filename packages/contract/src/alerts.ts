@@ -63,12 +63,12 @@ export type DeliveryReason = Static<typeof deliveryReason>;
 /** Delivery status of one alert message at one destination, such as a webhook. */
 export const alertDelivery = Type.Object(
   {
-    /** Index of the destination. */
+    /** Index of the destination in `alertsView.destinations`. */
     to: Type.Integer({ minimum: 0 }),
     state: Type.Union([Type.Literal('waiting'), Type.Literal('sent'), Type.Literal('failed')]),
     /** Reason why the last attempt failed; null if none did. */
     cause: orNull(Type.String()),
-    /** `cause` as data. Messages stored by earlier versions have only the text. */
+    /** Structured form of `cause`. Absent in messages stored by earlier versions of Vivarium. */
     reason: Type.Optional(deliveryReason),
   },
   closed,
@@ -119,7 +119,7 @@ export const alertsView = Type.Object(
           host: Type.String(),
           /** Why the destination cannot be reached; null if there is no problem. */
           fault: orNull(Type.String()),
-          /** `fault` as data. */
+          /** Structured form of `fault`. */
           reason: Type.Optional(deliveryReason),
         },
         closed,

@@ -7,7 +7,9 @@ const count = Type.Integer({ minimum: 0 });
 
 /** Data about a problem that needs attention. The page turns it into text: cause, consequence and next step. */
 export const attentionItem = Type.Union([
-  /** A member does not answer. `losable` voters may still fail before writes stop; null if that is unknown. */
+  /**
+   * A member does not answer. `losable` is how many more voters can fail without losing the quorum; null if unknown.
+   */
   Type.Object(
     {
       code: Type.Literal('memberDown'),

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull } from './scalars.ts';
 
-/** `host:port,…` of the servers to test, each one separately. */
+/** Request to test the connection to each server in `hosts`, a list of the form `host:port,…`. */
 export const reachBody = Type.Object({ hosts: Type.String({ minLength: 1, maxLength: 2_000 }) }, closed);
 export type ReachBody = Static<typeof reachBody>;
 
@@ -65,8 +65,8 @@ export type ConnectionProblem = Static<typeof connectionProblem>;
 
 /**
  * Result of one step of a connection test, which stops at the first failure. The cause of a failure is given only for
- * the dashboard's own ensemble; for other addresses, it stays hidden whether a port is closed, filtered or not a
- * ZooKeeper server.
+ * the dashboard's own ensemble. For other addresses, the result does not reveal whether the port is closed, filtered or
+ * used by something other than ZooKeeper.
  */
 export const reachStep = Type.Object(
   {

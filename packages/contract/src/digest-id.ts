@@ -1,13 +1,13 @@
 /**
- * Base64 of a hash of 20, 28, 32 or 64 bytes: SHA-1, the default of servers, and others that they can be
- * configured to use.
+ * Matches a hash in base64. The hash has 20 bytes (SHA-1, ZooKeeper's default), or 28, 32 or 64 bytes if the server is
+ * configured with another algorithm.
  */
 const HASH = /^[A-Za-z0-9+/]+={1,2}$/;
 const HASH_LENGTHS = [28, 40, 44, 88];
 
 /**
- * Whether the id of a `digest` entry is `user:hash`. Servers accept any other text, but then nobody can match
- * it.
+ * Whether the id of a `digest` ACL entry has the form `user:hash`. Servers also accept other ids, but no client can
+ * ever match such an entry.
  */
 export function isHashedDigest(id: string): boolean {
   const hash = id.slice(id.indexOf(':') + 1);

@@ -195,14 +195,17 @@ const seen = {
  * members that report it, or whose configurations show it.
  */
 export const reasonView = Type.Union([
-  /** The number of voters is even, which tolerates no more failures than one voter fewer. */
+  /** The number of voters is even. An ensemble with one voter fewer would tolerate just as many failures. */
   Type.Object({ kind: Type.Literal('evenVoters'), voters: Type.Integer(), ...seen }, closed),
   /** Two servers use the same server id; the address is what the second one reports. */
   Type.Object(
     { kind: Type.Literal('sidTwice'), sid: Type.Integer(), address: orNull(Type.String()), ...seen },
     closed,
   ),
-  /** Member `by` and the members in `seenBy` have different `server.<sid>` lines; null where the line is missing. */
+  /**
+   * Member `by` and the members in `seenBy` have different `server.<sid>` lines. `theirs` is the line of member `by`,
+   * `ours` that of the members in `seenBy`; null means that the line is missing.
+   */
   Type.Object(
     {
       kind: Type.Literal('listsDiffer'),
@@ -261,7 +264,7 @@ export const standingView = Type.Object(
 );
 export type StandingView = Static<typeof standingView>;
 
-/** The numbers in the English label of the embedded ensemble, from which the page builds a translated label. */
+/** Number of voters and observers of the embedded ensemble. The page uses them to translate the English `label`. */
 export const embeddedSize = Type.Object({ voters: Type.Integer(), observers: Type.Integer() }, closed);
 
 export const ensembleView = Type.Object(
@@ -276,7 +279,7 @@ export const ensembleView = Type.Object(
     poll: Type.Object(
       {
         command: Type.String(),
-        /** The four-letter commands that `command` lists in English. */
+        /** The four-letter commands used for polling, as a list. `command` names them as English text. */
         commands: Type.Optional(Type.Array(Type.String())),
         intervalMs: Type.Integer(),
         stratumMs: Type.Optional(Type.Integer()),
@@ -303,8 +306,7 @@ export const stratum = Type.Object(
     txns: orNull(Type.Integer()),
     zxid: orNull(hex64),
     /**
-     * Data source of `txns`, which either counts each commit or takes the difference between two polls; absent if
-     * neither is possible.
+     * Data source of the zxids from which `txns` is computed; absent if no committed zxid was known in this interval.
      */
     means: Type.Optional(meansName),
   },

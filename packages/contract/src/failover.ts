@@ -27,7 +27,10 @@ export const failoverCause = Type.Object(
 );
 export type FailoverCause = Static<typeof failoverCause>;
 
-/** One recorded election. Times with `AtMs` are by the server's wall clock, the others are durations. */
+/**
+ * One recorded election. Fields that end in `AtMs` or `SinceMs` are times by the dashboard server's wall clock; the
+ * other `Ms` fields are durations.
+ */
 export const failoverSummary = Type.Object(
   {
     /** Increases by one per election. */

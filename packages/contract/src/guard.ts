@@ -166,8 +166,8 @@ export const undoBody = Type.Object(
 export type UndoBody = Static<typeof undoBody>;
 
 /**
- * Result of an undo. A single write is undone immediately, and `undo` can revert that in turn. Several writes are
- * undone by a background `job`, whose `JobView` has its own `undo`.
+ * Result of an undo. A single write is undone immediately; `undo` then offers to revert the undo itself. Several writes
+ * are undone by the background job `job`, and the offer is in that job's `JobView.undo`.
  */
 export const undoResult = Type.Object({ job: orNull(Type.String()), undo: Type.Optional(undoOffer) }, closed);
 export type UndoResult = Static<typeof undoResult>;

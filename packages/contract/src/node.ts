@@ -14,8 +14,9 @@ export const statView = Type.Object(
     cversion: version,
     aversion: version,
     /**
-     * Session that owns an ephemeral node. If the server keeps a replica of the tree, this also marks containers (only
-     * the top bit set) and TTL nodes (top byte 0xff, then the TTL in ms); ordinary clients see 0 for both.
+     * Session that owns an ephemeral node. If the dashboard keeps a replica of the tree, this field also marks
+     * containers (only the top bit set) and TTL nodes (top byte 0xff, then the TTL in ms); ordinary clients see 0 for
+     * both.
      */
     ephemeralOwner: sessionName,
     dataLength: Type.Integer(),

@@ -16,7 +16,9 @@ export const presentOrPast = Type.Object({ at: Type.Optional(moment) }, closed);
 
 export const momentQuery = Type.Object({ at: moment }, closed);
 
-/** A transaction and when it happened, by the leader's clock; null if its log is no longer kept. */
+/**
+ * A transaction's zxid and its time by the leader's clock. `atMs` is null if the transaction's log is no longer kept.
+ */
 const txnTime = Type.Object({ zxid: hex64, atMs: orNull(wallMs) }, closed);
 export type TxnTimeView = Static<typeof txnTime>;
 
@@ -45,7 +47,7 @@ export type MomentView = Static<typeof momentView>;
 /** The leader at a past moment, from the recorded events; `leader` is null if the recording starts later. */
 export const pastMembers = Type.Object(
   {
-    /** Null if the zxid contains no epoch. */
+    /** Epoch at that moment, taken from the zxid. */
     epoch: orNull(Type.Integer()),
     leader: orNull(Type.String()),
     /** The current members, with the roles that they had at that moment; empty if the leader is unknown. */
@@ -96,7 +98,10 @@ export type PastSteps = Static<typeof pastSteps>;
 /** Maximum number of entries in `PastChanges.list`. The totals also count the differences that are not listed. */
 export const DIFFERENCES_MAX = 100;
 
-/** Changes of a subtree between two moments. Counts are znodes; a removed or added subtree has one entry. */
+/**
+ * Changes of a subtree between two moments. `removed`, `changed` and `added` count znodes. In `list`, a removed or
+ * added subtree is a single entry.
+ */
 export const pastChanges = Type.Object(
   {
     removed: Type.Integer(),

@@ -3,9 +3,9 @@ import { undoOffer, writeGuard } from './guard.ts';
 import { closed, orNull, znodePath } from './scalars.ts';
 
 /**
- * Limits for znodes and bytes of data in a subtree; null for no limit. Above a soft limit a member logs a
- * warning. Above a hard one it refuses writes if it runs with `enforceQuota=true`, which clients cannot find
- * out.
+ * Limits for the number of znodes and the bytes of data in a subtree; null for no limit. Above a soft limit, a member
+ * logs a warning. Above a hard limit, it refuses writes, but only with `enforceQuota=true`. Clients cannot find out
+ * whether that option is set.
  */
 export const quotaLimits = Type.Object(
   {

@@ -3,8 +3,8 @@ import type { FoundRecipe, RecipeParticipant, RecipeSummary, RecipeView } from '
 type Facts = Exclude<RecipeView['facts'], { kind: 'none' }>;
 
 /**
- * Returns a listed recipe with the size and the summary of a view, so that both describe the same moment. Ignores a
- * view of another path or kind.
+ * Returns a copy of `recipe` with `size` and `summary` computed from `view`, so that the recipe list and the view show
+ * the same state. Returns `recipe` unchanged if `view` is null or has another path or kind.
  */
 export function withSummary(recipe: FoundRecipe, view: RecipeView | null): FoundRecipe {
   if (view === null || view.path !== recipe.path || view.facts.kind !== recipe.kind) return recipe;

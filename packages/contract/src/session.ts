@@ -48,8 +48,8 @@ export const sessionView = Type.Object(
 export type SessionView = Static<typeof sessionView>;
 
 /**
- * Sources of facts about sessions: `cons` and `dump`, the AdminServer of members that refuse those, or the
- * transactions that the observer tap sees. `members` is empty for the tap.
+ * A data source for the session list: the commands `cons` and `dump`, the AdminServer (for members that block those
+ * commands), or the transactions that the observer tap sees. `members` is empty for the tap.
  */
 export const sessionSource = Type.Object(
   {

@@ -53,7 +53,10 @@ export const lookMessage = Type.Object(
     outline: Type.Optional(Type.Boolean()),
     /** Interval at which updated metrics are sent, ms; other changes are sent immediately. Default: 0. */
     figuresMs: Type.Optional(Type.Integer({ minimum: 0, maximum: FIGURES_MS_MAX })),
-    /** Whether the browser tab is hidden. If so, all but changes of the ensemble's state wait until it is visible. */
+    /**
+     * Whether the browser tab is hidden. If so, only changes of the ensemble's state are sent; other changes wait until
+     * the tab is visible.
+     */
     hidden: Type.Optional(Type.Boolean()),
   },
   closed,

@@ -26,13 +26,13 @@ import type { WatchTable } from './watch-table.ts';
 /** After a connection that lasted this long, redial at once. A shorter one counts as a failed attempt. */
 const STABLE_MS = 1_000;
 /**
- * A longer gap between two ticks means that this process was paused. The gap then does not count towards the connect
- * and read timeouts.
+ * If two ticks are further apart than this, the process was paused. That time does not count towards the connect and
+ * read timeouts.
  */
 const STALL_MS = 1_000;
 /** Limits a back-off to this fraction of the session timeout, so that waiting does not make the session expire. */
 const BACK_OFF_SHARE = 1 / 6;
-/** The connect timeout is the session timeout divided by the number of hosts, but at least by this number. */
+/** Minimum divisor for the connect timeout, which is `session timeout / max(number of hosts, MIN_DIALS)`. */
 const MIN_DIALS = 3;
 /** Longest time between pings, even if the session timeout is long. Same value as Apache's client. */
 const LONGEST_PING_INTERVAL_MS = 10_000;
@@ -317,7 +317,7 @@ export class ConnectionMachine<R extends Request> {
       if (!had) throw new JuteError('malformed', 'a new session was refused', reader.offset);
       this.finish('expired', 'the session has expired');
     } else if (had && response.sessionId !== ticket.id) {
-      // ClickHouse Keeper never continues an existing session.
+      // The server opened a new session instead of resuming ours. ClickHouse Keeper always does this.
       this.finish('expired', 'the server opened another session instead');
     } else {
       ticket.take(response, isReadOnly);

@@ -222,7 +222,7 @@ export class Conversation<R extends Request> {
     this.outgoing.reset();
   }
 
-  /** Ends the conversation for good: all requests fail with `err`, and watchers receive the cause. */
+  /** Called when the session has ended: fails all requests with `err` and sends the notice `cause` to all watchers. */
   end(err: number, cause: WatchNotice): void {
     this.leave();
     this.queues.end(err, this.closeRequest);

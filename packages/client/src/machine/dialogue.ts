@@ -8,7 +8,10 @@ export type MachineInput<R extends Request> =
   | { readonly type: 'start' }
   /** Current time in ms on a monotonic clock. The machine's time changes only with ticks. */
   | { readonly type: 'tick'; readonly nowMs: number }
-  /** The socket has connected. `abilities` (the operations that the server supports) is shared by its connections. */
+  /**
+   * The socket has connected. `abilities` records which operations the server supports; all connections to that server
+   * share this object.
+   */
   | { readonly type: 'connectionUp'; readonly abilities: ServerAbilities }
   /** The query for the server's version has ended; any answer is already stored in the connection's abilities. */
   | { readonly type: 'versionAsked' }

@@ -8,8 +8,8 @@ const FIRST_BACK_OFF_MS = 100;
 const LONGEST_BACK_OFF_MS = 3_000;
 
 /**
- * The servers of a connect string, shuffled for each client, and the delay before the next attempt. In the first round
- * there is no delay; in later rounds there is one before each attempt, and it doubles per round.
+ * The servers of a connect string, shuffled for each client, and the reconnect back-off. The first pass through the
+ * list has no delay. In later passes each attempt is delayed, and the delay doubles with every pass.
  */
 export class HostList {
   private readonly hosts: readonly Endpoint[];

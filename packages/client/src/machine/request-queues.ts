@@ -50,7 +50,7 @@ export class RequestQueues<R extends Request> {
     this.earliestDeadlineMs = earliest;
   }
 
-  /** Removes requests from the waiting queue that have already ended. */
+  /** Removes requests that have already ended (timed out or aborted) from `queued`. */
   compact(): void {
     for (const request of this.queued.drain()) if (request.phase === 'queued') this.queued.push(request);
   }

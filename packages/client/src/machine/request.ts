@@ -7,7 +7,7 @@ export type Watcher = object;
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'persistentRecursive';
 
 export interface WatchRegistration {
-  /** `exist` becomes `data` if the node exists, as in the server's tables. */
+  /** An `exist` watch is registered as a `data` watch if the node exists, as on the server. */
   readonly kind: WatchKind;
   /** Server path, including the chroot. */
   readonly path: string;
@@ -19,7 +19,7 @@ export interface RequestShape {
   readonly op: OpCode;
   readonly bodyCodec: Codec<unknown> | null;
   readonly replyCodec: Codec<unknown> | null;
-  /** The operation in the request that needs the newest server version, if that is not `op` itself. */
+  /** For a multi: the op code of the contained operation that needs the newest server version. Default: `op`. */
   readonly needs?: number;
   /** Fallback form of the request for servers that are too old for it. It has the same body; its codecs may differ. */
   readonly older?: RequestShape;

@@ -24,13 +24,16 @@ export class WatchTable {
     else there.add(watcher);
   }
 
-  /** Registers a watch if its read succeeded; `exists` also leaves one on a missing node. */
+  /** Registers a watch if the request that set it succeeded. An `exists` watch is also registered after NONODE. */
   stands(watch: WatchRegistration, err: number): void {
     if (watch.kind === 'exist' && err === ErrorCode.ok) this.add({ ...watch, kind: 'data' });
     else if (err === ErrorCode.ok || (watch.kind === 'exist' && err === ErrorCode.noNode)) this.add(watch);
   }
 
-  /** Removes one watcher, or all of that kind and path. Returns true if none of that kind is left there. */
+  /**
+   * Removes `watcher` from the watch with this kind and path, or all of its watchers if `watcher` is null. Returns true
+   * if the watch has no watchers left.
+   */
   remove(kind: WatchKind, path: string, watcher: Watcher | null): boolean {
     const paths = this.of(kind);
     const there = paths.get(path);

@@ -28,9 +28,9 @@ export class Configuration {
   }
 
   /**
-   * Writes a new version and resolves to its number. With `version`, it rejects with BADVERSION if somebody else has
-   * published since (-1: with NODEEXISTS unless this is the first version). It rejects with CONNECTIONLOSS if the reply
-   * was lost; the version may then have been written.
+   * Writes a new version and resolves to its number. If `version` is given and is not the current version, rejects with
+   * BADVERSION. Unlike in `setData`, -1 means create only: it rejects with NODEEXISTS if the node exists. If the reply
+   * is lost, rejects with CONNECTIONLOSS; the data may then have been written.
    */
   publish(data: NodeData, options: RecipeOptions & { readonly version?: number } = {}): Promise<number> {
     const { client, path } = this;

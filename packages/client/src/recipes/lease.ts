@@ -53,8 +53,8 @@ export class Lease {
   }
 
   /**
-   * Releases the lease. The node is deleted even if the connection is lost for a long time; a deadline ends only the
-   * wait for that. Also resolves if the lease was already lost.
+   * Releases the lease by deleting its node, retrying for as long as the connection is down. A deadline only limits how
+   * long the caller waits; the retries continue. Also resolves if the lease was already lost.
    */
   release(options: RecipeOptions = {}): Promise<void> {
     this.unsubscribe();

@@ -44,7 +44,10 @@ function numberIn({ prefixes }: Pick<Line, 'prefixes'>, name: string): string | 
   return null;
 }
 
-/** Returns the node that `mine` must wait for, given all nodes in order; null when it is its turn. */
+/**
+ * Returns the node that the node at index `mine` must wait for; null if it need not wait. `places` lists all nodes of
+ * the line in order.
+ */
 export type WaitsFor = (places: readonly string[], mine: number) => string | null;
 
 /** Waits for the node directly ahead, so that each deletion wakes only one client. */

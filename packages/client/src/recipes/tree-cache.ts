@@ -14,7 +14,8 @@ export interface CachedNode {
 }
 
 /**
- * Changes that a cache reports. `current`: everything up to now has been read, at the start or after a lost connection.
+ * Changes that a cache reports. `current` means that the cache has caught up with the server, after the initial load or
+ * after a reconnect.
  */
 export type CacheChange =
   | { readonly type: 'added' | 'changed'; readonly path: string; readonly node: CachedNode }

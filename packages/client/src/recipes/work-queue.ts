@@ -290,7 +290,9 @@ export class WorkQueue {
     });
   }
 
-  /** Removes item and claim in one transaction, so an item that has lost its claim is always unfinished. */
+  /**
+   * Removes the item and its claim in one transaction. So an item that is in the queue without a claim is unfinished.
+   */
   private async finish(
     term: Term,
     path: string,
@@ -309,7 +311,7 @@ export class WorkQueue {
       } catch (error) {
         if (hasCode(error, ErrorCode.noNode)) throw new ItemLostError(path);
         if (hasCode(error, ErrorCode.badVersion)) {
-          // The claim would keep other consumers from the node's remaining items.
+          // Release our claim; otherwise no other consumer could get the node's remaining items.
           await this.release(term, claimPath, token);
           throw new ItemLostError(path);
         }

@@ -88,8 +88,8 @@ function isZero(bytes: Uint8Array, from: number, to: number): boolean {
 }
 
 /**
- * True if a sector of the record was never written: it is all zeros from the start of the record on. Ignores
- * the bytes before the record in its first sector, which were durable earlier.
+ * True if one of the record's disk sectors is all zeros, which means that it was never written. In the first sector,
+ * the bytes before the record are ignored, because an earlier write made them durable.
  */
 function hasLostSector(tail: LogTail, recordEnd: number): boolean {
   // Zeros after the last byte of data may be padding and prove nothing.

@@ -10,8 +10,8 @@ export interface PurgePlan {
 }
 
 /**
- * Plans an autopurge: snapshots older than the `retain` newest readable ones, and the logs that no kept
- * snapshot needs. Counts only `verified` snapshots, because a damaged one is no fallback.
+ * Returns the files that an autopurge deletes: snapshots older than the `retain` newest readable ones, and logs that no
+ * kept snapshot needs. Only `verified` snapshots count towards `retain`, because recovery cannot use a damaged one.
  * Source: Apache's PurgeTxnLog.
  */
 export function planPurge(

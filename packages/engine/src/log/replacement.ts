@@ -1,7 +1,10 @@
 import type { Zxid } from '@vivarium/jute';
 import { logFiles, SNAPSHOT_TEMPORARY_PREFIX, snapshotFiles, snapshotName } from './file-names.ts';
 
-/** Name of the marker file. It looks temporary, so server versions that do not know it delete it at startup. */
+/**
+ * Name of the marker file. It has the prefix of temporary files, so that Vivarium versions that do not know the marker
+ * delete it at startup.
+ */
 export const REPLACEMENT_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}history`;
 
 /**
@@ -37,7 +40,8 @@ export function unfinishedCut(names: readonly string[], text: string | null): Zx
   const name = snapshotName(zxid);
   // The rename (step 3) is complete only if the temporary name is gone.
   if (!names.includes(name) || names.includes(SNAPSHOT_TEMPORARY_PREFIX + name)) return null;
-  // A file after `held` means that another server has continued this history and answered clients: delete nothing.
+  // A file with a zxid above `held` means that another server has since used this directory and answered clients. In
+  // that case, delete nothing.
   const isContinued = [...snapshotFiles(names), ...logFiles(names)].some((file) => file.zxid > held);
   return isContinued ? null : zxid;
 }

@@ -28,8 +28,8 @@ export class Replay {
   /** Number of transactions applied. */
   replayed = 0;
   /**
-   * Zxids of unreadable snapshots; each is removed when the log reaches it. A zxid that remains belongs to a
-   * tree that was received from another member: the log has a gap there, and the entries before it may belong
+   * Zxids of unreadable snapshots. A zxid is removed from this set when replay reaches it in the log. If one remains,
+   * that snapshot was received from another member: the log has a gap there, and the entries before the gap may belong
    * to another history.
    */
   readonly missed = new Set<Zxid>();

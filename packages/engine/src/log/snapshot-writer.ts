@@ -138,8 +138,8 @@ export class SnapshotWriter implements TreeHook {
   }
 
   /**
-   * Writes a node after its unwritten ancestors. They still exist, because deleting one would have written it and this
-   * node before.
+   * Writes a node's unwritten ancestors, then the node. The ancestors still exist: deleting one requires deleting this
+   * node first, which would already have written them all.
    */
   private writeNode(node: NodeId): void {
     const { tree, ancestors } = this;
@@ -162,7 +162,7 @@ export class SnapshotWriter implements TreeHook {
     this.summed = end;
   }
 
-  /** Moves the remaining bytes to the front if they are fewer than those already returned. */
+  /** Drops the bytes that `next` has returned from the buffer `out`, once they make up at least half of its content. */
   private compact(): void {
     const left = this.bufferedBytes;
     if (left > this.taken) return;

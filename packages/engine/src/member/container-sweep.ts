@@ -36,7 +36,7 @@ export class ContainerSweep {
       this.nextSweepMs +=
         this.config.containerCheckIntervalMs *
         Math.ceil((nowMs - this.nextSweepMs + 1) / this.config.containerCheckIntervalMs);
-      // If the last sweep has not finished, continue it; the next sweep finds the rest.
+      // Look for new candidates only if the previous sweep has finished; otherwise a later sweep finds them.
       if (this.candidates.length === 0) {
         this.candidates = this.collect(at.wallMs);
         this.nextDeleteMs = nowMs;

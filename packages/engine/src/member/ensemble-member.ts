@@ -263,8 +263,8 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   }
 
   /**
-   * Enters read-only mode after a grace period without a leader, for clients that accept that mode. Disconnects them
-   * when a leader is elected.
+   * Enters read-only mode after a grace period without a leader. When a leader is elected, leaves that mode and
+   * disconnects the read-only clients.
    */
   private judgeReadOnly({ at, outbox }: Turn): void {
     const { service } = this;

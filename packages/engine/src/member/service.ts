@@ -154,7 +154,10 @@ export class Service implements PipelineOwner, IntakeOwner {
     if (this.pipeline.toLeader.isHolding) this.holdWrites(false, at, outbox);
   }
 
-  /** Queues writes, syncs and session revalidations while `isHeld`; otherwise sends those queued to the leader. */
+  /**
+   * With `isHeld` true, starts queuing writes, syncs and session revalidations instead of sending them to the leader.
+   * With `isHeld` false, sends the queued ones.
+   */
   holdWrites(isHeld: boolean, at: Instant, outbox: Outbox): void {
     this.begin(at, outbox);
     this.pipeline.toLeader.isHolding = isHeld;

@@ -164,7 +164,7 @@ export class Pipeline {
       const unknown = session ?? new Session(sessionId, 0);
       this.propose(null, unknown, cxid, op, errorBody(ErrorCode.sessionExpired), at, outbox);
     } else if (kindOf(op) !== Kind.write && op !== OpCode.check) {
-      // Clients may not use this operation. The learner waits for a transaction, so log an error.
+      // Clients may not use this operation. Propose an error transaction, which the learner needs to answer its client.
       this.propose(null, session, cxid, op, errorBody(ErrorCode.unimplemented), at, outbox);
     } else {
       const context = this.contextOf(session, null, at);

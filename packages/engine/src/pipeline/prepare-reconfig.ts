@@ -10,7 +10,10 @@ const CONFIG_PATH = '/zookeeper/config';
 /** Version of the configuration's znode, which never changes. */
 const NO_VERSION = -1;
 
-/** A reconfig whose `newMembers` matches this requests a leader hand-over. Apache rejects it and changes nothing. */
+/**
+ * A reconfig request whose `newMembers` matches this pattern asks for a leader hand-over. An Apache leader rejects such
+ * a request and changes nothing.
+ */
 const NEXT_LEADER = /^nextLeader=(\d{1,15}|any)$/i;
 
 /** Returns the server id in a `nextLeader=` request; null for `nextLeader=any`, undefined for an ordinary reconfig. */

@@ -17,7 +17,10 @@ export interface MemberConfig {
   readonly extendedTypesEnabled: boolean;
   readonly enforceQuota: boolean;
   readonly skipAcl: boolean;
-  /** Whether clients may change the membership. A standalone server always refuses; there this selects the error. */
+  /**
+   * Whether clients may change the membership. A standalone server always refuses: with UNIMPLEMENTED if this is true,
+   * otherwise with RECONFIGDISABLED.
+   */
   readonly reconfigEnabled: boolean;
   /** readonlymode.enabled: without a leader, clients that accept read-only mode may read. */
   readonly readOnlyEnabled: boolean;
@@ -32,7 +35,7 @@ export interface MemberConfig {
   readonly digestAuthEnabled: boolean;
   readonly enforceAuthEnabled: boolean;
   readonly enforceAuthSchemes: readonly string[];
-  /** authProvider.sasl: new ACLs may name users of SASL. */
+  /** authProvider.sasl: whether new ACLs may use the scheme `sasl`. */
   readonly saslAclsEnabled?: boolean;
   /** Null or missing if clients cannot log in with SASL. */
   readonly sasl?: SaslLogins | null;

@@ -1,6 +1,6 @@
 /** Initial capacity; always a power of two. */
 const FIRST_SLOTS = 4;
-/** Free a larger ring once it is empty, so that one burst does not occupy memory forever. */
+/** A ring with more slots than this is freed once it is empty, so that one burst does not occupy memory forever. */
 const KEPT_SLOTS = 4096;
 
 /**

@@ -151,7 +151,10 @@ export class Outbox {
     this.pool.push(writer.reset());
   }
 
-  /** Keeps an append's buffer for reuse once the host has copied its records. One spare is enough for most steps. */
+  /**
+   * Keeps the buffer of a `LogAppend` for reuse once the host has copied its records. Only one spare buffer is kept,
+   * which is enough for most steps.
+   */
   recycleRecords(records: ByteWriter): void {
     if (records.bytes.length <= POOLED_CAPACITY_MAX) this.spareRecords = records.reset();
   }

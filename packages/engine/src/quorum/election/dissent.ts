@@ -3,7 +3,7 @@ import type { LeaderPhase } from '../quorum-view.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 import type { Notification } from './notification.ts';
 
-/** Grace period before a leader without a possible quorum gives up, ms, because followers may still be connecting. */
+/** How long a leader waits before giving up when no quorum seems possible, ms. Followers may still be connecting. */
 const GRACE_MS = 1000;
 
 /** Interval for polling the votes of voters that have not connected to this leader, ms. */
@@ -89,9 +89,9 @@ export class Dissent {
   }
 
   /**
-   * True if no quorum has been possible for `GRACE_MS`. Until a quorum has connected, reachable voters that support
-   * no other leader count, because they may still connect. Afterwards only connected voters count, because one that
-   * disconnected has started a new election.
+   * True if this leader has had no chance of a quorum for `GRACE_MS`. Until a quorum has connected, every reachable
+   * voter that supports no other leader counts as a possible follower. After that, only connected voters count, because
+   * a voter that disconnected has started a new election.
    */
   private isHopeless(learners: ReadonlySet<number>, hasQuorumCome: boolean, nowMs: number): boolean {
     const { self } = this;

@@ -28,7 +28,7 @@ export interface Candidate {
    * quorum of them. Default: `verifier`.
    */
   readonly inForce?: QuorumVerifier;
-  /** True for an observer. A server outside the configuration follows without a vote. */
+  /** True for an observer. False for a server outside the configuration, which becomes a non-voting follower. */
   readonly isObserver?: boolean;
   /** The configuration text of the member, sent with each notification. */
   readonly config: string;
