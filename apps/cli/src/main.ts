@@ -21,7 +21,7 @@ export async function runCommandLine(args: readonly string[]): Promise<number> {
     return 2;
   }
   const command = COMMANDS[name]!;
-  // After the first word, "--help" may be data of a command of zkCli.sh.
+  // For `vivarium cli`, only the first argument can ask for help: a later "--help" may be data of a zkCli.sh command.
   if ((name === 'cli' ? rest.slice(0, 1) : rest).some(isHelp)) {
     process.stdout.write(`${command.help.trimEnd()}\n`);
     return 0;

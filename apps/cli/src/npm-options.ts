@@ -1,6 +1,6 @@
 /**
- * Explains options that npm took for itself: without `--`, `npm start --port=8080` does not pass the option on, but sets
- * npm_config_port. Returns null if there are none.
+ * Returns a hint about options that npm consumed instead of passing them on; null if there are none. Without `--`,
+ * `npm start --port=8080` only sets npm_config_port.
  *
  * @param names the options of the command
  */
@@ -20,8 +20,8 @@ export function keptByNpm(
   });
   if (kept.length === 0) return null;
   const command = script === 'start' ? 'npm start' : `npm run ${script}`;
-  // npm passes the 8080 of `--port 8080` on in `args`. With several options it is unknown which value belongs to which
-  // option, so suggest a placeholder.
+  // For `--port 8080`, npm consumes `--port` and leaves 8080 in `args`. With several options it is unknown which value
+  // belongs to which option, so suggest a placeholder.
   const meant = args.length > 0 && kept.length > 1 ? ['[options]'] : [...kept, ...args];
   return (
     `npm kept ${kept.join(' ')} for itself. Write "--" before the options of Vivarium: ` +

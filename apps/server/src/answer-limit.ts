@@ -23,7 +23,7 @@ export function limitAnswers(app: FastifyInstance, otherwiseMs: number): void {
     const { right, answerLimitMs = otherwiseMs } = request.routeOptions.config;
     const late = (): void => {
       if (reply.sent || reply.raw.headersSent) return;
-      // Close the connection: nobody waits for the rest of a request that takes too long to arrive.
+      // If the request body is still arriving, close the connection instead of waiting for the rest.
       if (!request.raw.complete) reply.header('connection', 'close');
       // The handler continues, so what it writes may still take effect.
       reply.send(refuse(isWrite(right) ? 'UNKNOWN_OUTCOME' : 'OPERATIONTIMEOUT'));

@@ -94,7 +94,9 @@ export interface Deps extends ServerDeps {
   readonly clients: EnsembleClients;
   /** The name of the connection in audit records. */
   readonly connection: string;
-  /** Handles a different ensemble appearing at this one's addresses; null if that cannot happen. */
+  /**
+   * Creates separate state when a different ensemble answers at this ensemble's addresses; null if that cannot happen.
+   */
   readonly separate: Separate | null;
   /** Returns the disk space that the data folder occupies. */
   readonly storage: () => Promise<StorageView>;

@@ -62,7 +62,10 @@ export function openApi(routes: readonly DeclaredRoute[]): object {
     components: {
       schemas: { Fault: fault, PageMessage: pageMessage, ServerMessage: serverMessage },
       securitySchemes: {
-        /** Session cookie. It alone is enough for programs, recognised by a GET /enter without Sec-Fetch-Dest. */
+        /**
+         * Session cookie. Programs need only this cookie. A client counts as a program if its GET /enter had no
+         * Sec-Fetch-Dest header.
+         */
         session: { type: 'apiKey', in: 'cookie', name: 'vivarium-<port>' },
         /** Header that browsers must send in addition to the session cookie. */
         key: { type: 'apiKey', in: 'header', name: KEY_HEADER },

@@ -9,7 +9,7 @@ import type { ServerPlace } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
 const START_PATIENCE_MS = 10_000;
-/** A server that is still running after this long is killed, ms. */
+/** A server that is still running this long after it was asked to stop is killed, ms. */
 const STOP_PATIENCE_MS = 30_000;
 const POLL_MS = 20;
 

@@ -15,9 +15,9 @@ export interface Search {
 }
 
 /**
- * Finds the client port in the same places as zkServer.sh: clientPort, the line of this server in the file or
- * in the dynamic file, secureClientPort. It reads the text instead of the parsed configuration, so that it
- * works for a file that the server would refuse.
+ * Finds the client port in the same places as zkServer.sh, in this order: `clientPort`, this server's `server.N` line
+ * in zoo.cfg or in the dynamic configuration file, `secureClientPort`. It reads the text instead of the parsed
+ * configuration, so that it also works for a file that the server would refuse.
  */
 export function findClientAddress(configText: string): Search {
   const lines: string[] = [];

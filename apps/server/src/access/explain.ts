@@ -43,7 +43,9 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   return steps;
 }
 
-/** Only writes are limited to paths. */
+/**
+ * Returns the path to check for a write; undefined for other rights, because access rules limit only writes to paths.
+ */
 export function pathOf({ right, path }: Question): string | undefined {
   return isWrite(right) ? path : undefined;
 }

@@ -34,7 +34,10 @@ export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
   return [...new Set(writing.flatMap(({ below }) => below))];
 }
 
-/** Whether an access rule covers writes at and below `path`, which is undefined for anything but a write. */
+/**
+ * Whether an access rule allows writes at and below `path`. For anything but a write, `path` is undefined and the
+ * result is true.
+ */
 export function reaches(
   { below }: DeclaredAccess,
   { ensembles }: DeclaredTeam,

@@ -1,7 +1,10 @@
 import type { AuditLog } from '../audit/audit-log.ts';
 import type { Author } from '../guard/author.ts';
 
-/** Writes the audit record for revealing masked values at or below a path. Call it first. @throws AUDIT_FAILED */
+/**
+ * Writes the audit record for revealing masked values at or below a path. Call it before showing the values.
+ * @throws AUDIT_FAILED
+ */
 export async function recordLook(
   { audit, connection }: { readonly audit: AuditLog; readonly connection: string },
   path: string,

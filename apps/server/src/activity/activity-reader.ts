@@ -65,7 +65,7 @@ export class ActivityReader {
     const asked = { ...this.#ports, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
     const events = toldEvents(asked);
     const isListed = (about: ActivityKind): boolean => kind === undefined || kind === about;
-    // Hide sessions that closed without expiring (their reason is 'filter'), unless the query has a filter or a kind.
+    // Hide normal session closes (their `reason` is 'filter') unless the query has a filter or a `kind`.
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
     const isQuiet = ({ told }: Dated): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';

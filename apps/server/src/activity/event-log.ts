@@ -4,7 +4,7 @@ import type { AlertView, EndedSession, NoticeFacts } from '@vivarium/contract';
 import { makeFolder } from '../state/make-folder.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
-/** Version of the lines of the file. Lines of a later version are kept and not read. */
+/** Format version of the file's lines. Lines with a later version stay in the file but are ignored. */
 const VERSION = 1;
 const AGE_MAX_MS = 30 * 86_400_000;
 const BYTES_MAX = 8 * 1024 * 1024;

@@ -13,8 +13,8 @@ const REPEATS_MIN = 4;
 export type RoleOf = (session: bigint) => string | null;
 
 /**
- * Shortens the activity list: merges a session's writes into its most serious one, repeated similar writes into one
- * entry with a count, and adjacent folds into one.
+ * Shortens the activity list. If a session has several writes close together, keeps the most important one. Merges
+ * repeated similar writes into one entry with a count, and adjacent folds into one fold.
  */
 export function joinEntries(entries: readonly Told[], roleOf: RoleOf): Told[] {
   return joinFolds(moveShortFolds(joinRepeats(joinSessions(entries), roleOf)));
@@ -82,8 +82,8 @@ function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, 
 }
 
 /**
- * Moves each short fold past the entries that follow it, so that it can merge with the next fold. It only passes events
- * and sessions, which are not writes and so do not change its count.
+ * Moves each short fold past the entries that follow it, so that it can merge with the next fold. A fold moves only
+ * past events, alerts and session ends, which are not znode writes, so its write count stays correct.
  */
 function moveShortFolds(entries: readonly Told[]): Told[] {
   const moved = [...entries];

@@ -67,7 +67,9 @@ function joinAlerts(events: readonly Dated[]): Dated[] {
   return joined;
 }
 
-/** Names members that stop or return together in one entry, as when their machine is overloaded. */
+/**
+ * Merges the entries of members that go down or come back together, for example because their machine is overloaded.
+ */
 function joinMembers(events: readonly Dated[]): Dated[] {
   const joined: Dated[] = [];
   for (const event of events) {

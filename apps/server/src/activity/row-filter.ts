@@ -32,7 +32,10 @@ export class RowFilter {
   readonly #hasJoined: boolean;
   /** Lookup table over the segment's sessions: 1 if the session matches the filter. Null if all match. */
   readonly #sessions: Uint8Array | null;
-  /** Visibility cache, indexed by parent because only ancestors decide it: 0 unknown, 1 visible, 2 hidden. */
+  /**
+   * Caches whether paths may be shown: 0 unknown, 1 visible, 2 hidden. Indexed by the parent's path id, because only a
+   * znode's ancestors decide whether it is visible.
+   */
   readonly #sight: Uint8Array;
 
   constructor(rows: TxnSegment, filters: Filters, ports: FilterPorts) {

@@ -102,7 +102,10 @@ function kindOf({ what }: NoticeFacts): ActivityKind {
   return what === 'elected' || what === 'quorumLost' ? 'elections' : 'members';
 }
 
-/** Returns null for writes that are listed elsewhere: single writes that the tap saw, and those of jobs. */
+/**
+ * Converts a user's action to the facts of an activity entry. Returns null for read-only jobs, and for writes that are
+ * listed elsewhere: single writes that the tap saw, and the individual writes of a job.
+ */
 function factsOf(
   { kind, op, path, about, members, job }: PersonAction,
   nameOf: (member: number) => string,

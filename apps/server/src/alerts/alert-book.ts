@@ -71,7 +71,7 @@ export class AlertBook {
     return [...known, ...this.#endForeign(facts)];
   }
 
-  /** Ends problems of members that the ensemble does not have any more. */
+  /** Resolves firing alerts about members or certificates that are no longer part of the ensemble. */
   #endForeign({ members, certificates, nowMs }: Facts): AlertNews[] {
     return this.firing.flatMap(({ toldMs: _, ...alert }) => {
       const names = (alert.rule === 'certificate' ? certificates : members).map(({ name }) => name);

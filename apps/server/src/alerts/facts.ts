@@ -8,7 +8,7 @@ export interface Facts {
   readonly isLed: boolean | null;
   /** Times of the elections of new leaders, oldest first. The first election after a start does not count. */
   readonly elections: readonly number[];
-  /** Largest number of znodes that a member reports, and the one a day ago; null if unknown. */
+  /** Highest znode count that any member reports, now and a day ago; null if unknown. */
   readonly znodes: number | null;
   readonly znodesDayAgo: number | null;
   readonly certificates: readonly CertificateFacts[];

@@ -2,8 +2,8 @@ import type { DeclaredAlerts } from '@vivarium/host';
 import { type ActiveRule, DEFAULT_RULES } from './alert-book.ts';
 
 /**
- * Returns the rules that apply to an ensemble: all with their defaults, or those of a configuration file. `names` are the
- * ensemble's name and its tag, as `tag:PROD`.
+ * Returns the alert rules for an ensemble: those that the configuration file declares for it, or the default rules if
+ * no rules are declared. `names` holds the ensemble's name and its tag, written as `tag:PROD`.
  */
 export function rulesFor(declared: DeclaredAlerts | null, names: readonly string[]): readonly ActiveRule[] {
   const rules = declared?.rules ?? null;

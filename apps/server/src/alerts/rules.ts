@@ -29,7 +29,7 @@ const DAY = 24 * HOUR;
 const CHANGES_MS = 10 * MIN;
 /** A lag of fewer transactions is ignored, because members are polled at different moments. */
 const LAG_MIN = 500;
-/** Growth of smaller trees is not reported: their first data would always be a growth of many percent. */
+/** Smallest baseline for the growth rule, in znodes, because in a small tree any new data is a large percentage. */
 const ZNODES_MIN = 50_000;
 /** Samples older than this are ignored as stale. */
 const SAMPLE_AGE_MS = 30 * S;

@@ -13,8 +13,8 @@ import type { Recogniser } from './recogniser.ts';
 /** Cache lifetime of the application list, ms. */
 const FRESH_MS = 5_000;
 /**
- * Time until the tree is searched again for new applications, ms. In between, only the known ones are read, unless a node was
- * created where a new application would begin.
+ * Interval between searches of the tree for new applications, ms. In between, only the known applications are read,
+ * unless a znode was created that could be the root of a new one.
  */
 const SEARCH_MS = 30_000;
 /** Read budget for building the application list once. A read costs the ensemble at most two requests. */

@@ -49,8 +49,8 @@ export const dubbo: Recogniser = {
 };
 
 /**
- * Returns `names` without those found not to be interfaces, such as Dubbo 3 applications. Empty if none of the first
- * few is an interface.
+ * Filters out the `names` that turn out not to be service interfaces, such as Dubbo 3 applications. Returns an empty
+ * list if none of the first `TRIED_MAX` names is an interface.
  */
 async function interfacesIn(tree: TreeSample, root: string, names: readonly string[]): Promise<string[]> {
   const isInterface = async (name: string): Promise<boolean> => {

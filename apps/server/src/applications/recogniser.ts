@@ -27,13 +27,13 @@ export interface Recogniser {
   /** Children of the root that belong to this application. The search for other applications skips them. */
   readonly parts: readonly string[];
   /**
-   * Returns the application whose root is `root`, or null. `names` are the children of the root: decide by them
-   * first, because this is called for many znodes.
+   * Returns the application whose root znode is `root`, or null. This is called for many znodes, so check `names`, the
+   * children of `root`, before reading anything from `tree`.
    */
   recognise(root: string, names: ReadonlySet<string>, tree: TreeSample): Promise<Recognised | null>;
 }
 
-/** Returns the number of children: 0 without the node, null if it is unknown. */
+/** Returns the number of children of a znode: 0 if the znode does not exist, null if the number is unknown. */
 export async function countBelow(tree: TreeSample, path: string): Promise<number | null> {
   const node = await tree.node(path);
   if (node === 'absent') return 0;

@@ -7,7 +7,10 @@ import type { Check } from './check.ts';
 /** Time for which an ISR must stay shrunk before it is reported, ms. This ignores routine lag and broker restarts. */
 const SHRUNK_MS = 300_000;
 const TOPICS_NAMED = 3;
-/** Without a local copy of the tree, stop rechecking after this many still-shrunk partitions, to save read budget. */
+/**
+ * Without a local replica of the tree, a run stops rechecking partitions once it has found this many whose ISR is still
+ * shrunk. This saves read budget.
+ */
 const RECHECKED_MAX = 50;
 
 type Sample = Pick<LimitedSample, 'node' | 'names' | 'isSpent'>;
@@ -72,9 +75,12 @@ class IsrScan {
   readonly #pending = new Map<Topic, number>();
   #ranAtMs = 0;
 
-  /** Rechecks shrunk partitions, continues the pass, and returns those that were shrunk at their latest read. */
+  /**
+   * Rechecks the partitions whose ISR was shrunk, then continues the scan of all partitions. Returns the partitions
+   * whose ISR was shrunk when they were last read.
+   */
   async run(roots: readonly string[], tree: Sample, recheckedMax: number, nowMs: number): Promise<Shrunk[]> {
-    // Partitions may have recovered while no page was open.
+    // After a long pause, forget the shrunk partitions: they may have recovered while no page was open.
     if (nowMs - this.#ranAtMs > SHRUNK_MS) this.#shrunk.clear();
     this.#ranAtMs = nowMs;
     const assigned = assignmentReader(tree);

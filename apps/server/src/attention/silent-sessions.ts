@@ -9,7 +9,7 @@ const TIMEOUT_MIN_MS = 15_000;
 export interface SilentSessionPorts {
   readonly sessions: () => Promise<SessionList>;
   readonly clients: () => Promise<readonly ApplicationClient[]>;
-  /** Whether the members are embedded. Others are polled less often, because they log each command. */
+  /** Whether the members are embedded. External members are polled less often, because they log each command. */
   readonly areOurs: boolean;
 }
 

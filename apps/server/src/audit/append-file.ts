@@ -5,8 +5,8 @@ import { type FaultError, refuse } from '../faults.ts';
 import { diskFault } from '../files/disk-fault.ts';
 
 /**
- * A file that only grows and recovers from a full disk or a deleted folder: after a failure it reopens its
- * path and cuts off the incomplete rest before it appends anything.
+ * An append-only file that recovers from a full disk or a deleted folder. After a failure it reopens the file and
+ * truncates any partly written text before it appends again.
  */
 export class AppendFile {
   readonly path: string;
@@ -42,7 +42,7 @@ export class AppendFile {
         await handle.appendFile(this.#unsynced);
       } else {
         this.#synced = size;
-        // Leave a line that a crash cut off as it is, and start the next one on its own line.
+        // If a crash left the last line incomplete, keep that line and start a new one.
         this.#unsynced = size === 0 || (await endsLine(handle, size)) ? '' : '\n';
         await handle.appendFile(this.#unsynced);
         if (size === 0) await syncDirectory(dirname(this.path)).catch(ignoreUnsupported);

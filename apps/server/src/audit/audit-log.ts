@@ -82,7 +82,10 @@ export class AuditLog {
   #file: AppendFile | null = null;
   #last: string;
   #seq: number;
-  /** Whether the next record is this process's first. It is flagged, as no outcome of an older record can follow. */
+  /**
+   * Whether the next record is the first that this process writes. That record is marked `opens`, which tells readers
+   * that no outcome of an older record can follow it.
+   */
   #isFirst = true;
   /** Running actions by sequence number, kept so that listeners can be notified when they succeed. */
   readonly #begun = new Map<number, AuditedAction>();
@@ -113,8 +116,8 @@ export class AuditLog {
   }
 
   /**
-   * Resolves with the number of the first record once all of them are on disk; the others have the next
-   * numbers. If it rejects, none of their writes may be sent.
+   * Records writes that are about to be sent. Once all records are on disk, resolves with the sequence number of the
+   * first; the others are numbered consecutively. If it rejects, none of the writes may be sent.
    *
    * @throws DATA_FOLDER_MISSING, DATA_FOLDER_READ_ONLY, DISK_FULL, AUDIT_FAILED; later calls try again
    */

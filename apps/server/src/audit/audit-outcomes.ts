@@ -17,8 +17,9 @@ const MARKS =
   /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")/g;
 
 /**
- * Finds the outcomes of records. An outcome follows its record: mostly within a few lines, for a job after
- * all its writes. There is none after the first record of a later process, so the search ends there.
+ * Finds the outcomes of records. An outcome usually follows its record within a few lines; a job's outcome follows all
+ * of the job's writes. Outcomes are never written after a restart, so the search stops at the first record of a later
+ * process.
  *
  * @param places in the order of the log
  */

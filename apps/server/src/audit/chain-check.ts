@@ -26,8 +26,8 @@ export function chained(line: string): Chained | null {
 }
 
 /**
- * Follows the chain line by line. A line cut off by a crash breaks nothing if the records around it follow
- * each other. If somebody made a record unreadable, the next one does not match.
+ * Verifies the hash chain line by line. A line that a crash cut off does not break the chain, as long as the next
+ * record links to the record before that line. If somebody made a record unreadable, that link does not match.
  */
 export class ChainCheck {
   lines = 0;

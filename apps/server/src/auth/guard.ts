@@ -13,8 +13,9 @@ declare module 'fastify' {
     /** Right that the route needs; `open` for routes that work without a session. */
     right?: Right | 'open';
     /**
-     * Proof, in addition to the cookie, that a request comes from the session's own page. Default: the header. `cookie`
-     * is for resources that a browser loads by itself and that contain no data of the ensemble, `ticket` for links.
+     * How a request proves, beyond the cookie, that it comes from the session's own page. Default: the secret in the
+     * `KEY_HEADER` header. `cookie` accepts the cookie alone, for resources that a browser loads by itself and that
+     * contain no ensemble data. `ticket` requires a one-time ticket, for links.
      */
     proof?: 'cookie' | 'ticket';
     /** Marks a health-probe route, which accepts any Host header. */
@@ -30,16 +31,16 @@ declare module 'fastify' {
 
 const NOBODY: Principal = { who: 'nobody', rights: [] };
 
-/** Request rate per session, and token attempts per address. */
+/** Rate limits: all requests per session, writes per session, and sign-in attempts at /enter per IP address. */
 const API_RATE = { burst: 2_000, perSecond: 200 };
 const WRITE_RATE = { burst: 400, perSecond: 50 };
 const DOOR_RATE = { burst: 30, perSecond: 1 };
 
 /**
- * Checks each request, in this order: the exact Host (another name that resolves to loopback is refused), for
- * writes and sockets the exact Origin, the session with its second secret and right, and its request rate. Programs may
- * send an API token instead of a session, and then need no Origin.
- * Every route must declare the right that it needs.
+ * Installs the checks that each request must pass, in this order: the exact Host (another name that resolves to
+ * loopback is refused); for writes and WebSockets, the exact Origin; the session cookie and the session's header
+ * secret; the route's right; the rate limit. Programs may send an API token instead of a session, and then need no
+ * Origin. Every route must declare the right that it needs.
  */
 export function installGuard(app: FastifyInstance, deps: ServerDeps): void {
   app.decorateRequest('sessionSecret', '');

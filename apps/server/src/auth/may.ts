@@ -32,7 +32,10 @@ export type May = (principal: Principal, right: Right, ensemble: string | null, 
 /** A `May` permission check that is bound to one ensemble, or to the server itself. */
 export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
 
-/** Maps a right to the broader right that once included it. A URL created with the broader right grants both. */
+/**
+ * Maps a right to the broader right that it was split from. A session opened by a printed URL with the broader right
+ * has both rights.
+ */
 const INCLUDED_IN: Partial<Record<Right, Right>> = {
   export: 'view',
   reveal: 'view',

@@ -82,7 +82,7 @@ export class Secrets {
     return this.#sessions.open(session);
   }
 
-  /** Whether a token was valid once. */
+  /** Whether a sign-in token has already been used or has expired. */
   isSpent(token: string): boolean {
     return this.#spent.has(digest(token));
   }

@@ -4,7 +4,7 @@ import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/hos
 import { EnsembleClients } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
-/** A YAML file and the name of an ensemble in it; null if it has only one. */
+/** A YAML file and the name of an ensemble in it. `ensemble` is null if the file declares only one. */
 export interface ConnectConfig {
   readonly file: string;
   readonly ensemble: string | null;
@@ -115,8 +115,8 @@ export async function declaredEnsemble(
 }
 
 /**
- * Adds the chroot-relative form of each path below the chroot, because the page's paths are relative to it. Such a path
- * is ambiguous, so both forms are protected.
+ * Returns the protected `paths`, plus the chroot-relative form of each path that starts with the chroot. The page's
+ * paths are relative to the chroot, so such a path could be meant either way, and both forms are protected.
  */
 function below(chroot: string, paths: readonly string[]): string[] {
   const own = paths.filter((path) => chroot !== '' && isWithin(chroot, path) && path !== chroot);

@@ -66,9 +66,9 @@ export class EnsembleClients {
   }
 
   /**
-   * Whether these connection settings may be used for a member: both must use TLS, or neither. A port known only from
-   * the ensemble's configuration counts as plain text. Credentials go only to servers in the connect string, so that
-   * somebody who can add a member cannot capture them.
+   * Whether these clients may connect to a member. The clients and the member's port must both use TLS, or neither; a
+   * port known only from the ensemble's configuration counts as plain text. Clients with credentials connect only to
+   * servers in the connect string, so that somebody who can add a member cannot capture the credentials.
    */
   reaches({ host, port, tls }: Where): boolean {
     const { auth, sasl } = this.login;

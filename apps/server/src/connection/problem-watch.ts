@@ -21,7 +21,7 @@ export interface ProblemWatchOptions {
   readonly onProblem: (problem: ConnectionProblem | null) => void;
 }
 
-/** Finds out why the dashboard has no session or cannot read over it, and when that ends. */
+/** Diagnoses why the dashboard has no ZooKeeper session or cannot read with it, and detects when the problem ends. */
 export class ProblemWatch {
   readonly #options: ProblemWatchOptions;
   #timer: NodeJS.Timeout | undefined;
@@ -90,7 +90,7 @@ export class ProblemWatch {
       return problem === null ? null : { ...problem, step: 'permissions', server };
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      // The session exists, but each request closes its connection.
+      // A server that requires SASL accepts the session, but closes the connection at each request.
       const isRefused = error.codeName === 'SESSIONCLOSEDREQUIRESASLAUTH';
       return isRefused ? { kind: 'loginRequired', about: null, step: 'login', server } : undefined;
     }

@@ -166,7 +166,7 @@ class Greeting {
       const ask = (): void => {
         this.#step = 'srvr';
         socket.on('data', (chunk: Buffer) => chunks.push(chunk));
-        // A TLS port waits for five bytes before it judges them, so send one more than `srvr`.
+        // Add a newline to `srvr`, because a TLS port does not react until it has received five bytes.
         socket.write('srvr\n');
       };
       follow(tcp);

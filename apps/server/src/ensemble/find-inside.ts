@@ -22,7 +22,7 @@ const TRIES_FOR_NAMES = 5;
 
 export interface Search {
   readonly members: readonly PolledMember[];
-  /** Called when other members or other server ids become known. */
+  /** Called with the new list when further members or server ids are discovered. */
   readonly relist: (members: readonly PolledMember[]) => void;
   readonly inside: Inside;
   /** Returns the connected client; throws without one. */
@@ -68,8 +68,8 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (wanted.tap) tell({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
       return;
     }
-    // Server ids of members that are down may become known later. The tap works without them, but nothing
-    // starts before a member's version is known.
+    // The tap can start without the server ids of members that are down, which may become known later. Neither probe
+    // nor tap starts until at least one member has reported its version.
     const isKnown = search.versions().some((version) => version !== null);
     if (found.members.size > 0 && isKnown && (isNamed || tries >= TRIES_FOR_NAMES)) {
       const unsafe = unsafeOn(search.versions());
@@ -90,7 +90,10 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Whether the members use TLS with each other. Called only once, because members without TLS log a warning for it. */
+/**
+ * Whether the members use TLS with each other. Tries a handshake with only one member, because a member without TLS
+ * logs a warning for it.
+ */
 async function isQuorumSecured({ members }: Discovery): Promise<boolean> {
   const first = [...members.values()].find(({ host }) => !EVERYWHERE.has(host));
   return first !== undefined && speaksTls({ host: first.host, port: first.electionPort });

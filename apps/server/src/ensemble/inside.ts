@@ -20,7 +20,7 @@ import type { AgedReplica, Replica } from '../replica/replica.ts';
 /** Range of the server id that probe and tap use: above any configured id, and exact as a JavaScript number. */
 const SID_MIN = 2 ** 40;
 const SID_MAX = SID_MIN + 2 ** 47;
-/** A replica is still used this long after it lost its leader. */
+/** How long the replica is still used after the tap has lost its connection to the leader, ms. */
 const STALE_AFTER_MS = 3_000;
 /** Default of `jute.maxbuffer`. */
 export const DEFAULT_MAX_BUFFER_BYTES = 1_048_575;
@@ -168,7 +168,7 @@ export class Inside {
     return this.#replica?.reader ?? null;
   }
 
-  /** Sizes of all subtrees, counted from the first call on; null without a replica. */
+  /** Sizes of all subtrees; null without a replica. Counting starts when this getter is first used. */
   get counts(): SubtreeCounts | null {
     if (this.#counts === null && this.#replica !== null)
       this.#counts = new SubtreeCounts(
@@ -243,8 +243,8 @@ export class Inside {
   }
 
   /**
-   * Returns the order in which members are tried: the likely leader first. A port that refuses costs little, but one
-   * that hangs costs a second.
+   * Returns a member's rank in the order of connection attempts; the likely leader ranks first. The order matters
+   * because a port that hangs costs a second, while one that refuses costs little.
    */
   #rank(id: number): number {
     const { verdict } = this.#ports.view();

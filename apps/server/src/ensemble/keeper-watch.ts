@@ -19,8 +19,8 @@ export interface KeeperWatchOptions {
 }
 
 /**
- * Adds the members of a ClickHouse Keeper cluster that are not in the connect string, with the role and
- * health that the others report. They are never asked themselves.
+ * Adds the members of a ClickHouse Keeper cluster that are not in the connect string, with the role and health that the
+ * other members report for them. The added members are never contacted.
  *
  * @returns a function that stops it
  */

@@ -91,8 +91,8 @@ export class EnsemblePicture {
   }
 
   /**
-   * Adds a bar to the transaction timeline. `tapped` is the newest zxid that the tap saw; null while it sees
-   * none.
+   * Adds a bar to the transaction timeline. `tapped` is the newest zxid that the observer tap saw; null while the tap
+   * is not streaming.
    */
   lay(wallMs: number, tapped: number | null = null): Stratum {
     return this.#strata.lay(this.#view, wallMs, tapped);

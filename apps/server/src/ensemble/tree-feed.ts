@@ -26,8 +26,8 @@ const CHANGES = {
 } as const satisfies Record<string, { change: ZnodeChange; what: EventView['what'] }>;
 
 /**
- * Passes on the changes of the tree observer. A watch event contains no stat, so the stats of nodes on
- * screens are read afterwards, once per path however often it changed.
+ * Forwards the tree observer's changes to pages. A watch event contains no stat, so the stats of znodes that a page
+ * shows are read afterwards, once per path however often it changed.
  */
 export class TreeFeed {
   readonly #hub: Hub;
@@ -44,8 +44,8 @@ export class TreeFeed {
   }
 
   /**
-   * Publishes a change. `isRecursive`: every change is reported separately, so that no list of children has to be read
-   * again.
+   * Publishes a znode change. `isRecursive` means that a recursive watch reports each created or deleted child itself,
+   * so pages need not read lists of children again.
    */
   take(told: ZnodeTold, isRecursive: boolean): void {
     const { path, zxid } = told;

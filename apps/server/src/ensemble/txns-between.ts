@@ -1,7 +1,8 @@
 const TWO_32 = 4_294_967_296;
 
 /**
- * Returns the number of transactions between two zxids. Across epochs only those of the new epoch are known.
+ * Returns the number of transactions between two zxids. If their epochs differ, counts only the transactions of the
+ * newer epoch, because the rest are unknown.
  */
 export function txnsBetween(before: number | null, now: number): number {
   if (before === null || now < before) return 0;

@@ -33,7 +33,7 @@ export interface WatchedEnsemble {
   /** Creates all clients. Default: plain clients of the members. */
   readonly clients?: EnsembleClients;
   readonly label: string;
-  /** The numbers in the label of the embedded ensemble. */
+  /** Numbers of voters and observers, shown in the label of the embedded ensemble. */
   readonly embeddedSize?: { readonly voters: number; readonly observers: number };
   readonly pollIntervalMs: number;
   /** HTTP admin ports, used as a fallback for four-letter commands that members refuse. Default: no fallback. */
@@ -85,8 +85,8 @@ export interface EnsembleWatch {
   readonly failover: (id: number) => FailoverView | null;
   readonly switchCanary: (enabled: boolean) => Promise<StandingView>;
   /**
-   * Sets the check that runs before each write of the canary. The canary writes nothing until it is set, and then
-   * starts if it is wanted.
+   * Sets the permission check that runs before each canary write. The canary writes nothing until this check is set;
+   * then it starts if it is enabled.
    */
   readonly guardCanary: (permit: () => Promise<boolean>) => void;
   /** Calls a listener for each event of any source. Returns a function that stops it. */
@@ -121,7 +121,7 @@ export function watchEnsemble(
         members.filter((member) => clients.reaches(member)),
       ),
     open: (candidate, options) => clients.openAt(candidate, options),
-    // Members' own events arrive slightly late, and the poll's events must not overtake them.
+    // Embedded members' events arrive slightly late. Merge the canary's events with them to keep the order.
     onEvent: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),
   });
   const news = new MemberNews(hub);
@@ -212,8 +212,8 @@ export function watchEnsemble(
 }
 
 /**
- * Sorts members for the canary: the leader, which acknowledges first, then those that answer, then the
- * others.
+ * Returns the members' addresses in the order in which the canary tries them: the leader, which acknowledges writes
+ * first, then voters that answer, then all other members.
  */
 function byLikelihood(view: EnsembleView, members: readonly PolledMember[]): string[] {
   const rank = ({ id }: PolledMember): number => {

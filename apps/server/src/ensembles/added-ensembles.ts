@@ -23,7 +23,7 @@ export interface StoredEnsemble {
   readonly connect: string;
   /** `user:password` for the scheme digest. */
   readonly login: string | null;
-  /** PEM: certificates of the CA, and the own certificate with its key; empty for none. Null without TLS. */
+  /** PEM text: the CA certificates, and our client certificate with its key. Each may be empty. Null without TLS. */
   readonly tls: { readonly ca: string; readonly own: string } | null;
 }
 

@@ -51,7 +51,10 @@ export class LastHour {
         if (writes !== null) this.#note({ at: Math.floor(page.fromMs / MINUTE_MS) + index, writes });
   }
 
-  /** Keeps the highest rate per minute. All members apply the same writes, so a lower rate means missed writes. */
+  /**
+   * Keeps the highest rate that any member reported for a minute. All members apply the same writes, so a lower rate
+   * only means that some writes were not counted.
+   */
   #note({ at, writes }: Minute): void {
     this.#minutes.set(at, Math.max(writes, this.#minutes.get(at) ?? 0));
   }

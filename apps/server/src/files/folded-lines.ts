@@ -10,8 +10,8 @@ interface Fold {
 }
 
 /**
- * Writes the first of several similar log lines at once, and after a minute the last one with the number of the
- * others. Lines are similar if they differ only in their time, in ports and in hexadecimal ids.
+ * Collapses similar log lines. Writes the first line at once, and a minute later the last repeat with a count of the
+ * omitted lines. Lines are similar if they differ only in their time, in ports and in hexadecimal ids.
  */
 export class FoldedLines {
   readonly #write: (line: string) => void;

@@ -33,7 +33,7 @@ export class RotatingLog {
   }
 
   async #writeAll(): Promise<void> {
-    // Let the caller finish, so that its lines are written together.
+    // Yield once, so that all lines that the caller logs synchronously are written together.
     await null;
     while (this.#waiting !== '') {
       const text = this.#waiting;

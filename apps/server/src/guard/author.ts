@@ -6,10 +6,10 @@ export interface Author extends Principal {
   readonly from: string;
   readonly guard?: WriteGuard | undefined;
   /**
-   * The job that writes for this author. It keeps the rights it was started with, even after the author has
-   * signed out.
+   * Id of the job that writes on this author's behalf. The job keeps the rights it was started with, even after the
+   * author has signed out.
    */
   readonly job?: string;
-  /** The undo that this write carries out. */
+  /** If this write is part of an undo, the id of the job or write that is being undone. */
   readonly undoes?: string;
 }

@@ -10,8 +10,8 @@ const STARTER: Author = { who: 'vivarium', from: '127.0.0.1', rights: ['edit'] }
 const REASON = 'measures how long writes take: one write a second, more often during an election';
 
 /**
- * Lets the canary write only where any other write would be allowed. One audit record covers all writes from
- * the first to the last: a record for each would fill the log without saying more.
+ * Applies the usual write checks to the canary's test writes. One audit record covers all of its writes from the first
+ * to the last, because a record for each would fill the log without adding information.
  */
 export class CanaryPermit {
   readonly #writes: GuardedWrites;
@@ -27,8 +27,8 @@ export class CanaryPermit {
   }
 
   /**
-   * Switches the canary on or off for an author, in whose name it writes from then on. Switching it on
-   * rejects with NO_RIGHT, LOCKED or PROTECTED.
+   * Returns a function that switches the canary on or off. The canary writes in the name of the author who switched it
+   * on. Switching it on can reject with NO_RIGHT, LOCKED or PROTECTED.
    */
   switchOf({ switchCanary }: Pick<EnsembleWatch, 'switchCanary'>) {
     return async (enabled: boolean, author: Author): Promise<StandingView> => {

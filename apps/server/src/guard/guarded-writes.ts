@@ -10,7 +10,7 @@ import type { SafeMode } from './safe-mode.ts';
 /** Description of a write for the permission checks and the audit record. */
 export type WriteIntent = Pick<WriteEntry, 'op' | 'path' | 'expectsVersion' | 'oldSha256' | 'newSha256'>;
 
-/** Right that a write needs: `edit` for znodes, `operate` for the ensemble itself. */
+/** Right that a write needs: `edit` for znodes, `maintain` for quotas, `operate` for the ensemble itself. */
 export type WriteRight = Extract<Right, 'edit' | 'operate' | 'maintain'>;
 
 /**
@@ -71,8 +71,8 @@ export class GuardedWrites {
   }
 
   /**
-   * Sends writes one after the other without waiting, so that they are carried out in order. They share one
-   * fsync. None is sent if one of them is not allowed or the records cannot be stored.
+   * Sends writes in order, without waiting for each reply. Their audit records share one fsync. No write is sent if one
+   * of them is not allowed or the audit records cannot be stored.
    */
   async batch<T>(planned: readonly PlannedWrite<T>[], author: Author): Promise<Written<T>[]> {
     const { check } = this.safeMode;

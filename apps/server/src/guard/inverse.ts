@@ -63,7 +63,7 @@ export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: n
   return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };
 }
 
-/** Whether a node is the one that the create should have made. */
+/** Whether a znode is the one that a create with a lost reply would have made. */
 export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: Stat): boolean {
   const { czxid, version, ephemeralOwner } = stat;
   return (

@@ -15,7 +15,7 @@ export interface SafeModeOptions {
   readonly connection: string;
   /** Chroot of the connection; `/` without one. Paths stored in `file` include the chroot. */
   readonly root: string;
-  /** Mode until somebody chooses one, unless `least` is set. */
+  /** Default mode, used until somebody chooses one. Ignored if `least` is set. */
   readonly otherwise: Mode;
   /** Mode given at the start of the server. The page may tighten it but not loosen it. */
   readonly least?: Mode | undefined;
@@ -194,7 +194,7 @@ export function isWithin(path: string, top: string): boolean {
   return path === top || top === '/' || path.startsWith(`${top}/`);
 }
 
-/** Returns a protected path as a connection with this chroot sees it; empty if it is outside. */
+/** Converts a protected path to a path relative to the chroot `root`; an empty list if it is outside the chroot. */
 export function seenFrom(root: string, prefix: string): string[] {
   if (root === '/') return [prefix];
   if (isWithin(root, prefix)) return ['/'];

@@ -11,9 +11,10 @@ export interface LedgerFile {
 }
 
 /**
- * Collects a job's inverses: the writes that would undo it. Each is stored before the job's write is sent, so undo
- * works even if the server is killed. An inverse applies only to the state its write left, so that of an unsent write
- * does nothing. In the end the file has the inverses of all completed writes, including those of earlier runs.
+ * Collects a job's inverses: the writes that would undo it. Each inverse is stored before the job's write is sent, so
+ * undo works even if the server is killed. If that write was never sent, its inverse does nothing, because it applies
+ * only to the state that the write leaves. After `close`, the file holds the inverses of all completed writes,
+ * including those of earlier runs.
  */
 export class UndoLedger {
   readonly #file: LedgerFile | null;

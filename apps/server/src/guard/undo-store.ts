@@ -152,7 +152,7 @@ export class UndoStore {
     if (!this.#kept.has(id)) throw this.#missing(id);
     const text = withoutHead(await readFile(this.#file(id), 'utf8'));
     const inverses: Inverse[] = [];
-    // Writes that were planned again appear twice. The last line is incomplete if it was being written.
+    // A retried write has its inverse stored twice, so drop duplicates. Also drop a partly written last line.
     const lines = text.slice(0, text.lastIndexOf('\n') + 1).split('\n');
     for (const line of new Set(lines.reverse())) {
       if (line === '') continue;

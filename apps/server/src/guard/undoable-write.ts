@@ -5,9 +5,9 @@ import type { Inverse } from './inverse.ts';
 import type { UndoStore } from './undo-store.ts';
 
 /**
- * Sends one write after storing its inverse, so that it can be undone even if the server is killed. `back` is null if
- * the write cannot be undone, or if its inverse is known only with the answer. The inverse of a refused write is
- * deleted.
+ * Sends one write after storing its inverse `back`, so that the write can be undone even if the server is killed.
+ * `back` is null if the write cannot be undone, or if the inverse depends on the reply. If the write is refused, the
+ * stored inverse is deleted.
  */
 export async function undoableWrite<T>(
   writes: GuardedWrites,

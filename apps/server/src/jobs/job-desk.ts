@@ -183,7 +183,7 @@ export class JobDesk {
     return job.view;
   }
 
-  /** @param kept resolves when the job is stored; without that a restart would not find it */
+  /** @param kept resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
   async #run(job: Job, work: Work, kept: Promise<void>): Promise<void> {
     let record: number | null = null;
     try {

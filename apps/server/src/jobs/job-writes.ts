@@ -81,7 +81,10 @@ async function lookFor<T>(
   return isUnknown ? write.lookAgain(client()) : null;
 }
 
-/** Returns PROTECTED for a path below a protected one, which affects only this write. Throws all other refusals. */
+/**
+ * Checks whether the job may write to `path`; null if it may. Returns PROTECTED for a protected path, because that
+ * fails only this write. Throws all other refusals.
+ */
 function refusal(writes: GuardedWrites, job: Job, path: string): string | null {
   try {
     writes.permit(path, job.author);

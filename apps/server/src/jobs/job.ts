@@ -212,8 +212,8 @@ export class Job {
   }
 
   /**
-   * Reports why the job waits, and waits.
-   * @throws the reason of the signal when it is cancelled
+   * Marks the job as waiting because of `cause`, then sleeps for `WAIT_MS`.
+   * @throws the abort reason if the job is cancelled
    */
   async hold(cause: unknown): Promise<void> {
     this.#state = 'waiting';

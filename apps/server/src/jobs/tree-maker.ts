@@ -22,8 +22,8 @@ interface Unfinished {
   /** The node's `aversion` while it has the temporary ACL entry. */
   readonly version: number;
   /**
-   * Returns the inverse of setting the final ACL, given the `aversion` after that. Null for a created node, whose undo
-   * deletes it.
+   * Builds the undo step for setting the final ACL; `version` is the `aversion` after that write. Null if the job
+   * created the node, because undo then deletes the node.
    */
   readonly back: ((version: number) => Inverse | null) | null;
 }
@@ -62,8 +62,8 @@ export class TreeMaker {
   };
 
   /**
-   * Gives `client` access to unfinished nodes, also to those of earlier runs. False if the servers accept no digest
-   * login.
+   * Opens the extra session that gives `client` access to unfinished nodes, including those of earlier runs. Resolves
+   * to false if the servers accept no digest login.
    */
   identify(): Promise<boolean> {
     this.#identified ??= this.#job
@@ -102,8 +102,8 @@ export class TreeMaker {
   }
 
   /**
-   * Returns the ACL to set on an existing node while children may be missing. If it is not `acl`, call `finishLater`
-   * afterwards.
+   * Returns the ACL to set on an existing node before its children are created: `acl`, plus the temporary entry if that
+   * is needed. If the entry was added, call `finishLater` afterwards.
    */
   async aclForNow(acl: readonly AclView[], hasChildren: boolean): Promise<readonly AclView[]> {
     if (!mayForbidChildren({ acl, hasChildren }) || !(await this.identify())) return acl;

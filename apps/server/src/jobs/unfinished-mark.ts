@@ -9,9 +9,9 @@ const PASSWORD = /^[0-9a-f]{64}$/;
 const ALL_PERMS = 31;
 
 /**
- * ACL entry of nodes that a job has not finished, because their final ACL may forbid creating the missing children. It
- * grants everything to an identity whose password is only in this data folder. If the server is killed, the node is
- * therefore no more open to others than with its final ACL.
+ * Temporary ACL entry that a job adds to a node whose final ACL might forbid creating its children. The entry grants
+ * all permissions to an identity whose password exists only in this data folder. So if the server is killed and the
+ * entry remains, nobody else has more access than the final ACL gives.
  */
 export class UnfinishedMark {
   readonly entry: AclView;

@@ -17,7 +17,7 @@ location.replace(to);
  * Sets the cookie of a new session and sends a page that redirects by script. Browsers omit a SameSite=Strict cookie in
  * an HTTP redirect that started on another site, but send it when our own page navigates.
  *
- * @param to path on this server, as its routes see it
+ * @param to path to open, without the server's base path
  */
 export function enter(deps: ServerDeps, reply: FastifyReply, { secret, key }: Entry, to = '/'): FastifyReply {
   const place = placeOf(deps);

@@ -58,7 +58,7 @@ export class OidcProvider {
     return { url, attempt };
   }
 
-  /** Checks the answer of the provider. @throws an error for `causeOf` */
+  /** Completes a sign-in by verifying the provider's response. @throws an error that `causeOf` can explain */
   async finish(answer: URL, { state, nonce, verifier }: Attempt): Promise<SignedIn> {
     const client = await import('openid-client');
     const config = await this.#configuration();

@@ -9,8 +9,8 @@ import { isWithinNetworks } from './networks.ts';
 export const PROXY_SECRET_HEADER = 'x-vivarium-proxy-secret';
 
 /**
- * Returns the person that a trusted proxy names in its headers. They count only if the connection comes from one of
- * `trustedProxies` and has the secret, because anybody can send a header.
+ * Returns the person that a trusted proxy names in its headers. Anybody can send such headers, so they are accepted
+ * only if the connection comes from one of `trustedProxies` and the request carries the proxy's shared secret.
  */
 export function proxyPerson({ team }: Pick<ServerDeps, 'team'>, request: FastifyRequest): Person | null {
   const { signIn, server } = team?.current() ?? {};

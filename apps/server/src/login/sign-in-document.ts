@@ -52,8 +52,8 @@ export function inert(text: string): string {
 }
 
 /**
- * Applies the saved theme, and shows the countdown to the next allowed attempt unless another name is typed. Everything
- * else works without a script.
+ * Browser script of the sign-in page. Applies the saved theme, and shows a countdown to the next allowed attempt, which
+ * stops if the user edits the account name. The rest of the page works without a script.
  */
 export const SIGN_IN_SCRIPT = `try {
   const theme = localStorage.getItem('vivarium.theme');

@@ -5,7 +5,7 @@ export interface SignInEvent {
   readonly op: 'sign-in' | 'sign-out' | 'set-password';
   /** The person's id as written in access rules; for a refused attempt, the claimed id. */
   readonly who: string;
-  /** Way of signing in; for a refusal, its reason. */
+  /** Sign-in method, such as `password` or `oidc`. For a failed OpenID sign-in it also includes the reason. */
   readonly about: string;
   /** `ok`, or the reason of a refusal. */
   readonly outcome: string;

@@ -102,7 +102,7 @@ export function sendPage(
       .code(status)
       .type('text/html; charset=utf-8')
       .header('cache-control', 'no-store')
-      // Without a referrer, browsers send no Origin with a form, and writes need one.
+      // With `no-referrer`, browsers would not send our origin with a form POST, and the Origin check would refuse it.
       .header('referrer-policy', 'same-origin')
       .header('content-security-policy', contentPolicy(nonce))
       .send(document)

@@ -15,8 +15,8 @@ const LOCK_PAUSE_MS = 50;
 const LOCK_MS = 10_000;
 
 /**
- * A list in a JSON file of the data folder, which only its owner can read. The server and commands like
- * `vivarium account` change it at the same time: each notices what the other did.
+ * A list stored as a JSON file in the data folder; only the file's owner can read it. The server and commands like
+ * `vivarium account` may change the file concurrently, and each picks up the other's changes.
  */
 export class StoredFile<Entry> {
   readonly #path: string;

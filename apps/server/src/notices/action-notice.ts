@@ -5,7 +5,7 @@ import type { AuditedAction } from '../audit/audit-log.ts';
 /** Jobs that change nothing. */
 const READING = new Set(['export', 'search', 'sizes', 'deletePlan', 'importPlan']);
 
-/** Converts an audited action to a notice; null if it is part of a job, or changed nothing that others use. */
+/** Converts an audited action to a notice; null for a job's individual writes, canary writes and read-only jobs. */
 export function actionNotice(action: AuditedAction, nameOf: (member: number) => string): NoticeFacts | null {
   switch (action.kind) {
     case 'write':

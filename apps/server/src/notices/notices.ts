@@ -28,7 +28,7 @@ export interface NoticesPorts {
   readonly recipes: () => readonly RecipeView[];
 }
 
-/** Keeps the important events of a week, also over restarts. Routine writes never displace them. */
+/** Keeps the last week's important events, across restarts. Routine znode writes never push them out of the list. */
 export class Notices {
   readonly #ports: NoticesPorts;
   readonly #file: string;

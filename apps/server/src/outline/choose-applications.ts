@@ -25,7 +25,7 @@ export interface Division {
   readonly root: string;
   /** The largest applications, largest first. */
   readonly found: readonly PartSize[];
-  /** Znodes of all applications, and of the nodes above them; null if unknown. */
+  /** Number of znodes in all applications, including their ancestor nodes; null if unknown. */
   readonly znodes: number | null;
   /** Totals for the applications that are not in `found`. */
   readonly others: { readonly count: number; readonly znodes: number | null };
@@ -46,7 +46,7 @@ export async function divide(
     if (largest === undefined || isApplication(largest.path)) break;
     const all = children.reduce((sum, { znodes }) => sum + (znodes ?? Number.POSITIVE_INFINITY), 0);
     if ((largest.znodes ?? 0) <= ALMOST_ALL * all) break;
-    // A node whose children are mostly leaves is itself an application, for example a queue.
+    // If at most one child has children of its own, the node is itself an application, for example a queue.
     const below = await usedBelow(source, largest.path, COMPARED);
     if (below.filter(({ children: n }) => n > 0).length < 2) break;
     root = largest.path;

@@ -19,7 +19,7 @@ export interface OutlinePorts {
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
-  /** Whether every write is reported, not only those of nodes on a screen. */
+  /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
   readonly areWritesReported: () => boolean;
   /** Whether the path is the root znode of a recognised application. */
   readonly isApplication: (path: string) => boolean;

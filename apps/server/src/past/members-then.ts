@@ -9,7 +9,10 @@ export interface Moment {
   readonly timeMs: number | null;
 }
 
-/** Returns who led at a moment and which members answered, from recorded events. An epoch has one leader. */
+/**
+ * Returns the leader and each member's role at a past moment, from recorded events. The leader is looked up by the
+ * epoch of the moment's zxid, because an epoch has only one leader.
+ */
 export function membersThen(
   { zxid, timeMs }: Moment,
   events: readonly LoggedEvent[],

@@ -37,7 +37,7 @@ export function pastClient(tree: ReplicaReader): ZooKeeper {
       const acl = (tree.acl(path) ?? []).map(({ perms, scheme, id }) => ({
         perms,
         scheme,
-        // ZooKeeper hides digests in the same way.
+        // Replace the digest's hash with `x`, as ZooKeeper does.
         id: scheme === 'digest' ? id.replace(/:.*$/, ':x') : id,
       }));
       return { acl, stat };

@@ -11,8 +11,8 @@ export interface PastNode extends UploadNode {
 }
 
 /**
- * Returns the znodes that a restore writes, parents first: those above the path, which are only created if they are
- * missing, the znode, and with `isWhole` all below it.
+ * Returns the znodes that a restore writes, parents first: the ancestors of `path` (created only if missing), the znode
+ * itself and, if `isWhole`, all its descendants.
  *
  * @throws NONODE
  */

@@ -1,6 +1,6 @@
 /**
- * Consumers claim queue items under a znode named like the queue plus one of these suffixes: our client's, and those
- * commonly used with Curator.
+ * Suffixes of the znode under which consumers claim queue items; its path is the queue's path plus the suffix. The list
+ * has our client's suffix and those commonly used with Curator.
  */
 export const CLAIM_SUFFIXES = ['-claims', '-locks', '-lock'] as const;
 

@@ -15,7 +15,10 @@ export interface InLine extends LineName {
   readonly access: 'read' | 'write' | null;
 }
 
-/** Returns the sequential children in order. `access` is set only if one is a reader, as in a read-write lock. */
+/**
+ * Returns the sequential children, sorted by sequence number. `access` is null for all of them unless at least one
+ * child is a reader, which indicates a read-write lock.
+ */
 export function inLine(names: readonly string[]): InLine[] {
   const line = names.map(lineName).filter((name) => name !== null);
   const isReadWrite = line.some((name) => accessOf(name) === 'read');

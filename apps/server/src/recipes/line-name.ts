@@ -1,7 +1,7 @@
 /** Parsed name of a sequential znode. */
 export interface LineName {
   readonly name: string;
-  /** The part between the protection mark, if any, and the number: `lock-`, `latch-`, `__READ__`, … */
+  /** The part of the name between the `_c_<uuid>-` marker, if any, and the number: `lock-`, `latch-`, `__READ__`, … */
   readonly prefix: string;
   readonly number: number;
   /**
@@ -56,7 +56,7 @@ export interface Counted {
  */
 export function givenBelow({ cversion, numChildren }: Counted, names: readonly LineName[]): LineName[] {
   const created = ((cversion + numChildren) >>> 0) / 2;
-  // After an overflow older numbers are above the counter.
+  // After the counter has overflowed, older numbers are above it, so accept all names.
   const hasRunOver = names.some(({ number }) => number < 0);
   return names.filter(({ number }) => hasRunOver || number < created);
 }

@@ -47,7 +47,8 @@ const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
 /**
  * Finds recipes by the shape of their nodes, reads them on request, and sends changes to the pages that show them.
  * Every recipe that was found or requested is then read after each change, so that its history has no gaps. An embedded
- * ensemble is searched from the start; of others only the replica is read until somebody opens the recipes.
+ * ensemble is searched from startup on. For an external ensemble, only the local replica is read until a user opens the
+ * recipes.
  */
 export class RecipeBook {
   readonly #hub: Hub;
@@ -66,7 +67,10 @@ export class RecipeBook {
   #isOverlooked = true;
   readonly #searching: ReturnType<typeof setInterval>;
 
-  /** @param background reader for unrequested recipes: `reader` itself for embedded members, else replica-only */
+  /**
+   * @param background reads the recipes that no user has requested. For an embedded ensemble it is `reader` itself;
+   * otherwise it reads only the local replica.
+   */
   constructor(
     hub: Hub,
     reader: RecipeReader,
@@ -83,7 +87,7 @@ export class RecipeBook {
     const unrequested = background === reader ? this.#found.some : search(background, true);
     this.#refreshing = setInterval(() => this.look(), REFRESH_MS);
     this.#searching = setInterval(() => {
-      // The replica may have been behind the watch event that caused the last read.
+      // Reread recipes that were read from the replica: it may have lagged behind the watch event at the last read.
       for (const [key, known] of this.#memories) if (known.reader !== reader) this.#dirty.add(key);
       if (!this.#isOverlooked || !this.#canRead(background)) return;
       Promise.all([unrequested.get(), owned()]).catch(() => {

@@ -42,8 +42,8 @@ export class RecipeMemory {
   }
 
   /**
-   * Returns since when each current holder has the lock. For holders that were present at the first read this is the
-   * latest possible time.
+   * Records the current holders of the lock and returns when each acquired it. A holder that was already present at the
+   * first read gets the time of that read, although it may have acquired the lock earlier.
    */
   holding(names: readonly string[], nowMs: number): ReadonlyMap<string, Held> {
     const kind = this.looks === 0 ? 'atLeast' : 'seen';
@@ -95,8 +95,8 @@ export class RecipeMemory {
   }
 
   /**
-   * Returns added and removed items per second over at most the last ten seconds. The cversion of a node
-   * counts every create and delete of a child, and the number of its children is their difference.
+   * Returns the items added and removed per second, over at most the last ten seconds. Both follow from the queue node:
+   * `cversion` counts creates plus deletes of children, and `depth` is creates minus deletes.
    */
   rates(cversion: number, depth: number, nowMs: number): { in: number; out: number; overMs: number } | null {
     const last = this.samples.at(-1);

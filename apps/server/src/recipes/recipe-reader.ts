@@ -70,8 +70,8 @@ export class RecipeReader {
   }
 
   /**
-   * Returns the children of a node and the recognized recipe; null if it does not exist. Without a replica, leaves cost one
-   * request, because a search examines many.
+   * Returns the children of a node and the recognized recipe; null if the node does not exist. A search examines many
+   * leaves, so without a replica a leaf is read with a single request.
    */
   async look(path: string): Promise<Seen | null> {
     const replica = this.#replica();

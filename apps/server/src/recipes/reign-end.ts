@@ -11,8 +11,8 @@ const DELETES = new Set(['delete', 'deleteContainer', 'multi']);
 export const NOBODY_ASKED = 0;
 
 /**
- * Returns how a leader lost its node: by a delete, or because its session closed or expired. Null if that transaction
- * is not in `txns`, the newest transactions, oldest first.
+ * Returns how a leader lost its node: by a delete, or because its session closed or expired. `txns` holds the most
+ * recent transactions, oldest first. Returns null if the transaction that removed the node is not among them.
  */
 export function reignEnd({ path, session, token }: Reigned, txns: readonly TxnView[]): RecipeReign['end'] {
   const sinceZxid = BigInt(token);

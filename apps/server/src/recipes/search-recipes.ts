@@ -71,7 +71,7 @@ async function look(
   if (seen === null) return null;
   const { names, stat } = seen;
   const recognised = seen.recognised ?? memory.recognisedAt(path);
-  // Do not list merely possible configurations, because any leaf with changed data would qualify.
+  // Skip configurations whose confidence is only 'possible', because any leaf with changed data would qualify.
   const isListed =
     recognised !== null && !(recognised.kind === 'configuration' && recognised.confidence === 'possible');
   if (isListed) memory.onFound(path, recognised);
@@ -89,8 +89,8 @@ async function look(
 }
 
 /**
- * Whether a recipe is one of the many small ones in an application's own data, such as the leader of each shard of Solr:
- * a configuration, or a group of one.
+ * Whether a recipe is an internal detail of an application: a configuration, or a group with at most one member, inside
+ * the application's subtree. Applications have many of these, such as the leader of each Solr shard.
  */
 export function isInternal({ kind, size, path }: FoundRecipe, owned: readonly string[]): boolean {
   const isSmall = kind === 'configuration' || (kind === 'group' && size <= 1);

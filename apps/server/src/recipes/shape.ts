@@ -48,7 +48,7 @@ const USUAL: readonly (readonly [RecipeKind, RegExp])[] = [
   ],
   ['configuration', /conf|settings|flags|\.(json|ya?ml|properties|xml|toml|ini)$/i],
 ];
-/** Claims that consumers leave beside a queue: ephemeral nodes named like its items. */
+/** Name prefixes of claims: ephemeral nodes that consumers create beside a queue, named like the queue's items. */
 const CLAIMS = new Set(['qn-', 'queue-']);
 
 /** Returns the recipe that fits the node and its children; null if none does. */
@@ -92,8 +92,9 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
 }
 
 /**
- * Recognizes a queue, which needs a typical item prefix or node name besides numbered children. With a typical prefix
- * the numbers need not fit the parent's counter (`areGiven`), because the items may have been copied.
+ * Recognizes a queue. Numbered children are not enough: their prefix or the node's name must also be typical of a
+ * queue. `areGiven` says whether the numbers fit the parent's sequence counter. With a typical prefix they need not
+ * fit, because the items may have been copied.
  */
 function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
   const { prefix } = ending[0] as LineName;

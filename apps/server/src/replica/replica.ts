@@ -1,6 +1,6 @@
 import type { Acl, Stat } from '@vivarium/jute';
 
-/** Order of a znode's children: names by UTF-16 code units, times with the name as second key. */
+/** Sort order of a znode's children. Names are compared by UTF-16 code units; equal times are sorted by name. */
 export type ChildOrder = 'name' | 'ctime' | 'mtime';
 
 export interface ChildrenWanted {
@@ -102,8 +102,8 @@ export interface Replica {
   children(path: string, wanted: ChildrenWanted): ReplicaChildren;
   subtreeSize(path: string, signal?: AbortSignal): Promise<SubtreeSize>;
   /**
-   * Reports matches in no particular order, and the completed share (0 to 1) about ten times a second. If the signal
-   * aborts the search, it resolves with the result so far.
+   * Searches the tree. Calls `onHit` for each match, in no particular order, and `onProgress` about ten times a second
+   * with the completed fraction (0 to 1). If the signal aborts the search, resolves with the result so far.
    */
   search(
     wanted: SearchWanted,

@@ -73,7 +73,9 @@ async function find({ client: connected, kindOf }: Tools, path: string): Promise
   }
 }
 
-/** `isExact`: missing data differ from empty data. */
+/**
+ * Compares the wanted `node` with the existing one, `now`. If `isExact`, null data and empty data count as different.
+ */
 export function compare(path: string, node: UploadNode, now: Found | null, isExact: boolean): Compared {
   const isData = now !== null && isDataSame(node, now, isExact);
   const isAcl = now !== null && isAclSame(node, now);
@@ -86,7 +88,7 @@ export function compare(path: string, node: UploadNode, now: Found | null, isExa
   return { path, node, now, difference: difference(), isDataSame: isData, isAclSame: isAcl };
 }
 
-/** Whether the kinds are the same, because the kind of a node cannot be changed. An unknown kind counts as the same. */
+/** Whether both nodes have the same kind and TTL, which no write can change. An unknown kind counts as the same. */
 function isKindSame({ kind, kindKnown, ttlMs }: UploadNode, { made }: Found): boolean {
   if (!kindKnown || !made.isKnown) return true;
   return kind === made.kind && ttlMs === made.ttlMs;

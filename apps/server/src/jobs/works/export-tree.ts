@@ -25,7 +25,7 @@ const MISSED_MAX = 10_000;
 type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode | ExportTail;
 
 /**
- * Writes a subtree as JSON lines. If it is cancelled or fails, the incomplete file remains without its last
+ * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
  * line.
  */
 export async function exportTree(job: Job, tools: Tools): Promise<void> {

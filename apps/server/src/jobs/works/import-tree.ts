@@ -27,7 +27,7 @@ export async function importPlan(job: Job, tools: Tools): Promise<void> {
   job.expect(job.view.done);
 }
 
-/** Imports the nodes. If it is started again, it finds its earlier nodes as `same` and continues. */
+/** Imports the nodes. A resumed job counts the nodes that it has already written as `same` and continues. */
 export async function importTree(job: Job, tools: Tools): Promise<void> {
   const body = job.spec.body as ImportBody;
   job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');

@@ -14,8 +14,8 @@ import { createMissing, writeOver } from './write-compared.ts';
 const IN_FLIGHT = 32;
 
 /**
- * Writes znodes as they were at an earlier moment. If it is started again, it finds its earlier nodes as `same` and
- * continues. Ephemeral nodes are left out, and znodes that were created since stay.
+ * Restores znodes to their state at an earlier moment. A resumed job counts the znodes that it has already written as
+ * `same` and continues. Ephemeral nodes are skipped, and znodes created after that moment are not deleted.
  */
 export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   const { path, at, below, digest } = job.spec.body as RestoreBody;
