@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 
 /**
- * Makes Node.js cache the real path of every workspace package. Its `realpathSync` skips symbolic links if the last
- * `stat` of the process found a socket, such as the lock of a data directory. A package that is first imported then is
- * loaded a second time, through node_modules, and `instanceof` fails for its classes.
+ * Makes Node.js cache the real path of every workspace package. Node's `realpathSync` does not resolve symbolic links
+ * if the last `stat` of the process found a socket, such as the lock of a data directory. A package whose path is first
+ * resolved at such a moment is loaded a second time, through node_modules, and `instanceof` fails for its classes.
  */
 function resolvePackages(): void {
   const links = join(import.meta.dirname, '../../node_modules/@vivarium');

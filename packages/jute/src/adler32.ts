@@ -1,7 +1,7 @@
 const MODULUS = 65521;
 /**
- * Bytes to add between two modulo reductions, so that the second sum stays a fast small integer: 255 n(n+1)/2 + (n+1)
- * 65520 < 2^31, rounded down to whole loop steps.
+ * Number of bytes to add between two modulo reductions. The second sum must stay below 2^31 to remain a fast small
+ * integer, so this is the largest n with `255*n*(n+1)/2 + 65520*(n+1) < 2^31`, rounded down to whole loop steps.
  */
 const RUN = 3840;
 

@@ -40,7 +40,7 @@ export const buffer: Codec<Uint8Array | null> = primitive('buffer', 'buffer', 4)
 export const string: Codec<string> = primitive('string', 'string', 4);
 export const nullableString: Codec<string | null> = primitive('nullableString', 'nullableString', 4);
 
-/** Encodes a vector for which null (count -1) and empty mean the same; writes both as empty. */
+/** Creates a codec for a vector in which null (count -1) means empty: it reads null as [] and never writes null. */
 export function vector<T>(item: Codec<T>): Codec<T[]> {
   const inner = nullableVector(item);
   return {
@@ -70,12 +70,12 @@ export function nullableVector<T>(item: Codec<T>): Codec<T[] | null> {
 }
 
 /**
- * Declares a record: its fields in wire order. The declaration is the only place that defines the layout.
+ * Creates the codec of a record from its fields in wire order. This list is the only definition of the layout.
  *
- * The two functions are compiled from the field list once, when the module loads. A loop over the fields
- * reads five numbers, or a Stat, about six times slower and writes them about four times slower, because
- * objects built key by key have no fixed shape. For records that are mostly a path it is still three times
- * slower. Only field names from our own source reach the compiler.
+ * `read` and `write` are generated from the list with `new Function`, once, when the module loads. A generic loop over
+ * the fields would read five numbers, or a Stat, about six times slower and write them about four times slower, because
+ * objects built key by key have no fixed shape. For records that are mostly a path, the loop is still three times
+ * slower. The generated code contains no outside input, only field names from our own source.
  */
 export function record<F extends Fields>(name: string, fields: F): Codec<RecordOf<F>> {
   const entries = Object.entries(fields);

@@ -7,7 +7,7 @@ export interface DigestMd5Tools {
   readonly nonce: string;
 }
 
-/** Service to log in to. Every ZooKeeper server uses the same host name, which is its realm, too. */
+/** Service to log in to. `host` is a fixed name, the same for every ZooKeeper server, and is also the realm. */
 export interface DigestMd5Service {
   readonly protocol: string;
   readonly host: string;
@@ -164,8 +164,8 @@ function proof(login: LoginFacts, method: string, { md5 }: DigestMd5Tools): stri
 }
 
 /**
- * Encodes texts for hashing, with colons between them. RFC 2831 requires Latin-1 wherever it can represent a text, even
- * if the text is sent as UTF-8.
+ * Joins texts with colons and encodes them for hashing. RFC 2831 requires Latin-1 for each text that Latin-1 can
+ * represent, even if that text is sent as UTF-8.
  */
 function hashedText(...texts: readonly string[]): Uint8Array {
   const encoded: Uint8Array[] = texts.map((text) =>

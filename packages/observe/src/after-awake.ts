@@ -2,8 +2,8 @@
 const PAUSED_MS = 500;
 
 /**
- * Like `setTimeout`, but restarts the timer if the process was paused, because replies that arrived meanwhile are still
- * unread.
+ * Like `setTimeout`, but restarts the timer if the process was paused. Otherwise a timeout could fire although the
+ * reply arrived during the pause and has not been read yet.
  *
  * @returns a function that stops the timer
  */

@@ -35,10 +35,9 @@ export interface CanaryOptions {
 }
 
 /**
- * Writes one small znode over a session of its own to measure when and how long no write could be
- * acknowledged: one write a second, and one every 20 ms during an election. It does not back off like
- * ordinary clients: after a loss it tries each member with a new session, and immediately when a leader
- * appears.
+ * Measures write outages by writing one small znode over its own session: once a second, and every 20 ms during an
+ * election. Unlike ordinary clients it does not back off: after a connection loss it tries each member with a new
+ * session, and it retries immediately when a leader appears.
  */
 export class Canary {
   private readonly options: CanaryOptions;
@@ -90,8 +89,8 @@ export class Canary {
     if (!this.isWriting) return;
     const { client } = this;
     this.client = null;
-    // The node may belong to an abandoned session; without a connection it is deleted when that session
-    // expires.
+    // Delete the znode explicitly, because an abandoned session may own it. If we are not connected, it is deleted when
+    // the owning session expires.
     const isOpen = client?.state.name === 'connected' && (await this.options.permit?.()) !== false;
     if (isOpen) await client.delete(CANARY_PATH).catch(() => undefined);
     await client?.close({ deadlineMs: 1_000 });

@@ -26,9 +26,9 @@ export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '']);
 const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 
 /**
- * Reads the member list from `conf` if it is allowed, otherwise from the world-readable /zookeeper/config. Matches each
- * target to a server id by its `conf`, by the client port in a server line (which is optional), or by a host that only
- * one member uses.
+ * Reads the member list from `conf` if that command is allowed, otherwise from the world-readable /zookeeper/config.
+ * Finds each target's server id in its `conf` answer, or else by matching the target to a `server.N` line: by the
+ * client port (optional in such lines), or by a host that only one member uses.
  */
 export async function discoverEnsemble({ targets, ask, config }: DiscoveryOptions): Promise<Discovery> {
   const answers = await Promise.all(targets.map((target) => ask(target, 'conf')));

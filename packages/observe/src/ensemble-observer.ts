@@ -41,8 +41,8 @@ export type Updates =
 export type EnsembleListener = (entry: HistoryEntry, view: EnsembleView) => void;
 
 /**
- * Observes one ensemble from outside: events of all data sources in one order, folded into one view. Members
- * of this process, the election probe and the observer tap add their events through `accept`.
+ * Observes one ensemble from outside. Puts the events of all data sources into one sequence and applies them to one
+ * view. Members that run in this process, the election probe and the observer tap add their events through `accept`.
  */
 export class EnsembleObserver {
   private readonly options: EnsembleObserverOptions;

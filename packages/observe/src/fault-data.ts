@@ -68,8 +68,8 @@ const REASONS = {
 } satisfies { readonly [C in ReasonCode]?: Record<Exclude<keyof ReasonOf<C>, 'code'>, Check> };
 
 /**
- * Validates the JSON of a `Fault data:` line; null if it is malformed or of an unknown kind. A later release may add
- * fields, which are dropped, and reason codes, for which the English `cause` is quoted.
+ * Parses the JSON of a `Fault data:` line; null if it is malformed or of an unknown kind. Accepts data from later
+ * releases: unknown fields are dropped, and an unknown reason code is replaced by the English text in `cause`.
  */
 export function readFaultData(json: string): ReportedFault | null {
   const sent = json.length > JSON_MAX_CHARS ? null : parseJson(json);
@@ -87,7 +87,10 @@ function parseJson(json: string): unknown {
   }
 }
 
-/** Copies the fields of the shape that `value[tag]` names; null if there is no such shape or a field is invalid. */
+/**
+ * Copies the fields of `value` that are listed in `shapes[value[tag]]`. Returns null if `shapes` has no such entry or a
+ * field fails its check.
+ */
 function knownFields(
   value: unknown,
   tag: string,

@@ -14,7 +14,10 @@ export interface Where {
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
 }
 
-/** Answer to a four-letter command: its text; or why there is no answer, with any lines that follow a refusal. */
+/**
+ * Result of a four-letter command: the reply text, or the reason it failed. `rest` holds any lines after "not currently
+ * serving requests".
+ */
 export type Answer =
   | { readonly outcome: 'text'; readonly text: string }
   | ({ readonly outcome: FailureKind; readonly rest?: string } & Caused);

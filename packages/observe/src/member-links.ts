@@ -57,9 +57,9 @@ interface Link {
 }
 
 /**
- * Holds one idle session at each member and reads over it once a second. Apache's servers log a line for each
- * four-letter command but nothing for these reads, and a member closes its connections as soon as it ends or
- * loses its leader.
+ * Holds one idle session at each member and sends a read over it once a second. These sessions show failures early,
+ * because a member closes its connections as soon as it stops or loses its leader. Apache's servers log a line for each
+ * four-letter command, but nothing for these reads.
  */
 export class MemberLinks {
   private readonly options: MemberLinksOptions;
@@ -97,7 +97,7 @@ export class MemberLinks {
     if (link.client === null && this.options.clock.nowMs() >= link.retryAtMs) this.open(link);
   }
 
-  /** Keeps the sessions at members whose ids have changed, and closes those at members that are gone. */
+  /** Updates the member list. Keeps a member's session even if its id changed; closes those of removed members. */
   relist(members: readonly LinkedMember[]): void {
     const links = this.links.flatMap((link) => {
       const member = members.find((each) => isSame(each, link.member));
@@ -202,8 +202,8 @@ export class MemberLinks {
     link.isSilent = true;
     const { askedAtMs, answeredAtMs } = link;
     const nowMs = this.options.clock.nowMs();
-    // If a read was unanswered for this long, the member had stopped before the read was sent. A read from just before
-    // the connection closed proves nothing.
+    // If a read has been pending for more than LEADER_READ_MS, the member had stopped before that read was sent. A read
+    // sent just before the connection closed proves nothing.
     const stoodStill = askedAtMs !== null && nowMs - askedAtMs > LEADER_READ_MS;
     this.options.onSilent(link.member.id, between(answeredAtMs, stoodStill ? askedAtMs : nowMs));
   }

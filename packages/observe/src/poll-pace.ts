@@ -2,7 +2,10 @@ import type { Clock } from './clock.ts';
 
 /** Minimum duration of fast polling after the last call of `hurry`. */
 const BUSY_FOR_MS = 500;
-/** Fast polling backs off to an interval of (outage duration / this), which still times the outage within ± 1 %. */
+/**
+ * In a long outage, fast polling slows to an interval of the outage's duration so far divided by this number. The
+ * duration is then still measured to within ± 1 %.
+ */
 const QUESTIONS_PER_OUTAGE = 100;
 
 export interface PollPaceOptions {

@@ -88,9 +88,8 @@ interface Watched {
 }
 
 /**
- * Asks every member `srvr`, and `mntr` if it is allowed, and emits the answers as events. Members are asked
- * independently: one that hangs does not delay the others, and is not asked again before its last question
- * ended.
+ * Sends `srvr` to every member, and `mntr` if it is allowed, and emits the answers as events. Members are polled
+ * independently: one that hangs does not delay the others, and gets no new command until its previous one has ended.
  */
 export class StatusPoller {
   private readonly options: StatusPollerOptions;
@@ -137,8 +136,8 @@ export class StatusPoller {
   }
 
   /**
-   * Notes when a member's connection closed or it stopped answering reads. If `srvr` confirms the outage, it
-   * began then.
+   * Records when a member's connection closed or it stopped answering reads. If `srvr` then confirms an outage, this
+   * time is used as the start of the outage.
    */
   silent(id: number, silence: Since): void {
     const each = this.watched.find(({ member }) => member.id === id);

@@ -35,7 +35,7 @@ export interface ListedChild {
 export interface Listing {
   readonly path: string;
   readonly stat: Stat;
-  /** Number of all children; `children` is the requested window, sorted by name. */
+  /** Total number of children. `children` holds only the requested page, sorted by name. */
   readonly total: number;
   readonly offset: number;
   readonly children: readonly ListedChild[];
@@ -54,8 +54,8 @@ export interface TreeObserverOptions {
 
 /**
  * Watches the tree for the dashboard: reports changed paths and lists pages of children with their stats. It keeps one
- * persistent recursive watch on the root. Servers before 3.6 have none; there each listing leaves one-shot watches. It
- * never loads the whole tree.
+ * persistent recursive watch on the root. Servers before 3.6 do not support such watches, so on them each listing sets
+ * one-shot watches. It never loads the whole tree.
  */
 export class TreeObserver {
   private readonly options: TreeObserverOptions;
@@ -92,9 +92,8 @@ export class TreeObserver {
   }
 
   /**
-   * Returns the children of a path, sorted by name, with the stats of those in [offset, offset + limit), at
-   * most 1000.
-   * Rejects with NONODE and the other errors of a read.
+   * Returns one page of a znode's children, sorted by name, with their stats. The page starts at `offset` and has up to
+   * `limit` children, at most 1000. Rejects with NONODE and the other errors of a read.
    */
   async list(
     path: string,

@@ -205,7 +205,7 @@ describe('StatusPoller', () => {
   });
 });
 
-/** Creates a poller that limits its load on three members, and records when it sends which command. */
+/** Creates a poller that sends each of three members one command per interval. Records each command and its time. */
 function sparing(answerTo: (word: string) => Answer, version = SRVR_LEADER) {
   const clock = new ManualClock();
   const asked: { readonly atMs: number; readonly word: string; readonly host: string }[] = [];

@@ -182,7 +182,7 @@ export class Shell {
     }
   }
 
-  /** Runs a line and prints its output. Errors in the line or from ZooKeeper are in the outcome; they never reject. */
+  /** Runs a line and prints its output. Syntax and ZooKeeper errors are returned in the outcome, never thrown. */
   run(line: string, signal: AbortSignal | null = null): Promise<Outcome> {
     return this.runWords(splitWords(line), line, signal);
   }

@@ -1,8 +1,9 @@
 const isSpace = (char: string | undefined): boolean => char !== undefined && ' \t\n\v\f\r'.includes(char);
 
 /**
- * Splits a line into words like zkCli.sh 3.8. A word that starts with a quote ends at the next quote of that kind and
- * loses both; quotes inside a word belong to it; there is no escape character. A quote without an end is dropped.
+ * Splits a line into words like zkCli.sh 3.8. A word that starts with a quote ends at the next quote of the same kind,
+ * and both quotes are removed. Quotes inside a word are kept, and there is no escape character. An opening quote that
+ * is never closed is dropped.
  */
 export function splitWords(line: string): string[] {
   const words: string[] = [];

@@ -32,7 +32,7 @@ export interface SyncView {
   readonly done: boolean;
 }
 
-/** State of one member. Null means unknown, never zero. A failed member keeps its last values. */
+/** State of one member. A null field means unknown, not zero. A failed member keeps its last values. */
 export interface MemberView {
   readonly id: number;
   readonly name: string;
@@ -71,7 +71,7 @@ export interface MemberView {
    * Leader and round that the member last reported to the election probe; null during an election or without an answer.
    */
   readonly stance: { readonly leader: number; readonly round: number } | null;
-  /** State of each data source that watches members one by one. */
+  /** State of each data source for this member; only for sources that track each member separately. */
   readonly means: Readonly<Partial<Record<MeansName, MeansState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];

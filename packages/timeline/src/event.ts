@@ -3,11 +3,11 @@ import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
 
 /**
- * Everything that happens in or around a member. Members emit these events themselves; the status poll, the
- * election probe and the observer tap emit them from outside. `foldEvent` turns them into the view of the
- * ensemble, live, replayed or simulated.
+ * Events for everything that happens in or around a member. Members emit them directly; the status poll, the election
+ * probe and the observer tap emit them from outside. `foldEvent` builds the view of the ensemble from them, whether
+ * they are live, replayed or simulated.
  *
- * 64-bit ids other than zxids are lower-case hex text ("0x…"), so that every event survives JSON.
+ * 64-bit ids other than zxids are lower-case hex text ("0x…"), so that every event can be serialized as JSON.
  */
 
 /** Mode that `zkServer.sh status` prints, or `looking` during an election, when it prints none. */

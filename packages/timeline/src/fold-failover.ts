@@ -130,7 +130,10 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
   }
 }
 
-/** Creates the cause `leaderLost`. Prefers the known leader to `member`, which often only noticed the loss first. */
+/**
+ * Creates the cause `leaderLost`. It names the known leader if there is one, because `member` is often just the first
+ * member to notice the loss.
+ */
 function leaderLost({ verdict }: EnsembleView, member: number): FailoverCause {
   const seen = member === 0 ? null : member;
   return { kind: 'leaderLost', member: verdict.kind === 'led' ? verdict.leader : seen, text: '' };
@@ -215,7 +218,7 @@ function withFacts(
       return { ...record, round: Math.max(record.round ?? 0, event.round) };
     case 'voteSeen': {
       const isLooking = event.state === 'looking';
-      // Count a member in the discovery phase as electing: it was, just before, within the probe's time resolution.
+      // Count a member in the discovery phase as electing, because it was electing at most one probe interval ago.
       const isOnItsWay = after.members.some(({ id, phase }) => id === event.member && phase === 'discovery');
       const lookingTMs = record.lookingTMs ?? (isLooking || isOnItsWay ? tMs : null);
       const seen = { ...record, lookingTMs, round: Math.max(record.round ?? 0, event.round) };

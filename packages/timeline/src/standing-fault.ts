@@ -11,7 +11,10 @@ export type StandingFault =
    * Two servers use the same server id. The address is what the second one reports; null if it reports none.
    */
   | { readonly kind: 'sidTwice'; readonly sid: number; readonly address: string | null }
-  /** Server `by` and the reporting member have different `server.<sid>` lines; null where the line is missing. */
+  /**
+   * Server `by` and the reporting member have different `server.<sid>` lines. `theirs` is the line of `by`, `ours` that
+   * of the reporting member; either is null if the line is missing.
+   */
   | {
       readonly kind: 'listsDiffer';
       readonly by: number;

@@ -1,5 +1,6 @@
-// `npm run check`: types of everything, lint, format, unused code, the rules of the repository (imports between packages
-// and layers, purity, size of files) and commit subjects. `--beside-tests` leaves out the rules, which are unit tests too.
+// `npm run check`: checks types, lint, formatting, unused code, the repository rules (imports between packages and
+// layers, purity, file size) and commit subjects. `--beside-tests` skips the repository rules, because they also run as
+// unit tests.
 import { checkSubjects } from './steps/commit-subjects.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { bin, must, npm } from './steps/run.mjs';

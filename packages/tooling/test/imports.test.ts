@@ -21,8 +21,8 @@ const ALLOWED: Record<string, readonly string[]> = {
 };
 /**
  * Layers within a source folder, lowest first. A folder may import itself and the layers before its own, types
- * included; folders that share a layer may not import each other. Files beside the folders may import everything,
- * and no folder may import them. A name can be a path (`pages/tree`); the longest one that fits a file counts.
+ * included; folders that share a layer may not import each other. Files directly in the source folder may import
+ * everything, and no folder may import them. A name can be a path (`pages/tree`); the longest match for a file counts.
  */
 const LAYERS: Record<string, readonly (readonly string[])[]> = {
   'packages/engine/src': [
@@ -125,7 +125,8 @@ describe.each(Object.entries(LAYERS))('layers of %s', (root, layers) => {
   const inside = sources.filter((file) => file.startsWith(`${root}/`));
 
   /**
-   * Returns the listed folder that contains the file; '' for files beside the folders, undefined for unlisted folders.
+   * Returns the folder in `layers` that contains the file; '' if the file is directly in `root`, undefined if its
+   * folder is not in `layers`.
    */
   function folderOf(file: string): string | undefined {
     let folder = posix.relative(root, posix.dirname(file));

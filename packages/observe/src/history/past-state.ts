@@ -32,9 +32,9 @@ export interface PastState {
 }
 
 /**
- * Builds the state after `zxid`, or after the last transaction before it: one snapshot, and the log after it up to that
- * transaction. Returns null for a moment that the files do not cover: before the first snapshot, or between the end of
- * a log and a whole copy of the tree that the tap received later. Throws LogError and SnapshotError.
+ * Rebuilds the state as of `zxid` by loading a snapshot and replaying the log up to that zxid. Returns null if the
+ * files do not cover `zxid`: it is before the first snapshot, or in the gap between the end of a log and a later full
+ * sync (SNAP). Throws LogError and SnapshotError.
  */
 export async function stateAt(directory: string, zxid: Zxid, hashSeed: number): Promise<PastState | null> {
   const names = await readdir(directory);

@@ -72,9 +72,10 @@ const UNREADABLE = 'unreadable';
 type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
 
 /**
- * Stores the transactions that QuorumTap receives in ZooKeeper's own formats: logs in `version-2`, limited in bytes and
- * age, with a snapshot before each, so that any moment needs one snapshot and one log. It acknowledges nothing and
- * therefore does not wait for fsync: what is lost in a crash of the machine is requested from the leader again.
+ * Stores the transactions that QuorumTap receives, in ZooKeeper's own file formats in `version-2`, limited by size and
+ * age. A snapshot precedes each log, so any past state can be rebuilt from one snapshot and one log. Nothing is
+ * acknowledged to the leader, so writes do not wait for fsync; transactions lost in a machine crash are requested from
+ * the leader again.
  */
 export class TreeHistory {
   /** The tree and sessions recovered from disk at startup. */
@@ -152,7 +153,10 @@ export class TreeHistory {
     this.later(() => this.flush(live));
   }
 
-  /** Continues from the snapshot of a full sync. If `isOlder`, deletes the existing history first. */
+  /**
+   * Continues the history from the snapshot of a full sync. If that snapshot is not newer than the history (`isOlder`),
+   * deletes the history first.
+   */
   replace(state: RecoveredState, isOlder: boolean): void {
     this.later(async () => {
       await this.endFile();

@@ -28,8 +28,8 @@ export function operationsOf({ body }: TxnEntry): readonly SubBody[] {
 }
 
 /**
- * Returns a function that tells whether the bytes of an entry contain a path. Searching them is far cheaper than decoding
- * every transaction. Paths that only begin with it match too.
+ * Returns a function that checks whether the raw bytes of a log entry contain `path`. This search is far cheaper than
+ * decoding every transaction. Longer paths that contain `path` match too.
  */
 export function mentions(path: string): (entry: Uint8Array) => boolean {
   const name = Buffer.from(path);

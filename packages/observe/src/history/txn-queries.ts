@@ -53,8 +53,8 @@ export interface NodeChange {
 }
 
 /**
- * Returns the changes of one path, oldest first, at most the newest `most`. Data are included if the ACL of
- * that time let `ids` read them. If that ACL is older than what is kept, `isReadableNow` decides.
+ * Returns the latest changes of one path, at most `most`, oldest first. A change includes its data if the ACL at that
+ * time let `ids` read them. If the history does not reach back to when that ACL was set, `isReadableNow` decides.
  */
 export async function nodeChanges(
   history: TreeHistory,

@@ -59,8 +59,8 @@ interface Probed {
 }
 
 /**
- * Asks every member for its vote over the election port, and emits changes as events. It has no vote and
- * changes none.
+ * Asks every member for its vote over the election port, and emits changes as events. The probe does not vote and does
+ * not affect any member's vote.
  */
 export class ElectionProbe {
   private readonly options: ElectionProbeOptions;

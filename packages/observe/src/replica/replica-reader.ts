@@ -220,8 +220,8 @@ export class ReplicaReader {
   }
 
   /**
-   * Returns a subtree in chunks, parents before children, siblings by name. Changes during the walk may or
-   * may not be included. Throws NONODE, and the reason of the signal.
+   * Returns a subtree in chunks, parents before children, siblings by name. Changes during the walk may or may not be
+   * included. Throws NONODE if `path` does not exist, and `signal.reason` if the walk is aborted.
    */
   walk(path: string, wantsData: boolean, signal?: AbortSignal): AsyncGenerator<WalkedNode[]> {
     if (this.tree.find(path) === NO_NODE) throw new ZooKeeperError(ErrorCode.noNode, path);

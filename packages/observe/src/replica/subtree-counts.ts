@@ -57,8 +57,8 @@ function larger<A extends Uint8Array | Uint32Array | Float64Array>(from: A, to: 
 }
 
 /**
- * Keeps the size of every subtree of a replica, as far as an identity can list it. The tree is counted once; then each
- * transaction changes only the counts of the nodes above it.
+ * Tracks the size of every subtree of a replica, counting only znodes that the given auth ids may list. The tree is
+ * counted once; after that, each transaction updates only the counts of the changed znodes and their ancestors.
  */
 export class SubtreeCounts implements TxnListener {
   readonly #replica: TreeReplica;
@@ -210,7 +210,7 @@ export class SubtreeCounts implements TxnListener {
     this.#move(tree, node, 1);
   }
 
-  /** Adds a node to (1) or subtracts it from (-1) its own counts and those of its ancestors. */
+  /** Adds (`by` = 1) or removes (`by` = -1) a node in the counts of its own subtree and of all its ancestors. */
   #move(tree: DataTree, node: NodeId, by: 1 | -1): void {
     const { nodes, ephemerals, dataBytes, listBytes, isCounted } = this.#columns;
     isCounted[node] = by === 1 ? 1 : 0;

@@ -33,8 +33,8 @@ export interface ComparedNode {
 const NOTHING: DifferenceCounts = { removed: 0, changed: 0, added: 0 };
 
 /**
- * Compares a past tree with a later one, as far as an identity can list both. Only nodes that transactions after the past
- * moment have touched are looked up, so the cost depends on the changes and not on the size of both trees.
+ * Compares a past tree with a later one, limited to znodes that the given auth ids may list in both. It walks the later
+ * tree once, but looks up a znode in the past tree only if its mzxid, pzxid or aversion shows a possible change.
  */
 export class TreeDifference {
   readonly list: Difference[] = [];

@@ -58,9 +58,9 @@ interface Attempt {
 }
 
 /**
- * Observes an ensemble over the leader's quorum port and follows the leader across failovers. Only a leader
- * listens there, so the members are tried one by one. Transactions go to the replica, the history and,
- * thinned out, the timeline.
+ * Connects to the leader's quorum port as an observer, and reconnects to the new leader after a failover. Only a leader
+ * listens on that port, so the members are tried one by one. All transactions go to the replica and the history; the
+ * timeline gets only a throttled sample.
  */
 export class QuorumTap {
   private readonly options: QuorumTapOptions;
@@ -187,8 +187,8 @@ export class QuorumTap {
           tap.received(chunk, this.instant());
         } catch (error) {
           why = { code: 'quoted', text: error instanceof Error ? error.message : String(error) };
-          // An invalid packet must not end this process. After any other error the tree may be inconsistent,
-          // so start again.
+          // An invalid packet (JuteError) must not end this process. After any other error the tree may be
+          // inconsistent, so clear the replica and the history.
           if (!(error instanceof JuteError)) this.begin();
         }
         if (tap.endReason !== null || why !== null) socket.destroy();

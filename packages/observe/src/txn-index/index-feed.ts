@@ -51,7 +51,8 @@ export class IndexFeed implements TxnListener {
   }
 
   /**
-   * Indexes a transaction. Marks a path as hidden if ACLs hide it before or after, as the transaction may change them.
+   * Indexes a transaction. A transaction may change ACLs, so a path is marked as hidden if ACLs hide it either before
+   * or after the transaction.
    */
   after({ header }: TxnEntry): void {
     if (this.#isStopped) return;

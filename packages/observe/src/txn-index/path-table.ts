@@ -130,7 +130,7 @@ export class PathTable {
   }
 }
 
-/** Splits a path into names, each with the whole path up to it. */
+/** Splits a path into its segments. For `/a/b`, the second one has the `name` `b` and the `whole` path `/a/b`. */
 function levelsOf(path: string): { readonly name: string; readonly whole: string }[] {
   const levels: { readonly name: string; readonly whole: string }[] = [];
   for (let from = 1; from < path.length; ) {

@@ -271,7 +271,10 @@ async function readRows(directory: string, name: string, isOpen: boolean): Promi
 
 const TWO_32 = 0x1_0000_0000;
 
-/** Returns how many transactions are missing before `zxid`. Those at the end of an earlier epoch are unknown. */
+/**
+ * Returns how many transactions are missing between `last` and `zxid`. If the epoch changed, counts only those of the
+ * new epoch, because the number missing at the end of the old one is unknown.
+ */
 function missedBetween(last: number, zxid: number): number {
   if (last === 0 || zxid <= last) return 0;
   const isSameEpoch = Math.floor(last / TWO_32) === Math.floor(zxid / TWO_32);

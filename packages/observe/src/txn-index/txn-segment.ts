@@ -139,7 +139,7 @@ export class TxnSegment {
     return Buffer.concat([line, padding, Buffer.from('\n'), body]);
   }
 
-  /** Reads a segment from the content of its file; null if it is damaged. `isOpen`: rows will be added. */
+  /** Reads a segment from the content of its file; null if it is damaged. Set `isOpen` if rows will be added. */
   static decode(bytes: Uint8Array, head: SegmentHead, isOpen = false): TxnSegment | null {
     const start = bytes.indexOf(NEWLINE) + 1;
     // Copy the bytes to align them: a typed array must start at a multiple of its element size.

@@ -5,7 +5,7 @@ export interface Publishing {
   readonly path: string;
   readonly everyMs: number;
   readonly versions: number;
-  /** Returns the content of the configuration's version number `count`, counted from 1. */
+  /** Returns the text to publish as version number `count`; the first version is 1. */
   readonly text: (count: number) => string;
 }
 

@@ -6,7 +6,7 @@ import { lockWorker } from '../actors/lock-worker.ts';
 import type { Actor } from '../actors/part.ts';
 import { consumer, producer } from '../actors/queue-worker.ts';
 
-/** The demo writes only below this node, and below roots of `LargeTree` that did not exist before. */
+/** The demo writes only below this node and below the `LargeTree` roots that it created itself. */
 export const DEMO_ROOT = '/demo';
 
 export type DemoActorName =

@@ -19,8 +19,8 @@ const SLOW = { shard: '03', replica: 'ch-07', table: 'orders', waiting: 6_214 };
 const DDL_QUERIES = 58;
 
 /**
- * Simulates ClickHouse with 12 servers, one of them far behind with a table. Paths as StorageReplicatedMergeTree.cpp
- * creates them, for tables declared with `/clickhouse/tables/{table}/{shard}`.
+ * Simulates ClickHouse with 12 servers, one of which lags far behind in replicating one table. The paths are those that
+ * StorageReplicatedMergeTree.cpp creates for tables declared with `/clickhouse/tables/{table}/{shard}`.
  */
 export function largeClickHouse(): DemoActor {
   const tree = new LargeTree(ROOT, nodes);

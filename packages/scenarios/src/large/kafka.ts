@@ -34,8 +34,8 @@ export function largeKafka(): DemoActor {
       owns: [[`/brokers/ids/${id}`, brokerData(id)]],
       role: ['/controller', JSON.stringify({ version: 2, brokerid: id, timestamp: '1733000000200' })],
       everyMs: 2_000,
-      // A replica falls behind and catches up: the leader changes the in-sync replicas and notifies the controller.
-      // Both in one transaction, so that no partition stays behind when a broker crashes.
+      // Simulate a replica that falls behind and catches up: shrink and restore the in-sync replicas, and notify the
+      // controller. Use one transaction, so that a broker crash cannot leave the replica out of sync.
       write(transaction, root, count) {
         const { topic, at, partition } = led[count % led.length] as (typeof led)[number];
         const replicas = replicasOf(at, partition);

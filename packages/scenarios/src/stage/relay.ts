@@ -5,8 +5,8 @@ import { isStranger } from '@vivarium/client';
 export type Servers = readonly { readonly host: string; readonly port: number }[];
 
 /**
- * A loopback port in front of an ensemble, used by one client. Cutting it looks like a crashed process to the ensemble:
- * the session is not closed and its pings stop. Each new connection goes to the next server.
+ * A TCP proxy on a loopback port between one client and the ensemble. After `cut`, the client looks crashed to the
+ * ensemble: its pings stop, but its session is not closed. Each new connection goes to the next server.
  */
 export class Relay {
   private readonly server: Server;

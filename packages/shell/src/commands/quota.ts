@@ -150,7 +150,7 @@ function refuseChroot({ world }: CommandCall): void {
     throw new ShellError('Quotas are set without a chroot: connect to the root of the tree');
 }
 
-/** Checks for the node first, because even a failed create uses up a zxid. */
+/** Creates a znode unless it exists. Calls `exists` first, because even a failed create uses up a zxid. */
 async function createUnlessThere(zk: ZooKeeper, path: string, data: string | null): Promise<void> {
   if ((await zk.exists(path)) !== null) return;
   try {

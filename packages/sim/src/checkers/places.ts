@@ -1,9 +1,9 @@
 import type { InvariantId } from '../run/violation.ts';
 
 /**
- * When an invariant is checked. `each step`: during the run, because it is not visible afterwards. `end`:
- * after everything has recovered and is idle. `history`: on the clients' records and the surviving log.
- * `unit`: by a test of its own, because a simulated run cannot show it, or not completely.
+ * When an invariant is checked. `each step`: during the run, because a violation is not visible afterwards. `end`:
+ * after everything has recovered and is idle. `history`: on the clients' records and the final committed log. `unit`:
+ * by a unit test, because a simulated run cannot check the invariant, or only in part.
  */
 type When = 'each step' | 'end' | 'history' | 'unit';
 

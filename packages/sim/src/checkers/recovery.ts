@@ -24,8 +24,8 @@ export function checkRecovery(
 }
 
 /**
- * Checks I29: recovery from damaged files. It may refuse (`after` is null) or must give the same state. Data
- * that were not durable may be treated as an interrupted write.
+ * Checks I29: recovery from damaged files must either fail (`after` is null) or give the same state as `before`. It may
+ * only drop transactions after the zxid `durable`, as it would after an interrupted write.
  */
 export function checkDamaged(
   before: Recovered,

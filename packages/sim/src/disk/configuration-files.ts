@@ -12,8 +12,8 @@ export function writeConfiguration(directory: SimDirectory, { name, text }: Stor
 }
 
 /**
- * Returns the peer's settings with the configurations on disk. A server that has left the ensemble starts as an
- * observer, with a line that its administrator added.
+ * Returns `peer` with the committed and proposed configurations from disk. If this server was removed from the
+ * ensemble, adds it as an observer, as if its administrator had added a `server.N` line.
  */
 export function withStoredConfiguration(peer: PeerConfig, directory: SimDirectory): PeerConfig {
   const stored = configurationIn(directory, 'committed') ?? peer.membership;

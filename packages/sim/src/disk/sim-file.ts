@@ -59,7 +59,7 @@ export class SimFile {
     this.cached[at] = (this.cached[at] as number) ^ (1 << (bit & 7));
   }
 
-  /** Simulates a misdirected write: one sector overwrites another, and its own place contains zeros. */
+  /** Simulates a misdirected write: the sector at `from` overwrites the one at `to`, and `from` is zeroed. */
   misdirect(from: number, to: number, sectorBytes: number): void {
     const sector = this.cached.slice(from, Math.min(from + sectorBytes, this.cachedLength));
     this.cached.fill(0, from, from + sector.length);
@@ -67,8 +67,9 @@ export class SimFile {
   }
 
   /**
-   * Simulates a power loss. Each sector of an unsynced write is on the disk completely or not at all, in any
-   * order. A growing file ends after the last such sector, or has its new length with zeros inside.
+   * Simulates a power loss. Each sector of an unsynced write is either kept completely or lost, independently of the
+   * others. A file that was growing either ends after the last kept sector, or has its new length with zeros in the
+   * lost sectors.
    */
   losePower(prng: Prng, sectorBytes: number): void {
     if (this.unsynced.length === 0) return;

@@ -6,10 +6,12 @@ import type { World } from '../run/world.ts';
 import { VOTERS_MIN } from './operator.ts';
 
 /**
- * True if the ensemble loses nothing when this member forgets some or all of its data: 1. All other voters
- * serve in one epoch, no older than any that this member accepted. 2. Everything durable here is durable on
- * each of them. Then every quorum still includes a member that has the data. False for a standalone member.
- * Observers have no vote, so they may always forget.
+ * True if this member can lose some or all of its data without the ensemble losing any. That requires:
+ * 1. All other voters serve, in an epoch no older than any that this member accepted.
+ * 2. Everything that is durable on this member is durable on each of them.
+ *
+ * Every quorum then still includes a member that has the data. False for a standalone member. True for an observer,
+ * which has no vote, unless reconfiguration is on.
  */
 export function mayForget(world: World, host: MemberHost): boolean {
   const { settings } = world;

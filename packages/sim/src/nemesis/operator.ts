@@ -117,7 +117,7 @@ export class Operator {
     return both;
   }
 
-  /** Replaces all voters at once, so that a majority of the old ones and one of the new ones may share no member. */
+  /** Replaces the whole member list at once, so an old quorum and a new quorum may have no member in common. */
   private wholeList(): Partial<Wish> {
     const hosts = this.prng.shuffled(this.world.hosts);
     const voters = this.prng.between(VOTERS_MIN, hosts.length);

@@ -59,9 +59,9 @@ function losePowerAtAStep(prng: Prng, host: MemberHost): void {
 }
 
 /**
- * Interrupted synchronization: a follower is isolated while the others commit. When it is back, a new
- * election is forced, so that it gets the missing transactions with a new epoch. It loses power between two
- * steps of that.
+ * Interrupted synchronization: a follower is isolated while the others commit. When it reconnects, a new election is
+ * forced, so that it gets the missing transactions together with a new epoch. The follower then loses power between two
+ * steps of that synchronization.
  */
 export function leftBehind(
   { world, prng, blockades, later }: Stage,

@@ -26,7 +26,7 @@ const CONNECTIONS_PER_CLIENT_MAX = 10;
 /** Limit of a member's queued inputs. With more, a paused process would never catch up. */
 const BACKLOG_MAX = 100_000;
 
-/** Checks that have to run during the simulation, because their subject is not visible afterwards. */
+/** Checks that have to run during the simulation, because the state that they examine is gone afterwards. */
 export class OnlineChecks implements HostObserver {
   readonly sightings: Sighting[] = [];
   readonly judge = new Judge((invariant, message) => this.world?.protest(invariant, message));
@@ -207,9 +207,9 @@ export class OnlineChecks implements HostObserver {
   }
 
   /**
-   * True if the leader must know when the session was last used. In an ensemble a session may expire early
-   * while a learner is cut off from the leader and the client still talks to that learner. So this only holds
-   * after all faults have ended.
+   * True if `host` is the leader and must know when the session was last used. That is only certain if the last use
+   * came after all faults had ended: while a learner is cut off from the leader, a session may expire although its
+   * client still talks to that learner.
    */
   private mustKnowOfAll(host: MemberHost, session: SessionRecord): boolean {
     const isLeading = this.ensemble.isLeading(host.sid);

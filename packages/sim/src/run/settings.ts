@@ -34,7 +34,10 @@ export type FaultKind = (typeof FAULT_KINDS)[number];
 export const SUPER_PASSWORD = 'super:test';
 const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 
-/** Longest pause between bursts, per call of the longest burst. Gives each client about 1.25 calls a second. */
+/**
+ * The longest pause between a client's bursts is this value times the maximum number of calls in a burst. Each client
+ * then makes about 1.25 calls a second.
+ */
 const PAUSE_PER_CALL_US = 800_000;
 
 /** Parameters of a run, all derived from its seed. */

@@ -15,8 +15,8 @@ export class Keys {
   }
 
   /**
-   * Returns a node that is created, written, read and deleted independently. Its history is that of one
-   * register.
+   * Returns the path of a test znode that is created, written, read and deleted independently of all others, so that
+   * its history can be checked as that of a single register.
    */
   register(): string {
     const at = this.prng.below(this.registers.length);

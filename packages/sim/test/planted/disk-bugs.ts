@@ -38,8 +38,8 @@ export const acksNewLeaderUnflushed = storesAtOnce('current');
 export const promisesUnstored = storesAtOnce('accepted');
 
 /**
- * Planted bug: the member stores the leader's epoch before the received history, but reports both only when both are
- * stored. The result is wrong only after a crash between the two.
+ * Planted bug: the member writes the leader's epoch to disk before the received history. It learns that either is
+ * stored only once both are, so the bug shows only after a crash between the two writes.
  */
 export const storesEpochFirst: MemberFactory = (boot) => {
   const inner = sound(boot) as EnsembleMember;

@@ -81,7 +81,7 @@ class LeavesAnEphemeral extends EnsembleMember {
   }
 }
 
-/** Planted bug: a member loses a session that it proposed as leader if it is committed after the member steps down. */
+/** Planted bug: a leader that proposes a createSession forgets the session if it steps down before the commit. */
 class ForgetsOnTheWay extends EnsembleMember {
   override commit(...[upTo, turn]: Parameters<EnsembleMember['commit']>): void {
     const { sessions } = insidesOf(this).service;

@@ -16,7 +16,7 @@ function onPath(names) {
   return undefined;
 }
 
-/** Installs a Debian package and a Chinese font. Returns false if this is not Debian, or it has no such package. */
+/** Installs a Debian package and a Chinese font. Returns false if not root, not on Debian, or if apt-get fails. */
 async function installedFromDebian(name) {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return false;
   console.log(`Installing ${name} for the browser tests…`);
@@ -37,8 +37,8 @@ export async function ensureTestBrowser() {
 }
 
 /**
- * Returns the path of a complete Chromium: $VIVARIUM_CHROMIUM, or one on the PATH. Otherwise installs it: as root from
- * Debian's packages, else with Playwright. Returns an empty string for the Chromium of Playwright.
+ * Returns the path of a full Chromium: $VIVARIUM_CHROMIUM, or one on the PATH. If there is none, installs it from
+ * Debian's packages (needs root), or else with Playwright. In the last case it returns an empty string.
  */
 export async function ensureBrowser() {
   const found = process.env.VIVARIUM_CHROMIUM ?? onPath(NAMES);

@@ -7,7 +7,7 @@ import { root } from './run.mjs';
 const FILE = join(root, 'node_modules', '.cache', 'vivarium', 'release-check.json');
 const SEED_MAX = 2 ** 30;
 
-/** Returns the commit of the working tree, marked if files differ from it. */
+/** Returns the hash of HEAD, followed by " with changes" if tracked files are modified. */
 export function currentCommit() {
   const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
   const commit = git('rev-parse', 'HEAD');

@@ -6,8 +6,8 @@ const PACKAGES = join(root, 'packages');
 const SPECIFIER = /(\bfrom |\bimport\(|^import )'([^']+)'/gm;
 
 /**
- * Copies the type declarations that the indexes of these packages need, so that they can be used outside the
- * repository: `TO/PACKAGE/index.d.ts`. Our packages then import each other by relative paths.
+ * Copies each package's `index.d.ts`, and all declarations that it imports, to `<to>/<package>/`, so that they can be
+ * used outside the repository. Imports between our packages are rewritten to relative paths.
  */
 export function copyTypes(packages, to) {
   const waiting = packages.map((name) => join(name, 'index.d.ts'));

@@ -13,10 +13,11 @@ interface Version {
 }
 
 /**
- * Checks operations on several znodes for cycles, after Elle. Each answered operation is a node. The versions
- * of znodes show who overwrote whom (ww), who read whose value (wr), and whose value was overwritten after it
- * was read (rw). These edges, the order within each session and, where promised, real time must allow an
- * order in which every operation, and every multi as a whole, takes effect at one moment.
+ * Checks operations on several znodes for dependency cycles, like Jepsen's Elle checker. Each answered operation is a
+ * node of a graph. Znode versions give the edges: a write overwrote another write (ww), a read saw a write (wr), or a
+ * write overwrote the value that a read saw (rw). Further edges come from the order within each session and, where
+ * ZooKeeper guarantees it, from real-time order. The graph must allow an order in which every operation, and every
+ * multi as a whole, takes effect at one moment.
  */
 export function checkCycles(
   operations: readonly Operation[],
@@ -60,8 +61,8 @@ class CycleCheck {
     if (reply === null) return;
     if (call.type === 'multi') {
       if (reply.result.type !== 'multi') return;
-      // A multi can create a znode, delete it and create it again. Both have the same czxid, and only the last one can be
-      // read. So begin with the last part, and skip those about a znode that is gone afterwards.
+      // A multi can create a znode, delete it and create it again. Both znodes have the same czxid, but only the last
+      // can be read. So go through the parts backwards, and skip those on a new znode that a later part deletes.
       const deleted = new Set<string>();
       for (const [at, outcome] of [...reply.result.results.entries()].reverse()) {
         const part = call.ops[at] as OneCall;
@@ -117,8 +118,8 @@ class CycleCheck {
   }
 
   /**
-   * Relates consecutive versions. Skips a version that no operation reported: known earlier versions still
-   * precede known later ones.
+   * Adds edges between consecutive versions of a znode. A version that no operation reported is skipped, and the known
+   * versions before and after it are linked instead.
    */
   private relate(versions: readonly (Version | undefined)[]): void {
     let before: Version | null = null;

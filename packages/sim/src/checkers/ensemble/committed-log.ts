@@ -10,13 +10,13 @@ import { type Logged, MemberLog, placeAfter } from './member-log.ts';
  *
  * 1. A transaction is delivered when the tree of a serving member contains it. When a member starts to serve,
  *    it delivers everything in its tree: that is the purpose of synchronization.
- * 2. The first delivery after the end extends the history. It must be a primary's proposal (I4), the next one
- *    of that primary (I7), and from no earlier epoch than the entries before it (I8) or than any epoch with a
- *    broadcast (I9).
+ * 2. A delivery beyond the end of the history extends the history. The transaction must be a proposal of a primary
+ *    (established leader) (I4), and that primary's next proposal (I7). Its epoch must not be older than that of the
+ *    previous entry (I8), or than the newest epoch in which a primary has proposed (I9).
  * 3. Every other delivery must be the next entry of the history for this member: the same bytes (I3), no
  *    entry skipped (I5), and none that others skipped (I6).
- * 4. A new leader must have the whole history (I13), truncation must not remove any of it (I14), and whatever
- *    is truncated or lost, a quorum keeps its end (I11).
+ * 4. A new leader must have the whole history (I13), and truncation must not remove any of it (I14). After any
+ *    truncation or data loss, a quorum must still have the last entry of the history (I11).
  */
 export class CommittedLog {
   readonly logs = new Map<number, MemberLog>();
@@ -151,9 +151,9 @@ export class CommittedLog {
   }
 
   /**
-   * Call when the transactions after `zxid` were truncated in a member that will follow. `holders` returns
-   * the number of voters that have an entry on disk. A leader may truncate a transaction that it has proposed
-   * again, and commit it during the truncation. That is allowed if a quorum without this member has it.
+   * Call when a learner's log was truncated after `zxid`. `holders` returns the number of voters that have an entry on
+   * disk. A leader may tell the learner to truncate a transaction that the leader has proposed again, and commit it
+   * while the truncation runs. That is allowed if a quorum without this learner has the transaction.
    */
   truncated(
     sid: number,

@@ -27,8 +27,8 @@ export interface Step {
 }
 
 /**
- * Observes the roles of members, what they log and deliver, and the links between them. Uses only what is
- * visible from outside: views, disk orders and network traffic.
+ * Observes the roles of members, what they log and deliver, and the links between them. Uses only what is visible from
+ * outside a member: its reported quorum state, its disk commands and its network traffic.
  */
 export class EnsembleChecks {
   readonly log: CommittedLog;
@@ -94,7 +94,7 @@ export class EnsembleChecks {
     if (view !== null) this.look(sid, view);
     const part = this.parts.get(sid);
     if (step.storing !== null && this.treeSent.get(sid) === step.storing) {
-      // This is the leader's snapshot, which a learner stores at once. One of its own would have a different zxid.
+      // The learner is storing the leader's snapshot, which it does at once; its own would have a different zxid.
       this.treeSent.delete(sid);
       this.log.replaced(sid, step.storing);
       this.treeTaken(sid, step.storing);

@@ -59,9 +59,9 @@ class Lane {
 const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, type]) => [type, name]));
 
 /**
- * Checks one connection to a quorum port from the greeting to its end. Judges each packet when it is sent, by what its
- * sender had received until then. Reports violations of I10 under the specification's five flags, such as
- * `messageIllegal`.
+ * Checks one connection to a quorum port from its first packet to its end. Each packet is checked when it is sent,
+ * against what its sender has received so far. Each violation of I10 is labelled with one of the five error flags of
+ * Zab's TLA+ specification, such as `messageIllegal`.
  */
 export class LinkWatch {
   private readonly learner: number;

@@ -24,7 +24,7 @@ export function readRecords(records: Uint8Array): Logged[] {
   return found;
 }
 
-/** The log of one member, by zxid, with how much of it was compared with the agreed history. */
+/** The log of one member, ordered by zxid. Also tracks how far it has been compared with the committed history. */
 export class MemberLog {
   readonly entries: Logged[] = [];
   /** Zxids of the snapshots received from leaders. After each, the log may have a gap or uncommitted entries. */

@@ -14,10 +14,10 @@ interface Mark {
 }
 
 /**
- * Searches for an order of these operations in which a single register gives all these results and each
- * operation takes effect between its invocation and its return. Uses no other information such as zxids,
- * sessions or logs. An operation with an unknown result may take effect at any time after its invocation, or
- * never; it is only tried where no answered one fits. After Wing and Gong, with Lowe's cache of tried states.
+ * Searches for an order of the operations in which a single register returns all the recorded results and each
+ * operation takes effect between its invocation and its return. Uses no other information such as zxids, sessions or
+ * logs. An operation with an unknown result may take effect at any time after its invocation, or never; it is only
+ * tried where no answered one fits. This is Wing and Gong's algorithm, with Lowe's cache of tried states.
  */
 export function search(history: readonly RegisterOperation[], stepsMax: number): Verdict {
   const head = listOf(history, true);
@@ -72,7 +72,10 @@ function mayHaveBegun(mark: Mark, head: Mark): boolean {
   return false;
 }
 
-/** Returns the starts and ends of answered operations, or the starts of the others, by time. */
+/**
+ * Builds a linked list sorted by time. If `answered`, it has the start and end marks of the answered operations;
+ * otherwise the start marks of the unanswered ones.
+ */
 function listOf(history: readonly RegisterOperation[], answered: boolean): Mark {
   const marks: { atUs: number; mark: Mark }[] = [];
   for (const [index, operation] of history.entries()) {
@@ -83,7 +86,7 @@ function listOf(history: readonly RegisterOperation[], answered: boolean): Mark 
     start.end = { operation, index, end: null, isStart: false, previous: null, next: null };
     marks.push({ atUs: operation.returnedUs, mark: start.end });
   }
-  // At the same time, starts come first, because such operations overlap.
+  // If a start and an end have the same time, sort the start first, so that the two operations overlap.
   marks.sort((a, b) => a.atUs - b.atUs || Number(b.mark.isStart) - Number(a.mark.isStart));
   const head = { next: null, previous: null } as unknown as Mark;
   let last = head;

@@ -4,8 +4,8 @@ import type { Operation } from '../../history/history.ts';
 import type { Judge } from '../judge.ts';
 
 /**
- * Checks real-time order: a write has a higher zxid than everything that returned before it was invoked
- * (I18). Where reads are linearizable, a read is at least as new (I19).
+ * Checks real-time order. A write must have a higher zxid than every reply that arrived before it was invoked (I18). If
+ * reads are linearizable, a read must have a zxid at least as high as those replies (I19).
  */
 export function checkRealTime(
   operations: readonly Operation[],

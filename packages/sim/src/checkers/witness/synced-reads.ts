@@ -18,7 +18,7 @@ export function checkSyncedReads(operations: readonly Operation[], judge: Judge)
   for (const operation of [...answered].sort((a, b) => a.invokedUs - b.invokedUs || a.id - b.id)) {
     for (let each = byReturn[next]; each !== undefined && each.returnedUs < operation.invokedUs; ) {
       const { zxid } = each.reply as Reply;
-      // The zxid with which a leader starts its epoch is no transaction, so other members never have it.
+      // Skip the zxid that starts an epoch (counter 0): it belongs to no transaction, so only the leader has it.
       if (counterOf(zxid) > 0) newest = Math.max(newest, zxid) as Zxid;
       each = byReturn[++next];
     }

@@ -135,7 +135,7 @@ class WatchChecker {
     }
   }
 
-  /** Call when watches were restored at `zxid`: the remaining ones must have missed nothing. */
+  /** Call when watches were restored at `zxid`. Checks that no watch that is still set has missed a change. */
   private restored(zxid: Zxid): void {
     for (const [key, armed] of this.armed) {
       if (armed.isCurrent) continue;

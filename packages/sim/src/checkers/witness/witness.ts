@@ -38,9 +38,9 @@ export interface Testimony {
 const UNLOGGED: ReadonlySet<number> = new Set([ErrorCode.sessionExpired, ErrorCode.sessionMoved]);
 
 /**
- * Checks everything against the surviving log, which gives the order of the writes. Executes each write on a
- * simple tree and compares the result with what members logged, replied and held. Returns the events that
- * watches should have reported.
+ * Checks a run against its final committed log, which gives the order of the writes. Executes each write on the
+ * reference tree and compares the result with the members' log entries, replies and tree hashes. Returns the events
+ * that watches should have reported.
  *
  * 1. Only the log determines the order. A reply whose zxid is not in the log, or belongs to another request,
  *    is a lost write.
@@ -230,7 +230,7 @@ function zxidOf(operation: Operation): Zxid {
   return (operation.reply as Reply).zxid;
 }
 
-/** Returns the invariants, besides I17, that a wrong answer would violate. */
+/** Returns the invariants, besides I17, that are violated if a reply of this kind is wrong. */
 function shownBy({ err, result }: Outcome): InvariantId[] {
   if (err === ErrorCode.noAuth) return ['I30'];
   if (result.type === 'multi') return ['I25'];
