@@ -41,9 +41,9 @@ export class HistoryChange {
   }
 
   /**
-   * Called when the snapshot is on disk; returns true if the change is complete. Transactions after the snapshot are
-   * truncated only now, because the old history was the only durable copy. If they stayed, a restart would replay
-   * them.
+   * Called when the snapshot is on disk; returns true if the change is complete. If the log has transactions after the
+   * snapshot's zxid, starts truncating them, because a restart would replay them. They cannot be truncated earlier:
+   * until now, the old history was the only durable copy of our data.
    */
   installed(): boolean {
     const { excessAfter } = this;

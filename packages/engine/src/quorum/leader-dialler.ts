@@ -2,9 +2,9 @@ import type { LinkId } from '../ports/input.ts';
 import type { MemberAddress } from './membership.ts';
 
 /**
- * Attempts and initial delay of the exponential backoff for a leader that may not be listening yet. The total wait is
- * 630 ms, more than that of Apache's Learner (5 attempts, by default 100 ms apart), but a leader that opens its port a
- * moment late is reached quickly.
+ * Number of attempts and first delay of the exponential backoff when dialling a leader that may not be listening yet.
+ * The delays add up to 630 ms, longer than Apache's Learner waits (5 attempts, by default 100 ms apart). The first
+ * delays are short, so a leader that opens its port a moment late is reached quickly.
  */
 const DIAL_TRIES = 7;
 const DIAL_PAUSE_MS = 10;

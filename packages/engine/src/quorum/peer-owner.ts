@@ -71,7 +71,7 @@ export interface PeerOwner {
   startServing(as: Exclude<PeerState, 'looking'>, turn: Turn): void;
   /** Disconnects all clients. Pending requests get no reply. */
   stopServing(reason: Reason, turn: Turn): void;
-  /** Keeps the clients connected until the next leader serves, and then sends it their requests. */
+  /** Keeps the clients connected until the next leader serves, then sends their requests to that leader. */
   awaitLeader(reason: Reason, turn: Turn): void;
   /** Queues the writes of our clients while `isHeld`; otherwise releases them. */
   holdWrites(isHeld: boolean, turn: Turn): void;

@@ -292,7 +292,7 @@ export class Peer {
     if (matters && this.identity.verifier.voters.has(sid)) this.links.redial(sid, round);
   }
 
-  /** Handles a refused connection: the election need not wait for that member, or our leader is gone. */
+  /** After a refused connection: stops waiting for that member's vote or, if it is our leader, starts an election. */
   private refusedBy(at: Instant): void {
     const { following } = this;
     if (following === null || this.learner !== null) this.elected(this.election.tick(at.monotonicMs));

@@ -49,7 +49,7 @@ function weighted(
 function readAddress(sid: number, text: string): MemberAddress | null {
   const [addresses = '', clientText] = text.split(';', 2);
   const first = addresses.split('|', 1)[0] ?? '';
-  // The role follows the last of several addresses.
+  // If a server has several addresses, its role is written after the last one.
   const role = addresses.endsWith(':observer') ? 'observer' : 'participant';
   const match = ADDRESS.exec(first);
   if (match === null) return null;

@@ -13,7 +13,7 @@ export const MEMBERS_CHANGED: Reason = { code: 'membersChanged' };
 /** The role that a member has when its configuration changes. */
 interface Role {
   readonly state: PeerState;
-  /** True while an epoch is established. */
+  /** True while this member serves clients, that is, once the leader's epoch is established. */
   readonly serving: boolean;
   /** Server id of the leader; null during an election. */
   readonly leader: number | null;

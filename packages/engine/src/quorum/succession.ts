@@ -27,7 +27,10 @@ export class Succession {
     return reason;
   }
 
-  /** Records the successor in a leader hand-over. If it was not notified (`isTold`), an election must confirm it. */
+  /**
+   * Records the successor in a leader hand-over. `isTold` is false if the successor was not notified; an election then
+   * has to confirm it.
+   */
   handOver(leader: number, isTold: boolean): Reason {
     if (isTold) this.appointed = leader;
     else this.favourite = leader;

@@ -39,7 +39,7 @@ export interface WaitingSync extends Omit<WaitingRead, 'kind'> {
   isSent: boolean;
 }
 
-/** A request without a transaction that is answered after the writes before it. */
+/** A request that needs no transaction, such as a read. It is answered after the connection's earlier writes. */
 export interface WaitingRead {
   readonly kind: 'read';
   readonly xid: number;

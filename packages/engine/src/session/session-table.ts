@@ -29,8 +29,8 @@ export class SessionTable {
     this.nextId = firstSessionId(this.sid, wallMs);
     for (const session of this.sessions.values()) {
       this.buckets.touch(session, nowMs, session.timeoutMs);
-      // If the clock was set back, do not repeat this id, nor those assigned after it before the restart:
-      // clients of expired sessions still know the password.
+      // If the clock was set back, skip this id and those assigned after it before the restart. They must not be
+      // reused, because the clients of expired sessions still know their passwords.
       const { id } = session;
       if (id >> 56n === this.nextId >> 56n && id >= this.nextId) this.nextId = idBehindLife(id, lastZxid);
     }

@@ -73,8 +73,8 @@ export class AclTable {
   }
 
   /**
-   * Adds an ACL from a snapshot that no node uses yet. Returns the id to use, which differs from `id` if an equal ACL
-   * exists.
+   * Adds an ACL from a snapshot, with a reference count of 0. Returns the id to use for it, which differs from `id` if
+   * the table already has an equal ACL.
    */
   load(id: number, list: readonly Acl[]): number {
     if (isOpen(list)) return OPEN_ACL_ID;

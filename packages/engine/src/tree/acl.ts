@@ -82,7 +82,7 @@ function withoutDuplicates(acl: readonly Acl[]): readonly Acl[] {
   });
 }
 
-/** Replaces `auth` by an entry for each id that identifies the client. */
+/** Expands an ACL entry with the scheme `auth` to one entry for each of the client's authenticated ids. */
 function expandAuth(perms: number, ids: readonly AuthId[], schemes: ReadonlySet<string>): Acl[] {
   const expanded: Acl[] = [];
   for (const { scheme, id } of ids) {

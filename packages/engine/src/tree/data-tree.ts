@@ -103,7 +103,7 @@ export class DataTree extends NodeStore {
     for (const node of this.ownerIndex.ttls) yield this.path(node);
   }
 
-  /** Returns the deepest subtree with a quota that contains the path, or null. */
+  /** Returns the nearest path at or above `path` that has a quota; null if there is none. */
   deepestQuota(path: string): string | null {
     return this.quotas.deepest(path);
   }

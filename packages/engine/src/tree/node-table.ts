@@ -20,7 +20,7 @@ export const Column = {
   next: 2,
   previous: 3,
   acl: 4,
-  /** Hash of the node's full path, from which the hashes of its children's paths are continued. */
+  /** Hash of the node's full path. A child's hash is computed from this value and the child's name. */
   hash: 5,
   name: 6,
   data: 7,

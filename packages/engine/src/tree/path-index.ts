@@ -6,7 +6,10 @@ const SEGMENTS = 256;
 const SEGMENT_SHIFT = 24;
 const FIRST_CAPACITY = 8;
 const EMPTY = 0;
-/** An entry holds node id + 1 and a six-bit tag from the hash, which rules out most other nodes without comparing. */
+/**
+ * An index entry holds the node id + 1 and six bits of the path's hash (the tag). The tag rules out most other nodes
+ * without comparing their names.
+ */
 const TAG_BITS = 0xfc0000;
 const TAG_SHIFT = 8;
 const NODE_BITS = 0x3ffffff;

@@ -59,7 +59,10 @@ export function statsPath(prefix: string): string {
   return `${QUOTA_PATH}${prefix}/${STATS_NAME}`;
 }
 
-/** Returns the subtree that a node below /zookeeper/quota limits or counts, or null for other nodes. */
+/**
+ * If `path` is a `zookeeper_limits` or `zookeeper_stats` znode below /zookeeper/quota, returns which of the two it is
+ * and the subtree that it applies to (`prefix`). Otherwise returns null.
+ */
 export function quotaNode(path: string): { kind: 'limits' | 'stats'; prefix: string } | null {
   if (!path.startsWith(BELOW_QUOTA)) return null;
   const slash = path.lastIndexOf('/');
@@ -87,7 +90,7 @@ export class QuotaIndex {
     this.prefixes.delete(prefix);
   }
 
-  /** Returns the deepest subtree with a quota that contains the path, or null. */
+  /** Returns the nearest path at or above `path` that has a quota; null if there is none. */
   deepest(path: string): string | null {
     if (this.prefixes.size === 0) return null;
     for (let at = path; at.length > 1; at = at.slice(0, at.lastIndexOf('/'))) {

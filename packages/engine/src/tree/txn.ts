@@ -132,8 +132,8 @@ function readSub(reader: ByteReader, type: number): SubBody {
 }
 
 /**
- * Reads a create. Logs before 3.4 lack the parent's cversion, and in them nothing follows the record, not
- * even a digest.
+ * Reads a create transaction. Logs before 3.4 lack the last field, the parent's cversion. They have no digest either,
+ * so the field is missing exactly when no bytes remain.
  */
 function readCreate(reader: ByteReader, type: CreateBody['type']): CreateBody {
   const path = reader.string();

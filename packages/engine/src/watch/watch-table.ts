@@ -82,9 +82,9 @@ function modesOf(type: WatcherType): number {
 }
 
 /**
- * The watches of a member. One record holds everything that a watcher watches on a path. It is in a list of
- * that path and in a map of that watcher, so the cost of setting, firing and removing does not depend on the
- * number of other watches.
+ * The watches of a member. One `Watch` record holds all watches of one watcher on one path. Each record is in both the
+ * path's list and the watcher's map, so the cost of setting, firing and removing a watch does not depend on the number
+ * of other watches.
  */
 export class WatchTable<W extends object> {
   private readonly sites = new Map<string, Site<W>>();

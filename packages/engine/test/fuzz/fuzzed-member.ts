@@ -27,7 +27,10 @@ import { Random } from './random.ts';
 
 const CONNECTIONS = 24;
 const NEIGHBOUR: ConnectionId = 1;
-/** Parent of the well-behaved client's znode. That client owns it too, because deletes check the parent's ACL. */
+/**
+ * Parent of the well-behaved client's znode. That client also owns the parent, because a delete checks the parent's
+ * ACL.
+ */
 const NEIGHBOUR_PARENT = '/neighbour';
 const NEIGHBOUR_PATH = '/neighbour/own';
 const NEIGHBOUR_EVERY = 500;

@@ -180,7 +180,10 @@ function soundRequest(writer: ByteWriter, random: Random): void {
   writer.putI32(at, writer.length - at - 4);
 }
 
-/** Damages the frame that begins at `start`: its bytes, numbers, end, length or order. */
+/**
+ * Damages the frame that begins at `start`: changes bytes or a number, truncates or extends the frame, or sets a wrong
+ * length.
+ */
 function mutate(writer: ByteWriter, start: number, random: Random): void {
   const length = writer.length - start;
   // Damage mostly the body: an unknown operation closes the connection, which wastes the frames that follow.

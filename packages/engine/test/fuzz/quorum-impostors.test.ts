@@ -25,7 +25,10 @@ const VICTIM = 3;
 const LEADER = 2;
 /** Number of hostile frames to send after the synchronization, while the member follows. */
 const BROADCAST_FRAMES = 40;
-/** Number of rounds of an election that also contain hostile messages. Each link that closes delays the election. */
+/**
+ * Number of voting rounds with hostile messages at the start of an election. It is small because each closed link
+ * delays the election.
+ */
 const HOSTILE_VOTES = 5;
 
 /** An attacker that controls all other members of the ensemble: it votes, leads, and sends invalid messages. */

@@ -143,8 +143,8 @@ export class Seat {
 }
 
 /**
- * Members and the links between them, without delay. A connection to a missing member, or one that `onDial` accepts,
- * goes to the attacker.
+ * Simulates members and the links between them, without latency. If `onDial` returns true for a connection, it goes to
+ * the attacker. Any other connection to a missing member is refused.
  */
 export class QuorumNet {
   readonly seats = new Map<number, Seat>();

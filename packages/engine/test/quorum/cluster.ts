@@ -109,7 +109,9 @@ export class Cluster {
   readonly seats = new Map<number, Seat>();
   readonly events: { readonly sid: number; readonly event: EnsembleEventBody }[] = [];
   nowMs = 0;
-  /** Whether a connection over a cut link is refused, as by a running host, or fails without an answer. */
+  /**
+   * If true, a connection over a cut link is refused, as if the port were closed. If false, it fails without an answer.
+   */
   cutsRefuse = false;
   private readonly membership: Membership;
   private readonly wires: Wire[] = [];

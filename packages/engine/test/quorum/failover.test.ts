@@ -4,7 +4,10 @@ import { QuorumNet, type Seat } from '../fuzz/quorum-net.ts';
 import { Cluster } from './cluster.ts';
 
 const SEEDS = 40;
-/** Limit for the median failover, in simulated time. Links take 10 to 30 ms, each of three disk operations up to 30. */
+/**
+ * Limit for the median failover, in simulated time. A message takes 10 to 30 ms, and each of the three disk operations
+ * takes up to 30 ms.
+ */
 const MEDIAN_MAX_MS = 230;
 
 function failoverMs(seed: number): number {

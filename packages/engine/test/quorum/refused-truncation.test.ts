@@ -27,7 +27,10 @@ class Led {
     };
   }
 
-  /** Votes until the member connects to the leader of `epoch`. Returns the zxid and the epoch of its ACKEPOCH. */
+  /**
+   * Sends votes until the member connects to the test's leader, then proposes `epoch`. Returns the zxid and the epoch
+   * in the member's ACKEPOCH.
+   */
   lead(epoch: number): { readonly zxid: Zxid; readonly currentEpoch: number } {
     const { net, seat } = this;
     this.quorum = null;

@@ -160,7 +160,7 @@ function setTraceMask({ words }: AdminContext, parameters: URLSearchParams): Jso
   return { tracemask: words.traceMask };
 }
 
-/** Matches a zoo.cfg key whose value is redacted, at the start of a line. Apache does not redact them. */
+/** Matches a zoo.cfg key at the start of a line if its value is a secret. Unlike Apache, we redact these values. */
 const SECRET = /^\s*([^=:\s]*(?:password|passwd|superDigest|secret)[^=:\s]*)/im;
 
 function redacted(key: string, written: string): string {

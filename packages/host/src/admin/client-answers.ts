@@ -5,7 +5,10 @@ import { javaSocketAddress } from '../net/address.ts';
 import type { MemberPort } from '../server/member-port.ts';
 import type { Json, JsonObject } from './json-text.ts';
 
-/** Time within which a connection must open a session, ms. Apache shows it as the timeout until then. */
+/**
+ * Time within which a connection must open a session, ms. Apache reports it as the `session_timeout` of a connection
+ * that has no session yet.
+ */
 const SESSIONLESS_TIMEOUT_MS = 10_000;
 
 /** Java prints session ids as signed numbers. */

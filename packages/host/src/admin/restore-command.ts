@@ -95,8 +95,9 @@ async function replaceTree(restored: RecoveredState, context: AdminContext): Pro
 }
 
 /**
- * Ends the sessions that the server has at the moment, with their ephemeral nodes. Their clients have read the replaced
- * tree, and only a lost session makes them read everything again. Also deletes ephemeral nodes without a session.
+ * Removes the server's current sessions (`known`) and their ephemeral nodes from the restored state. Their clients have
+ * read the old tree, and only a lost session makes them read everything again. Also deletes ephemeral nodes without a
+ * session.
  */
 function withoutSessions(
   { tree, sessions, lastZxid }: RecoveredState,

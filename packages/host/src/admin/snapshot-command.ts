@@ -43,7 +43,7 @@ export class SnapshotCommand {
   /**
    * Stores a snapshot and sends it, unless the client asks for `streaming=false`.
    *
-   * @returns the status of an answer without data, or null if the data were sent
+   * @returns null if the snapshot was sent; otherwise the HTTP status and error for the caller to send
    */
   async answer(
     parameters: URLSearchParams,

@@ -23,7 +23,7 @@ type ReadSettings = (file: string) => Map<string, Setting>;
 /**
  * Turns settings into a configuration. Sources: Apache's QuorumPeerConfig and ZooKeeperServerMain.
  *
- * @param knownMyid replaces the file `myid` of the data folder
+ * @param knownMyid server id to use instead of reading the file `myid` in the data folder
  */
 export function buildZooConfig(
   settings: Settings,

@@ -1,6 +1,6 @@
 import { createHash, createPrivateKey, type KeyObject, timingSafeEqual, X509Certificate } from 'node:crypto';
 
-/** Begins every JKS file. JCEKS, a similar format with other encryption, has another number. */
+/** Magic number at the start of a JKS file. JCEKS, a similar format with other encryption, has a different one. */
 const MAGIC = 0xfeedfeed;
 const PRIVATE_KEY = 1;
 const TRUSTED_CERTIFICATE = 2;
@@ -94,7 +94,7 @@ function sha1(...parts: readonly Buffer[]): Buffer {
   return hash.digest();
 }
 
-/** Reads the fields of Java's DataOutputStream. @throws RangeError at the end */
+/** Reads values that Java's DataOutputStream wrote. @throws RangeError when reading past the end of the file */
 class Entries {
   private readonly file: Buffer;
   private at = 0;

@@ -19,7 +19,7 @@ export interface Protection {
 /**
  * Reads `server:`, which may be missing.
  *
- * @throws ConfigError also if others could reach the server without protection
+ * @throws ConfigError for an invalid value, or if other machines could reach the server without protection
  */
 export function serverIn(section: YamlFields | null, folder: string, protection: Protection): DeclaredServer {
   if (section === null) {

@@ -59,8 +59,8 @@ export class Settings {
   }
 
   /**
-   * Returns the error for a missing required key. Explains its `purpose`, or why a similar line has no
-   * effect.
+   * Returns the error for a missing required key. If the key seems to be misspelled, the message says where; otherwise
+   * it gives the key's `purpose`.
    */
   missing(key: string, purpose: string): ConfigError {
     return new ConfigError(`${key} is not set: ${this.misspelling(key) ?? purpose}`);

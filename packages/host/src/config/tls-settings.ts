@@ -96,7 +96,9 @@ export function passwordIn(file: string, store: string): string {
   }
 }
 
-/** Returns the TLS versions: those in `enabledProtocols` or, without it, versions up to `protocol`. */
+/**
+ * Returns the allowed TLS versions: those in `enabledProtocols` or, if that key is not set, TLS 1.2 up to `protocol`.
+ */
 export function readVersions(
   settings: Settings,
   prefix: TlsKeys['prefix'] = 'ssl',

@@ -149,7 +149,7 @@ export class YamlFields {
     return node === null ? null : new YamlFields(this.file, node, this.pathOf(key));
   }
 
-  /** Returns a list. A single item needs no brackets. */
+  /** Reads a list, calling `read` for each item. A single value counts as a list of one item. */
   list<T>(key: string, read: (node: Node, path: string) => T): T[] {
     const node = this.node(key);
     if (node === null) return [];

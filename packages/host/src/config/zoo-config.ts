@@ -33,7 +33,7 @@ export interface TlsKeys {
 }
 
 export interface TlsConfig extends TlsKeys {
-  /** ssl.clientHostnameVerification: a client's certificate has to be for its address. */
+  /** ssl.clientHostnameVerification: a client's certificate must be valid for the address that it connects from. */
   readonly checksAddresses: boolean;
   /** Most simultaneous handshakes; more are rejected. */
   readonly maxHandshakes: number;

@@ -107,8 +107,8 @@ export class EmbeddedEnsemble {
   }
 
   /**
-   * True if one of the members uses this client port. While its thread runs, no other program can listen
-   * there; afterwards any program can.
+   * True if this is the client port of a member whose thread is running. Once the thread has ended, another program may
+   * be listening on that port.
    */
   holds(port: number): boolean {
     return this.places.some(({ member, thread }) => thread !== null && member.clientPort === port);
@@ -188,7 +188,10 @@ export class EmbeddedEnsemble {
     });
   }
 
-  /** Asks the leader `sid` to hand over to another voter, or to any in sync. */
+  /**
+   * Asks the leader `sid` to hand over leadership to the voter `to`. If `to` is null, the leader picks a voter that is
+   * in sync.
+   */
   handOver(sid: number, to: number | null): Promise<void> {
     return this.inTurn(sid, async ({ thread, state }) => {
       if (thread === null || state !== 'running') throw notRunning(sid);
@@ -206,7 +209,7 @@ export class EmbeddedEnsemble {
    * Replaces the set of cut links between members: resets their connections and refuses new ones, in both directions.
    * For a member that is paused or stopped, this takes effect when it continues.
    *
-   * @param about the member that is isolated or rejoins, 0 for a single link
+   * @param about server id of the member that is isolated or rejoins; 0 if the change concerns a single link
    */
   setCuts(cuts: readonly CutLink[], cause: LinksChanged['cause'], about: number): void {
     this.cutLinks = cuts;

@@ -11,15 +11,16 @@ export async function isFree(port: number): Promise<boolean> {
 function canListen(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = createServer();
-    // Only EADDRINUSE means taken. On a machine without IPv6, for example, no other program can listen there either.
+    // Only EADDRINUSE means that the port is taken. Other errors, such as missing IPv6 support, would keep other
+    // programs from listening too.
     probe.once('error', (error: NodeJS.ErrnoException) => resolve(error.code !== 'EADDRINUSE'));
     probe.listen({ host, port, exclusive: true }, () => probe.close(() => resolve(true)));
   });
 }
 
 /**
- * Returns the first free port from `from` on that is not in `taken`, and adds it there. Calls `skipped` for ports of
- * other programs.
+ * Returns the first free port, starting at `from`, that is not in `taken`, and adds it to `taken`. Calls `skipped` for
+ * each port that another program uses.
  */
 export async function takeFreePort(
   from: number,

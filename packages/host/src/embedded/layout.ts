@@ -33,8 +33,8 @@ const LAYOUT_FILE = 'ensemble.json';
 const VOTERS_MAX = 9;
 const OBSERVERS_MAX = 9;
 /**
- * Range for ports between members, and for all ports with `anyPorts`. It is below the range of outgoing
- * connections; otherwise a connect to a stopped member's port can connect to itself (TCP simultaneous open).
+ * Range for quorum and election ports, and with `anyPorts` for client ports too. It lies below the system's ephemeral
+ * port range; otherwise a socket that dials a stopped member's port could connect to itself (TCP simultaneous open).
  */
 const INNER_PORTS = { from: 21_000, to: 31_000 };
 

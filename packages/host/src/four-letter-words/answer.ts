@@ -157,7 +157,7 @@ function configurationLines(context: WordContext): string {
     `minSessionTimeout=${member.minSessionTimeoutMs}`,
     `maxSessionTimeout=${member.maxSessionTimeoutMs}`,
     `clientPortListenBacklog=${config.listenBacklog}`,
-    // Sessions get server id 1, but Apache prints 0 here for a standalone server.
+    // A standalone server uses server id 1 in its session ids, but Apache prints 0 here.
     `serverId=${config.ensemble?.sid ?? 0}`,
     ...(config.ensemble === null ? [''] : ensembleLines(config.ensemble, context.quorum()?.configuration)),
   ].join('\n');

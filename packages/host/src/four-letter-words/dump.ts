@@ -4,7 +4,7 @@ import { javaSocketAddress } from '../net/address.ts';
 import type { MemberPort } from '../server/member-port.ts';
 import { javaDate } from './java-text.ts';
 
-/** Interval at which Apache groups idle connections, ms. */
+/** Width of the buckets in which Apache groups connections by expiry time, ms. */
 const CONNECTION_PERIOD_MS = 10_000;
 
 interface Clocks {

@@ -2,8 +2,8 @@ import { because, englishReason, faultSentence, type QuorumView, type Reason } f
 import { printable } from '../server/logger.ts';
 
 /**
- * Formats the end of `srvr`: each fault as JSON for the dashboard, then as a sentence for people and for earlier
- * dashboards. Empty without faults. Apache has no such lines; tools skip unknown ones.
+ * Formats the last lines of `srvr`: each fault as JSON for the dashboard, then as a sentence for people and for older
+ * versions of the dashboard. Empty without faults. Apache has no such lines; tools skip lines that they do not know.
  */
 export function faultLines(diskFull: Reason | null, faults: QuorumView['faults']): string {
   return [

@@ -11,7 +11,7 @@ export interface HostCounts {
   readonly uptimeMs: number;
   readonly fsyncMs: LatencySummary;
   readonly snapshotMs: LatencySummary;
-  /** Time from reading the snapshot to the last record of the log. */
+  /** Duration of recovery at startup: loading the snapshot and replaying the log. */
   readonly recoveryMs: number;
   readonly isDiskFull: boolean;
 }

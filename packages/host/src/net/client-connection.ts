@@ -106,7 +106,7 @@ export class ClientConnection {
     this.closing = true;
     this.closingSinceMs = atMs;
     this.socket.end();
-    // Unread input would cause a reset, which could discard the last reply.
+    // Keep reading: closing a socket with unread input causes a TCP reset, which could discard the last reply.
     this.socket.resume();
   }
 

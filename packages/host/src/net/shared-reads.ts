@@ -9,8 +9,8 @@ interface HandleOwner {
 }
 
 /**
- * Returns a socket that replaces one that was just accepted, and reads into a shared buffer. By default Node.js
- * allocates 64 KiB for each read, which takes a third of the time of a small request.
+ * Replaces a newly accepted socket with one that reads into a shared buffer. By default Node.js allocates 64 KiB for
+ * each read, which takes a third of the time of a small request.
  *
  * `net.Server` has no `onread` option, so the connection moves to a new socket. If a version of Node.js has other
  * internals, the accepted socket is returned as it is. Do not start TLS on the result.
@@ -31,7 +31,7 @@ function deliver(socket: Socket, length: number): boolean {
   const chunk = Buffer.allocUnsafe(length);
   chunk.set(shared.subarray(0, length));
   if (socket.readableFlowing !== true || socket.readableLength > 0) return socket.push(chunk);
-  // `push` would do the same, and schedule a needless callback for each chunk.
+  // Emit the chunk directly. `push` would emit it too, but would also schedule a needless callback for each chunk.
   socket.emit('data', chunk);
   return true;
 }

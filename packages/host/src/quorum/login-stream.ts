@@ -30,7 +30,8 @@ export class LoginStream extends Duplex {
       if (this.isPassing) this.push(null);
       this.wake();
     });
-    // Forward the error only if there is a listener. During the login, the connection setup has already received it.
+    // Forward the error only if this stream has an error listener. During the login, the code that sets up the
+    // connection has already received the error from the socket.
     inner.on('error', (error) => this.destroy(this.listenerCount('error') > 0 ? error : undefined));
     inner.on('close', () => {
       // After a clean end, do not destroy the stream, because buffered bytes may still be unread.

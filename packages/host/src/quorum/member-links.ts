@@ -100,9 +100,9 @@ export class MemberLinks {
   }
 
   /**
-   * Refuses to dial these addresses from now on, and resets existing links that this member dialled. Call it on both
-   * members of a pair: each link was dialled by one of them, so none remains. A reset shows both ends that the link is
-   * gone.
+   * Refuses to dial these addresses from now on, and resets the existing links that this member dialled to them. Call
+   * it on both members of a pair, because each resets only the links that it dialled. The TCP reset lets both ends see
+   * that the link is gone.
    */
   cutFrom(addresses: ReadonlySet<string>): void {
     this.cut = addresses;

@@ -19,9 +19,9 @@ export interface MemberEnd {
  *
  * Steps run in order, each on the stream of the one before. To add one, pass it to `socketSteps` in start-server.ts.
  * - A step that reads must put back what it does not use (`unshift`) and leave the stream paused.
- * - A stream that it returns must close when the socket does, and the socket when the stream does.
- * If a handshake belongs behind the first message, as Apache's SASL login on the election port does, resolve at
- * once with a stream that passes this message and holds later ones until the handshake is over.
+ * - If a step returns a new stream, closing the socket must close that stream, and vice versa.
+ * If a handshake has to follow the first message, as Apache's SASL login on the election port does, resolve at
+ * once with a stream that sends this message and buffers later ones until the handshake is over.
  */
 export type SocketStep = (stream: Duplex, end: MemberEnd) => Promise<Duplex>;
 

@@ -22,8 +22,8 @@ export type StartMember = (prepare: (server: MemberServer) => void) => Promise<M
  * A server that can restart its member in-process, with the same directory and ports:
  *
  * - If the disk is full, the member leaves the ensemble and disconnects its clients at once, because it cannot
- *   confirm what it could not write. When there is space again, the next one starts.
- * - If another tree is restored, the next member starts from it.
+ *   acknowledge what it could not write. When there is space again, a new member instance starts.
+ * - If a snapshot is restored, a new member instance starts from that snapshot.
  */
 export class LastingServer implements RunningServer {
   readonly failed: Promise<Error>;

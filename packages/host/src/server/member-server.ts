@@ -62,8 +62,8 @@ export interface ServerParts {
  */
 export abstract class MemberServer {
   /**
-   * Resolves when the member ends by itself. After a DiskFullError its directory is free for another member,
-   * and it still answers four-letter commands until it is stopped.
+   * Resolves with the error if the member stops by itself. After a DiskFullError, a new member instance may use the
+   * data directory, while this one still answers four-letter commands until `stop` is called.
    */
   readonly failed: Promise<Error>;
   protected readonly parts: ServerParts;

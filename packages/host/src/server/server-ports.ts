@@ -34,7 +34,10 @@ export class ServerPorts {
   adminContext: AdminContext | null = null;
   /** Returns the content of the metrics page; empty before the server serves. */
   renderMetrics: () => string = () => '';
-  /** Restarts the member with a modified data directory, for `restore`. Throws until the server sets it. */
+  /**
+   * Restarts the member with a modified data directory, for `restore`. The server assigns the real function; until
+   * then, calls throw.
+   */
   replaceMember: ReplaceMember = async () => {
     throw new Error('the server does not serve yet');
   };

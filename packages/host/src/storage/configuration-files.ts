@@ -22,9 +22,9 @@ const LINES_OF_ENSEMBLE = /^(?:server\.|group|weight|dynamicConfigFile$|peerType
 const CLIENT_ADDRESS = /^clientPort(?:Address)?$/;
 
 /**
- * Writes the configuration of an ensemble beside zoo.cfg, as Apache does: one in force to
- * `zoo.cfg.dynamic.<version>`, to which zoo.cfg refers, and a proposed one to `zoo.cfg.dynamic.next`. Unlike
- * Apache's, zoo.cfg keeps its comments and the order of its lines.
+ * Writes the ensemble configuration to files beside zoo.cfg, as Apache does: the committed configuration to
+ * `zoo.cfg.dynamic.<version>`, to which zoo.cfg refers, and a proposed one to `zoo.cfg.dynamic.next`. Unlike Apache,
+ * keeps the comments and the order of the lines in zoo.cfg.
  */
 export class ConfigurationFiles {
   /** The latest committed and proposed configuration. Updated even if writing the files fails. */

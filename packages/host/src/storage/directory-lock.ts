@@ -51,9 +51,9 @@ function isAlive(address: string): Promise<boolean> {
 }
 
 /**
- * Locks a directory for one member with a bound socket named `LOCK_NAME`. A file with a process id would be
- * wrong after a thread was terminated. A socket answers exactly as long as its owner lives, because the
- * kernel closes it.
+ * Locks a directory for one member by listening on a Unix socket named `LOCK_NAME`. A PID file would not work: if a
+ * member's thread is terminated, its process lives on. A socket accepts connections exactly as long as its owner lives,
+ * because the kernel closes it.
  */
 export class DirectoryLock {
   private readonly server: Server;
@@ -100,12 +100,12 @@ export class DirectoryLock {
 }
 
 /**
- * Gives the bound socket the lock's name.
+ * Takes the lock by hard-linking our socket file `own` to `LOCK_NAME`. Throws if another process holds the lock.
  *
  * 1. Linking fails if the name exists, so only one of two processes succeeds.
- * 2. If the socket with that name answers, the lock is held.
- * 3. A name that a finished process left is first moved aside. If another process replaced it in between, the
- *    moved socket is not the one that was checked: it is moved back, and the lock is held.
+ * 2. If the existing socket accepts a connection, another process holds the lock.
+ * 3. Otherwise the socket file is stale: move it aside and try again. If the moved file is not the one that was
+ *    checked, another process took the lock in between, so move the file back and throw.
  */
 async function take(directory: string, own: string, lockAddress: string): Promise<void> {
   const file = path.join(directory, LOCK_NAME);

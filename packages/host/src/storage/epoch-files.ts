@@ -13,9 +13,9 @@ type EpochName = keyof Epochs;
  *
  * A new epoch is recorded on disk before its first transaction:
  * 1. While a member syncs, it logs transactions of later epochs, and updates currentEpoch only when it has them all.
- * 2. A crash in between leaves a last zxid whose epoch is above currentEpoch, as mixed-up data files would.
- * 3. So the later epoch is first written durably to currentEpoch's temporary file, which tells the two cases
- *    apart at the next start, as in Apache.
+ * 2. A crash in between leaves a last zxid whose epoch is above currentEpoch. Mixed-up data files look the same.
+ * 3. So the later epoch is first written durably to currentEpoch's temporary file, as in Apache. At the next start,
+ *    that file shows that the cause was a crash.
  * 4. After such a crash the member may only claim the epoch of its last zxid, because it has no more of its
  *    leader's history than an ordinary follower of that epoch.
  */

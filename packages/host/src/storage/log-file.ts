@@ -12,8 +12,8 @@ const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
 /** Name of the prepared next log. Apache does not recognise it as a log. */
 export const NEXT_LOG_NAME = 'vivarium-next-log';
 
-// On Linux a write to a file opened with O_DSYNC returns when the data are durable. This saves a second call
-// in the thread pool.
+// On Linux, a write to a file opened with O_DSYNC returns only when the data are durable. This saves a separate sync
+// call in the thread pool.
 const IS_WRITE_SYNCED = process.platform === 'linux';
 
 export type Done = (error: Error | null) => void;

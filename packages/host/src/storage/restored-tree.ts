@@ -17,9 +17,10 @@ import { writeTree } from './write-tree.ts';
 // How a restored tree replaces that of a standalone server:
 //
 // 1. While the server serves, write the tree durably under a temporary name.
-// 2. Stop the member. Write a note with a zxid that is later than all files.
-// 3. Rename the tree to the snapshot of this zxid. From here on, every start uses it.
-// 4. Start the next member. Before it reads its files, move the earlier ones to a folder and delete the note.
+// 2. Stop the member. Write a marker file (`NOTE_NAME`) with a zxid that is higher than any in the data files.
+// 3. Rename the tree's file to the snapshot name for this zxid. From here on, every start uses that snapshot.
+// 4. Restart the member. Before it reads its files, move the older snapshots and logs to a backup folder and delete the
+//    marker file.
 //
 // After a crash, the next start repeats step 4 if step 3 was done, and deletes the temporary files if not.
 

@@ -23,7 +23,8 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
   const { snapshotDirectory, logDirectory } = folders;
   const { cutAt } = recovered;
   try {
-    // Delete the replacement marker before the temporary files, which prove that its snapshot was never renamed.
+    // Delete the `Replacement` marker file before the temporary files. A temporary snapshot file is the only proof that
+    // the leader's snapshot never got its final name.
     if (cutAt === null) await forgetReplacement(snapshotDirectory);
     for (const directory of new Set([snapshotDirectory, logDirectory])) {
       for (const name of await readdir(directory)) {

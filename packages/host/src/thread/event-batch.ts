@@ -4,7 +4,8 @@ import type { MemberEvent } from '../server/event-feed.ts';
 const COMMITS_MAX = 20;
 
 /**
- * Collects a few milliseconds of events for another thread. Drops events only if there are very many commits.
+ * Collects events for a few milliseconds, to send them to another thread in one message. Only commit events beyond
+ * `COMMITS_MAX` are dropped.
  */
 export class EventBatch {
   private events: MemberEvent[] = [];

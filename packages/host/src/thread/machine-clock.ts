@@ -1,9 +1,9 @@
 const NS_PER_MS = 1e6;
 
 /**
- * Difference between `performance.now()` of this thread and the machine's monotonic clock, which all threads
- * share. Each thread counts from its own start. That start as a wall-clock time would not work, because the
- * wall clock may have been set since.
+ * Offset between this thread's `performance.now()`, which counts from the thread's start, and the machine's monotonic
+ * clock, which all threads share. The thread's wall-clock start time cannot serve as the offset, because the wall clock
+ * may have been adjusted since.
  */
 const OFFSET_MS = Number(process.hrtime.bigint()) / NS_PER_MS - performance.now();
 

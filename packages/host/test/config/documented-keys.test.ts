@@ -14,7 +14,7 @@ writeFileSync(join(folder, 'data', 'myid'), '1\n');
 
 const page = readFileSync(new URL('../../../../docs/server.md', import.meta.url), 'utf8');
 
-/** Configuration of an ensemble member with a TLS port, which makes the code read every part of it. */
+/** Configuration of an ensemble member with a TLS port, so that every part of the configuration reader runs. */
 const complete: Readonly<Record<string, string>> = {
   dataDir: join(folder, 'data'),
   clientPort: '2181',

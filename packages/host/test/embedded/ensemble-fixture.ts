@@ -10,7 +10,8 @@ import { RawClient } from '../server/raw-client.ts';
 type Of<T extends MemberEvent['type']> = Extract<MemberEvent, { type: T }>;
 
 /**
- * An embedded ensemble whose events a test can wait for. Each wait continues after the event that ended the last one.
+ * An embedded ensemble whose events a test can wait for. Each wait only considers events after the one that the
+ * previous wait returned.
  */
 export class WatchedEnsemble {
   readonly ensemble: EmbeddedEnsemble;
@@ -50,7 +51,7 @@ export class WatchedEnsemble {
     this.seen = this.events.length;
   }
 
-  /** Resolves with the next member that becomes leader. Does not skip the events before it. */
+  /** Resolves with the sid of the next member that becomes leader. Consumes no events: later waits still see them. */
   async leader(): Promise<number> {
     const from = this.seen;
     const { member } = await this.next('modeChanged', ({ mode }) => mode === 'leader');

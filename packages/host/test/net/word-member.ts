@@ -1,8 +1,8 @@
 import { because, type MemberInput, type Outbox } from '@vivarium/engine';
 
 /**
- * A minimal member for socket tests. It echoes its input and obeys lines of text, so that a test can trigger every
- * order that a real member may give.
+ * A minimal member for socket tests. It echoes its input, except for commands such as `close` or `pause`, with which a
+ * test can trigger every socket operation that a real member may request.
  */
 export class WordMember {
   readonly inputs: MemberInput[] = [];

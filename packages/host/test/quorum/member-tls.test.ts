@@ -110,7 +110,7 @@ describe('TLS between members', () => {
         `cannot connect to 127.0.0.1:${two.port} (election port of a member): no authority in ${ours.trustStore} has signed`,
       ),
     ]);
-    // This member trusts the other one's authority, so only the other one refuses.
+    // `three` trusts the CA of `one`, but not vice versa, so only `one` refuses the connection.
     const three = await openLinks({}, { keyStorePath: stranger.store });
     three.dial(-1, one);
     const refusal = 'refusing a connection from 127.0.0.1 (election port of a member): no authority in';

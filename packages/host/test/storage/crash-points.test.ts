@@ -13,7 +13,7 @@ import { dataFiles, folderOf, Session, temporaryDirectory } from './storage-fixt
 
 const open = (directory: string) => Session.open(directory, { hasEpochs: true, preAllocBytes: 0 });
 
-/** Stores the tree as a snapshot, with the same orders as a member. */
+/** Stores the tree as a snapshot, using the same disk requests as a member. */
 async function store(session: Session, tree: DataTree, zxid: Zxid, inPlaceOf?: Zxid): Promise<void> {
   const writer = new SnapshotWriter(tree, [], zxid);
   const { bytes } = writer.next(1 << 20);
@@ -79,7 +79,7 @@ async function statesIn(copies: readonly string[]): Promise<string[]> {
   for (const copy of copies) {
     const state = await found(copy);
     if (states.at(-1) !== state) states.push(state);
-    // Recovery changes files too, so a second one must have the same result.
+    // Recovery itself changes files, so check that a second recovery has the same result.
     expect(await found(copy)).toBe(state);
   }
   return states;

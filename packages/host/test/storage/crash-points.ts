@@ -6,7 +6,10 @@ import { temporaryDirectory } from './storage-fixture.ts';
 
 type Call = (...args: unknown[]) => Promise<unknown>;
 
-/** Operations that create, rename or delete files. Writes to open files are seen at the next of these operations. */
+/**
+ * Operations that create, rename or delete files. The directory is copied before and after each of them, so a write to
+ * an open file first shows up in the copy for the next such operation.
+ */
 const CHANGES = ['open', 'rename', 'rm'] as const;
 
 /**

@@ -30,7 +30,7 @@ describe('appending to the log', () => {
     for (let i = 0; i < 50; i++) session.append(1).execute();
     await session.flushed();
     const zxids = session.reports.all.map((report) => (report.type === 'flushed' ? report.zxid : -1));
-    // The first sync covers the first order; the 49 orders that arrived during it form the second group.
+    // The first sync covers the first append; the 49 appends that arrived during that sync form the second group.
     expect(zxids).toEqual([1, 50]);
     await session.storage.close();
   });

@@ -26,12 +26,12 @@ const PLAIN_VERSION = 1;
 const FILLER_BYTES = 4;
 
 /**
- * Asks one member for its vote through its election port. A sender outside the configuration that claims to
- * be LOOKING gets the current vote at once, and no member counts it or changes its own vote.
+ * Asks one member for its vote through its election port. A sender outside the configuration that claims to be LOOKING
+ * gets the current vote at once; no member counts that sender's vote or changes its own.
  *
- * The first question has no configuration. Apache logs a line for each such question, so later ones repeat
- * the configuration from the member's own answer. That is never newer than what the member has, so it changes
- * nothing.
+ * The first notification that we send (`question`) contains no configuration. Apache logs a line for each such
+ * notification, so later ones repeat the configuration from the member's reply. That configuration is never newer than
+ * the member's own, so sending it changes nothing.
  */
 export class ProbeDialogue {
   /** Handshake to send first on a new connection to the election port. */

@@ -1,4 +1,4 @@
-/** Buffers an incomplete message: at most one message and one chunk. */
+/** Buffers received bytes until a message is complete. Holds at most one message plus the latest chunk. */
 export class Carry {
   private bytes = new Uint8Array(0);
   private start = 0;
@@ -8,7 +8,7 @@ export class Carry {
     const held = this.end - this.start;
     const needed = held + chunk.length;
     if (this.end + chunk.length > this.bytes.length) {
-      // Double the capacity, so that a message in many small chunks is not copied for each of them.
+      // Double the capacity, so that a message that arrives in many small chunks is not copied again for each chunk.
       const target = needed * 2 <= this.bytes.length ? this.bytes : new Uint8Array(needed * 2);
       target.set(this.bytes.subarray(this.start, this.end));
       this.bytes = target;

@@ -103,7 +103,10 @@ export class ElectionLinks {
     } else this.dial(sid);
   }
 
-  /** True unless all queued notifications are still unsent. Only in that case is it worth redialling every member. */
+  /**
+   * False if notifications are queued and none of them has been sent. The election then redials every member instead of
+   * resending its vote.
+   */
   haveDelivered(): boolean {
     return this.latest.size === 0 || [...this.latest.values()].some((each) => each.sent);
   }
@@ -119,7 +122,10 @@ export class ElectionLinks {
     this.dial(sid);
   }
 
-  /** Redials a member whose link may be dead: after a partition TCP retries less and less often. */
+  /**
+   * Closes and redials a link that has been silent for `SILENT_MS`. After a network partition, TCP's retransmission
+   * backoff could keep the old link silent for much longer.
+   */
   renew(sid: number): void {
     const each = this.bySid.get(sid);
     if (each === undefined || this.ports.nowMs() - each.heardMs < SILENT_MS) return;
@@ -206,8 +212,8 @@ export class ElectionLinks {
   }
 
   /**
-   * Reports a second server with the same sid if the older link has been open for a while. Two links in quick
-   * succession may come from one server.
+   * Call when a new link has the same sid as the link `older`. Reports a duplicate server id only if `older` has been
+   * open for at least `STALE_MS`, because one server may open two links in quick succession.
    */
   private noteClaim(older: ElectionLink, sid: number, address: Address | null): void {
     if (this.ports.nowMs() - older.openedMs >= STALE_MS) this.ports.claimed(sid, textOf(address));

@@ -36,7 +36,7 @@ export class PacketStream {
     if (held === 0) this.start = this.end = 0;
     if (this.end + chunk.length > this.bytes.length) {
       const needed = held + chunk.length;
-      // Double the capacity, so that a packet in many small chunks is not copied for each of them.
+      // Double the capacity, so that a packet that arrives in many small chunks is not copied again for each chunk.
       const isRoomy = needed * 2 <= this.bytes.length;
       const target = isRoomy ? this.bytes : new Uint8Array(Math.max(needed * 2, FIRST_CAPACITY_BYTES));
       target.set(this.bytes.subarray(this.start, this.end));
@@ -62,7 +62,8 @@ export class PacketStream {
   }
 
   /**
-   * Returns a copy of all buffered bytes. The caller reads another format and returns the rest with `unread`.
+   * Removes and returns all buffered bytes, for data that is not a packet (a snapshot). The caller puts back the bytes
+   * that it does not use with `unread`.
    */
   takeRaw(): Uint8Array {
     const raw = this.bytes.slice(this.start, this.end);

@@ -86,7 +86,7 @@ export class ObserverTap implements Replica, PacketReceiver {
   /**
    * @param sid not in the configuration, and higher than all configured ones
    * @param from newest known transaction; 0 for none
-   * @param hashSeed for the trees of whole copies, see DataTree
+   * @param hashSeed hash seed for the tree that is built from a received snapshot; see DataTree
    */
   constructor(
     sid: number,

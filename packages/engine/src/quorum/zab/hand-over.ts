@@ -105,8 +105,9 @@ export class HandOver {
 }
 
 /**
- * Returns the followers that may lead next. Apache's followers do not understand `handOver`, so they are a fallback
- * if there is no other candidate and the user named none. The fallback is the highest sid, which an election prefers.
+ * Returns the followers that may lead next. Apache's followers do not understand the `handOver` packet, so one of them
+ * is returned only if there is no other candidate and `named` is null. It is the one with the highest sid, because an
+ * election prefers that one.
  */
 function successorsAmong(
   handlers: Iterable<LearnerHandler>,

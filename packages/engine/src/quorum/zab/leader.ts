@@ -246,7 +246,7 @@ export class Leader {
     } else this.inform(handler);
   }
 
-  /** Chooses the first epoch that no member of a quorum has accepted, and sends it to the learners. */
+  /** Once a quorum has reported its accepted epochs, sends the highest + 1 to the learners as the new epoch. */
   private considerEpoch(): void {
     const { verifier } = this.ports.identity;
     if (!verifier.isQuorum(this.acceptedEpochs.keys())) return;

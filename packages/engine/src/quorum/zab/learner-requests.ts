@@ -16,7 +16,7 @@ import { packet, SYNC } from './packets.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
-/** Handles what learners request for their clients: writes, syncs, and whether a session is alive. */
+/** Handles the requests that learners send for their clients: writes, syncs and session revalidations. */
 export class LearnerRequests {
   private readonly handlers: ReadonlyMap<LinkId, LearnerHandler>;
   private readonly replica: Replica;
@@ -36,9 +36,9 @@ export class LearnerRequests {
   }
 
   /**
-   * Handles a request or queues it. A learner gets answers in the order of its requests, because an Apache
-   * follower takes any answer as the one to its oldest request. So after an unanswered sync, only another
-   * sync may start. Source: Apache's CommitProcessor, queuedWriteRequests.
+   * Handles a request or queues it. A learner must get answers in the order of its requests, because an Apache follower
+   * treats every answer as the answer to its oldest request. So while a sync is unanswered, only another sync may
+   * start. Source: Apache's CommitProcessor, queuedWriteRequests.
    */
   take(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
     if (this.isHeld || handler.waits(isSync(each))) handler.wait(each);

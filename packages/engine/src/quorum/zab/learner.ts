@@ -197,7 +197,7 @@ export class Learner {
     this.send({ type: PacketType.request, zxid: NO_ZXID, data: writer.copy(), authinfo: null });
   }
 
-  /** Asks the leader whether a session is alive, and to assign it to us. */
+  /** Asks the leader whether a session is still alive and, if so, to make this server the session's owner. */
   revalidate(sessionId: SessionId, timeoutMs: number): void {
     this.send(packet(PacketType.revalidate, NO_ZXID, encoded(touchedSession, { sessionId, timeoutMs })));
   }

@@ -74,7 +74,7 @@ export class Proposals {
     return first;
   }
 
-  /** Returns when the oldest proposal that server `sid` has not acknowledged was made; null if there is none. */
+  /** Returns the creation time of the oldest proposal that server `sid` has not acknowledged; null if there is none. */
   oldestWithout(sid: number): number | null {
     for (const each of this.queue) if (!each.acks.includes(sid)) return each.proposedMs;
     return null;

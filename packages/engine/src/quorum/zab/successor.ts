@@ -10,8 +10,8 @@ function votersAmong(handlers: Iterable<LearnerHandler>, { members }: Membership
 }
 
 /**
- * Returns the leader for a new configuration: the current one if it is one of its voters, otherwise the voter that has
- * acknowledged most. Source: Apache's Leader.getDesignatedLeader.
+ * Returns the leader for the configuration `next`: the current leader if it is a voter in `next`, otherwise the voter
+ * with the highest acknowledged zxid. Source: Apache's Leader.getDesignatedLeader.
  */
 export function successorIn(next: Membership, leader: number, handlers: Iterable<LearnerHandler>): number {
   if (next.members.get(leader)?.role === 'participant') return leader;

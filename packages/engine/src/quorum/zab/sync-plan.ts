@@ -43,8 +43,9 @@ export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, on
 }
 
 /**
- * Joins the history on disk with the one in memory; null if there is a gap. `max` is the last committed zxid.
- * A log that ends earlier belongs to another history, unless `max` only marks a new epoch.
+ * Joins the zxids on disk (`older`) with those in memory (`newer`); null if there is a gap. `max` is the last committed
+ * zxid. If `newer` is empty, `older` must end at `max`, or else it belongs to another history. The exception is a `max`
+ * with counter 0, which only marks a new epoch and is in no log.
  */
 function joinHistories(older: readonly Zxid[], newer: readonly Zxid[], max: Zxid): readonly Zxid[] | null {
   const first = newer[0];
