@@ -14,7 +14,7 @@ import { lazyCompilers } from './lazy-compilers.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
 
 export interface EnsembleOptions extends AssembleOptions {
-  /** Demo that runs from the start. It can be started later for embedded members. Default: off. */
+  /** Starts the demo together with the ensemble. With embedded members it can also be started later. Default: off. */
   readonly demo?: boolean | DemoSize;
 }
 
@@ -204,7 +204,10 @@ async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Pr
 export interface ServeOptions extends EnsembleOptions, Pick<SharedOptions, 'print'> {
   /** Port to listen on; 0 for any free port. */
   readonly port: number;
-  /** Listens on every address. The operator must make sure that only the loopback address leads here. */
+  /**
+   * Listens on 0.0.0.0 instead of 127.0.0.1. The operator must make sure that the port is reachable only through a
+   * loopback address.
+   */
   readonly isPublishedOnLoopback: boolean;
 }
 

@@ -56,8 +56,8 @@ export async function startDashboard(options: DashboardOptions = {}): Promise<Da
 }
 
 /**
- * Starts the dashboard in a folder that is locked for it. `claims` receives functions that release the ports
- * of its members.
+ * Starts the dashboard in a data folder that the caller has locked. Appends to `claims` the functions that unregister
+ * the members' client ports; see `claimsOf`.
  */
 async function startIn(
   dataDir: string,

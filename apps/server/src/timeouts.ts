@@ -11,7 +11,7 @@ export const CONNECTION_LIMITS = {
   requestTimeout: TRANSFER_TIMEOUT_MS,
   http: { headersTimeout: 15_000 },
 } as const;
-/** Limit for shell commands, which may process a whole subtree; each has a lower limit of its own. */
+/** Request timeout for shell commands, which may process a whole subtree. Each command also has a shorter timeout. */
 export const SHELL_TIMEOUT_MS = 150_000;
-/** Limit for answers that wait for an event, or for a member that recovers its directory. */
+/** Timeout for slow requests, such as long polls and those that wait for a member to recover its data directory. */
 export const PATIENT_TIMEOUT_MS = 60_000;

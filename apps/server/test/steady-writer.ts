@@ -17,8 +17,8 @@ export class SteadyWriter {
   }
 
   /**
-   * Returns the longest and the second longest time between two consecutive acknowledged writes, ms. The second one
-   * is the measurement error of a busy machine.
+   * Returns the longest time between two consecutive acknowledged writes (`gapMs`) and the second longest (`blurMs`),
+   * which serves as the measurement error on a busy machine.
    */
   get longestGaps(): { readonly gapMs: number; readonly blurMs: number } {
     const times = this.acknowledgedAtMs;

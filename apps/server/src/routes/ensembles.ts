@@ -28,8 +28,8 @@ export function onlyEnsemble(deps: HomeDeps, principal: Principal): string | nul
 }
 
 /**
- * Routes /api/server/ensembles, the list of all ensembles, and /api/server/ensembles/hours, their last hour. With
- * `vivarium up`, /add and /remove below it change the list.
+ * Routes /api/server/ensembles: `/` lists the ensembles, and `/hours` returns the last hour of each for its chart. With
+ * `vivarium up`, `/add` and `/remove` change the list.
  */
 export const ensemblesRoutes =
   (deps: HomeDeps): FastifyPluginAsyncTypebox =>

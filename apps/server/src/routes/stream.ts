@@ -8,8 +8,8 @@ import { PageSocket } from '../stream/page-socket.ts';
 import { SocketCount } from '../stream/socket-count.ts';
 
 /**
- * Route /api/stream: one WebSocket per page. Cookie, Host and Origin are checked at the handshake. A
- * handshake cannot have our header, so the first message contains a ticket instead.
+ * Route /api/stream: one WebSocket per page. Cookie, Host and Origin are checked at the handshake. Browsers cannot add
+ * the `x-vivarium-key` header to a handshake, so the first message contains a single-use ticket instead.
  */
 export const streamRoutes =
   (deps: Deps): FastifyPluginAsync =>

@@ -45,7 +45,10 @@ export class BesideFacts {
     });
   }
 
-  /** Returns a member's cached metrics without waiting. Tree sizes are reported for the leader only, being global. */
+  /**
+   * Returns a member's cached metrics without waiting. Tree sizes are the same on all members, so they are returned
+   * only for the leader.
+   */
   of(member: number, leads: boolean): SampleValues {
     const hosts = this.#hosts.latest()?.get(member) ?? {};
     return leads ? { ...hosts, ...this.#sizes() } : hosts;

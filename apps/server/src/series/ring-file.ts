@@ -53,8 +53,9 @@ export class RingFile {
   }
 
   /**
-   * Opens or creates a file. One that this version cannot read is renamed, and `onSetAside` gets its new name.
-   * @throws if it can neither be read nor created
+   * Opens or creates a ring file. If an existing file has an unknown format, renames it and passes the new name to
+   * `onSetAside`.
+   * @throws if the file can neither be read nor created
    */
   static async open(file: string, nowMs: number, onSetAside: (file: string) => void): Promise<RingFile> {
     await makeFolder(dirname(file));

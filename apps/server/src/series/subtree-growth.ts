@@ -143,8 +143,8 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
 }
 
 /**
- * Returns the largest znode count that a subtree can have had in a record. Records are limited in size, so a missing
- * subtree counts as 0 only if there was room for it.
+ * Returns an upper bound for a subtree's znode count in a size record. A record holds only the largest subtrees, so a
+ * missing subtree counts as 0 only if the record had room for it.
  */
 function mostNodes(sizes: Sizes, path: string): number {
   const recorded = sizes[path];

@@ -82,7 +82,7 @@ function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** Parses a signed decimal id. Short ids are numbers, and 0 means no session. */
+/** Parses a signed decimal session id, which is a number if it is short and a string otherwise. 0 means no session. */
 function sessionOf(value: unknown): bigint | null {
   const text = typeof value === 'number' ? String(value) : value;
   if (typeof text !== 'string' || !/^-?\d{1,19}$/.test(text) || text === '0') return null;

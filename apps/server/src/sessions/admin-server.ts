@@ -48,8 +48,8 @@ export class AdminServers {
   }
 
   /**
-   * Whether the AdminServer of this host belongs to this server. If several servers share a host, it belongs
-   * to the one whose client port it reports.
+   * Whether the AdminServer on `host` belongs to the ZooKeeper server at `port`. If several servers share the host,
+   * compares `port` with the client port that the AdminServer reports.
    */
   async #belongsTo({ host, port }: Where): Promise<boolean> {
     if (this.#hosts.serversOn(host) <= 1) return true;

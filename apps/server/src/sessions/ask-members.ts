@@ -45,9 +45,7 @@ export interface MemberWordsOptions {
   readonly isKeeper?: (id: number) => boolean;
 }
 
-/**
- * Sends members four-letter commands from the fixed list, and asks their AdminServers for what they refuse.
- */
+/** Sends four-letter commands from a fixed list to members. If a member refuses one, asks its AdminServer instead. */
 export class MemberWords {
   readonly members: readonly PolledMember[];
   readonly #admin: AdminServers | null;
@@ -63,8 +61,8 @@ export class MemberWords {
   }
 
   /**
-   * Returns the answer to a command, and that of the AdminServer if it is refused. Null if there is no such
-   * member.
+   * Returns a member's answer to a command. If the member refuses it, `admin` holds the AdminServer's answer. Returns
+   * null if there is no such member.
    */
   async ask(id: number, word: Word): Promise<(Heard & { readonly admin: AdminAnswer | null }) | null> {
     const member = this.members.find((each) => each.id === id);

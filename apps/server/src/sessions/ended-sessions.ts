@@ -7,7 +7,7 @@ import type { SessionAliases } from './session-aliases.ts';
 
 const DAY_MS = 86_400_000;
 const KEPT_MAX = 200;
-/** Number of ephemeral nodes that are named for each session. */
+/** Maximum number of ephemeral node paths that are stored for each ended session. */
 const PATHS_MAX = 20;
 
 interface Ended extends Omit<EndedSession, 'alias' | 'id' | 'client'> {
@@ -24,8 +24,8 @@ export interface EndedSessionsOptions {
 }
 
 /**
- * Remembers the clients' sessions that ended in the last 24 hours, as the tap sees it. Leaves out those that held no
- * ephemeral node: short commands, and attempts to connect that their client gave up.
+ * Remembers the client sessions that the observer tap saw end in the last 24 hours. Omits sessions without ephemeral
+ * nodes, such as those of short commands and of abandoned connection attempts.
  */
 export class EndedSessions implements TxnListener {
   readonly #options: EndedSessionsOptions;

@@ -28,10 +28,7 @@ export interface NamedHostsOptions {
   readonly nowMs?: () => number;
 }
 
-/**
- * Reads JSON over HTTP from the hosts of the ensemble's servers, and only rarely from hosts that do not
- * answer.
- */
+/** Reads JSON over HTTP from the hosts of the ensemble's servers. After a failure, pauses before asking there again. */
 export class NamedHosts {
   readonly #options: NamedHostsOptions;
   readonly #silentUntilMs = new Map<string, number>();
@@ -47,8 +44,8 @@ export class NamedHosts {
   }
 
   /**
-   * Returns null if nothing answers, or if the answer lacks the key by which the expected program is
-   * recognized. Never rejects.
+   * Fetches JSON from `path`. Returns null if nothing answers, or if the JSON lacks `key`, which identifies the
+   * expected program. Never rejects.
    */
   async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
     const { ownPorts, nowMs = () => performance.now() } = this.#options;

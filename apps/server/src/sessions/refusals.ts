@@ -26,7 +26,10 @@ export function isEmpty({ outcome, ...answer }: Answer): boolean {
   return outcome === 'unreachable' && 'reason' in answer && answer.reason.code === 'closedUnanswered';
 }
 
-/** Explains a connection that a ClickHouse Keeper closed. `allowed` is the result of `keeperAllows`. */
+/**
+ * Interprets an empty reply from ClickHouse Keeper as either a refusal or an empty list. `allowed` is the result of
+ * `keeperAllows`.
+ */
 export function emptyAnswer(word: string, { host, port }: Where, allowed: readonly string[] | null): Answer {
   if (!KEEPER_KNOWS.has(word))
     return { outcome: 'not-whitelisted', ...because({ code: 'unknownToKeeper', command: word }) };
@@ -39,14 +42,14 @@ export function isRefusal({ outcome }: Answer): boolean {
   return outcome === 'not-whitelisted';
 }
 
-/** Returns the line for zoo.cfg that allows the command, in addition to the default one. */
+/** Returns the line for zoo.cfg that allows the command `word` in addition to `srvr`, which is allowed by default. */
 export function whitelistLine(word: string): string {
   return `4lw.commands.whitelist=${word === 'srvr' ? 'srvr' : `srvr, ${word}`}`;
 }
 
 /**
- * Returns the line for `keeper_server` that allows all lists in addition to the current commands; null if no
- * line would help.
+ * Returns the line for Keeper's `keeper_server` section that adds `word`, `dump`, `wchc` and `wchp` to the allowed
+ * commands; null if Keeper does not have the command `word`.
  */
 export function keeperLine(word: string, allowed: readonly string[] | null): string | null {
   if (!KEEPER_KNOWS.has(word)) return null;

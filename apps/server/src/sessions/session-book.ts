@@ -31,7 +31,10 @@ export interface SessionBookOptions {
   readonly aliases: SessionAliases;
   /** Sessions that the dashboard has now, which are listed even if no member reports them. */
   readonly ownIds: () => readonly bigint[];
-  /** Whether the dashboard opened a session, such as that of its canary. Lost ones are listed until they expire. */
+  /**
+   * Whether the dashboard itself opened this session, for example for its canary. Also true for sessions that it has
+   * lost, which stay listed until they expire.
+   */
   readonly isOwn: (id: bigint) => boolean;
   readonly ended: Pick<EndedSessions, 'view'>;
   readonly ownerOf: (path: string) => Promise<bigint | null>;
@@ -44,8 +47,8 @@ export interface SessionBookOptions {
 }
 
 /**
- * Lists sessions, what is deleted when one ends, and who is notified, for any ensemble whose members report
- * it.
+ * Lists sessions and the effects of ending one: which znodes are deleted and which sessions are notified. Works for any
+ * ensemble whose members report this information.
  */
 export class SessionBook {
   readonly #options: SessionBookOptions;

@@ -157,7 +157,7 @@ export class SessionSources {
     return { bySession: told.length === 0 ? null : mergeWatches(told), blind };
   }
 
-  /** Returns the index of sessions that are notified of changes. */
+  /** Returns an index of all watches, for finding the sessions that a change notifies. */
   async firing(): Promise<Firing> {
     const own = await this.#ownIndex();
     if (own !== null) return own;

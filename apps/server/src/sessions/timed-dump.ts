@@ -15,8 +15,8 @@ export function timedDump(dump: Dump, timeouts: ReadonlyMap<bigint, number>, atM
 }
 
 /**
- * Returns the times that limit the difference between the member's clock and ours. Members round expiry times up to a
- * whole tick, which is at most half a session's timeout unless somebody configured that differently.
+ * Returns the future times in a `dump`, from which the member's clock offset is estimated. Members round expiry times
+ * up to a whole tick; with the default configuration, a tick is at most half a session's timeout.
  */
 function comingIn({ expiries, coming }: Dump, timeouts: ReadonlyMap<bigint, number>): readonly ComingTime[] {
   const buckets = coming.filter(({ withinMs }) => withinMs === null).map(({ time }) => time.ms);

@@ -23,8 +23,8 @@ export function withoutAdminIds(raw: string, word: Word, aliasOf: (id: bigint) =
 }
 
 /**
- * Returns names and values of an AdminServer's answer; those of `mntr` get the names of the four-letter
- * command.
+ * Flattens an AdminServer's answer into name-value pairs. For `mntr`, adds the prefix `zk_` to each name, as the
+ * four-letter command does.
  */
 export function adminPairs(word: Word, { json }: AdminAnswer): [string, string][] {
   const prefix = word === 'mntr' ? 'zk_' : '';

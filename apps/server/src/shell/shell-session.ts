@@ -37,7 +37,7 @@ export interface ShellLimits {
 /** Result of a shell command: its output lines and, if they were truncated, the reason. */
 export type Answer = Omit<ShellResult, 'session'> & { readonly outcome: Outcome | null };
 
-/** Shell of one page with its own client, so that identities, watches and ephemeral nodes belong to it. */
+/** Web shell of one page. It has its own ZooKeeper client, so logins, watches and ephemeral nodes are not shared. */
 export class ShellSession {
   readonly owner: string;
   readonly #shell: Shell;
@@ -46,7 +46,7 @@ export class ShellSession {
   #lines: ShellLine[] = [];
   #text = 0;
   #cut: ShellResult['cut'] = null;
-  /** Whether output belongs to the answer of a running command. */
+  /** Whether a command is running, so that new output is part of its result. */
   #busy = false;
   /** Whether the running line was allowed to write. */
   #writes = false;
@@ -99,8 +99,8 @@ export class ShellSession {
   }
 
   /**
-   * Runs a confirmed line. Refuses it if its plan has changed since the user confirmed it, for example `redo
-   * 3` after the history moved.
+   * Runs a command line that the user confirmed as `plan`. Refuses a write that no longer matches `plan`, for example
+   * `redo 3` after history entry 3 has become a different command.
    * @throws BAD_REQUEST, and ZooKeeperError if no session could be opened
    */
   run(line: string, plan: Plan | null): Promise<Answer> {

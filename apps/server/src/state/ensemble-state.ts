@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 
-/** Folder of the data folder that holds one folder per ensemble. */
+/** Subfolder of the data folder; it contains one folder per ensemble. */
 export const ENSEMBLES = 'ensembles';
 /** Name of the ensemble whose members run in this process. */
 export const EMBEDDED_NAME = 'local';
@@ -17,7 +17,8 @@ export interface EnsembleState {
   /** Folder for the safe mode, the history and the facts by which the ensemble is recognized. */
   readonly dir: string;
   /**
-   * Folder for undo records, jobs and uploads. Their paths are relative to `root`, so each root has its own.
+   * Folder for undo records, jobs and uploads. The znode paths in them are relative to `root`, so each chroot has its
+   * own folder.
    */
   readonly recordsDir: string;
 }

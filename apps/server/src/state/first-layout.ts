@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import type { EnsembleState } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';
 
-/** Folder for records that the audit log assigns to no ensemble. They are neither read nor deleted. */
+/** Folder for records whose ensemble cannot be determined from the audit log. They are neither read nor deleted. */
 const UNASSIGNED = 'unassigned';
 const KINDS = ['undo', 'jobs', 'uploads'] as const;
 type Kind = (typeof KINDS)[number];
@@ -46,7 +46,7 @@ export async function moveFirstLayout(
     await mkdir(target, { recursive: true, mode: 0o700 });
     await rename(join(dataDir, kind, name), join(target, name));
   };
-  // Move uploads first, because the jobs that are still here show which ensemble they belong to.
+  // Move uploads before jobs: after an interrupted run, only the jobs in the old folder show an upload's ensemble.
   for (const name of uploads) await move('uploads', name);
   for (const name of undo) await move('undo', name);
   for (const name of jobs) await move('jobs', name);

@@ -29,8 +29,9 @@ const holderShape = Type.Object({
 type Holder = Static<typeof holderShape>;
 
 /**
- * Prevents a second process from writing to a data folder. The lock ends with its process, however that ends.
- * If the process is not visible, for example from another container, the file must be touched regularly.
+ * Prevents a second process from writing to a data folder. The lock ends when its process exits, even by a crash. The
+ * holder touches the lock file regularly, so that processes that cannot see its pid, such as those in another
+ * container, know that it is alive.
  */
 export class FolderLock {
   readonly #file: string;

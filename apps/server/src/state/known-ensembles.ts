@@ -77,9 +77,9 @@ export class KnownEnsembles {
   }
 
   /**
-   * Identifies the ensemble of a connection, or gives it a new name. A known ensemble matches if it shares a server
-   * address and its tree does not contradict that. At other addresses both the tree and the configured members must
-   * match, because a copy of a production tree is another ensemble.
+   * Finds the known ensemble that a connection leads to, or registers a new one. A known ensemble with a server address
+   * in common matches unless its tree is clearly a different one. Without a common address, both the tree and the
+   * configured members must match, because a copy of a production tree is another ensemble.
    */
   async recognise({ hosts, root, tree, name }: Sighting): Promise<Recognised> {
     const addresses = hosts.map(addressKey);
@@ -99,7 +99,8 @@ export class KnownEnsembles {
           b.known.seenAtMs - a.known.seenAtMs,
       )[0];
     const chosen = name ?? best?.known.name ?? this.#freeName();
-    // A given name may be outdated. If the tree stored under it differs, the user must confirm using its state.
+    // A name given by the user may be outdated. If the tree stored under that name differs from this one, the user must
+    // confirm that the stored state still applies.
     const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
     let note: string | null = null;
     if (!this.#known.has(chosen)) {
@@ -197,8 +198,8 @@ export class KnownEnsembles {
 }
 
 /**
- * Reads what is known of an ensemble. If that is unreadable, the ensemble keeps its name, so that no other one gets its
- * records.
+ * Reads the stored description of an ensemble. If the file is unreadable, returns an empty description, so that the
+ * name stays taken and no other ensemble inherits the records.
  */
 async function readKnown(dataDir: string, name: string): Promise<Known> {
   const blank = { name, hosts: [], seenAtMs: 0, trees: [] };

@@ -13,8 +13,8 @@ const FILES = [
 ] as const;
 
 /**
- * Refuses a data folder of a later release: this one would rewrite the files without the fields that it does
- * not know. Jobs and undo records are never rewritten, and are refused one by one.
+ * Refuses a data folder written by a newer release, because rewriting its files would drop the unknown fields. Jobs and
+ * undo records are never rewritten, so their versions are checked only when they are read.
  *
  * @throws StartError
  */
@@ -45,7 +45,7 @@ function compare(file: string, value: unknown, key: string, known: number): void
   );
 }
 
-/** Returns null for a missing or unreadable file; its own reader reports that. */
+/** Returns null for a missing or unreadable file. The code that loads the file later reports such errors. */
 async function readJson(file: string): Promise<unknown> {
   try {
     return JSON.parse(await readFile(file, 'utf8'));

@@ -36,8 +36,11 @@ export interface TreeSight extends TreeFacts {
 }
 
 /**
- * `same`: the known znodes exist. `rewound`: they exist, but the past has changed, as after restoring a
- * backup. `other`: the tree cannot have developed from the known one. `unknown`: there is no evidence.
+ * Result of comparing a tree with its earlier fingerprint.
+ * - `same`: known znodes still exist, and nothing contradicts the fingerprint.
+ * - `rewound`: known znodes still exist, but the zxids contradict the fingerprint, as after restoring a backup.
+ * - `other`: the tree cannot have developed from the known one.
+ * - `unknown`: there is no evidence either way.
  */
 export type Fit = 'same' | 'rewound' | 'other' | 'unknown';
 
@@ -73,7 +76,7 @@ export async function readTreeFacts(client: ZooKeeper, root: string): Promise<Tr
   };
 }
 
-/** Compares a tree with an earlier state: can it have developed from it? */
+/** Checks whether the tree `now` can have developed from the tree `earlier`. */
 export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
   const known = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
@@ -83,7 +86,7 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
   for (const { path, czxid, ctimeMs } of now.nodes) {
     const before = known.get(path);
     if (before?.czxid === czxid && before.ctimeMs === ctimeMs) isFound = true;
-    // A znode created since then has a newer zxid; one with an older zxid would have been seen.
+    // A znode created after `earlier` has a newer czxid. One with an older czxid should have been in `earlier`.
     else if (BigInt(czxid) <= knownZxid && (before !== undefined || knowsAll)) isMisfit = true;
   }
   if (isFound) return isMisfit ? 'rewound' : 'same';

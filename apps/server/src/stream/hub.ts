@@ -49,7 +49,7 @@ const NO_DESK: ReturnType<Desk> = {
 
 /** Gives each change a sequence number and broadcasts it to all connected pages, each at its own speed. */
 export class Hub {
-  /** Id of this run of the server. Numbers of changes from another run are invalid here. */
+  /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
   readonly #picture: EnsemblePicture;
   readonly #wallMs: () => number;
@@ -162,7 +162,7 @@ export class Hub {
     return false;
   }
 
-  /** Returns the recipes that are on a screen. */
+  /** Returns the recipes that the connected pages show. */
   followedRecipes(): FollowedRecipe[] {
     return [...this.#subscribers].flatMap((subscriber) => subscriber.recipes?.() ?? []);
   }
@@ -227,7 +227,8 @@ export class Hub {
   }
 
   /**
-   * Sends immediately after a quiet time, else with the next batch, so that a single change is not delayed.
+   * Schedules the next batch for `BATCH_MS` after the previous one. If that time has passed, waits only `GATHER_MS`, so
+   * that an isolated change is sent almost at once.
    */
   #schedule(): void {
     if (this.#batch !== undefined) return;

@@ -41,7 +41,7 @@ export interface PageSocketOptions {
   readonly hide: () => ((field: string, value: unknown) => unknown) | null;
   /** Returns a change as this page may see it. */
   readonly shown: (change: Change) => Change;
-  /** Called when the page starts to show the background of the overview. */
+  /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
   readonly onPlant: () => void;
   /** Called when the page starts to show the outline of the tree. */
   readonly onOutline: () => void;
@@ -137,7 +137,7 @@ export class PageSocket implements Subscriber {
     if (this.#pace.isImmediate) return true;
     const fresh = hub.since(Math.max(this.#seq, this.#notedSeq));
     this.#notedSeq = hub.seq;
-    // The hub was renewed, or so much has happened at once that the page needs a reset.
+    // The changes are no longer in the ring buffer, after `Hub.renew` or a burst, so the page needs a reset.
     if (fresh === null) return true;
     for (const change of fresh) if (this.#concerns(change)) this.#pace.note(change);
     return this.#pace.isDue(hub.nowMs);

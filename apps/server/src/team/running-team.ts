@@ -43,7 +43,7 @@ export class RunningTeam {
           });
   }
 
-  /** Resolves once the page can be opened and all ensembles are there, whether or not their servers answer. */
+  /** Resolves once the server listens and serves every ensemble, whether or not their members answer. */
   static async start(settings: TeamFile, output: Output): Promise<RunningTeam> {
     const { dataDir } = settings.current().server;
     const log = openServerLog(dataDir);

@@ -87,7 +87,7 @@ export class TeamFile implements TeamSettings {
   }
 }
 
-/** Returns the content of a file as text that only serves for comparing; the error's code if it is unreadable. */
+/** Reads a file only to detect changes. Returns its content, or the error code if it is unreadable. */
 function contentOf(path: string): Promise<string> {
   return readFile(path, 'latin1').catch(({ code }: NodeJS.ErrnoException) => `${code}`);
 }

@@ -31,9 +31,9 @@ export interface Findings {
   /** Adds a znode that the file names without giving its data, such as a parent of other znodes. */
   folder(path: string, line: number): void;
   /**
-   * Notes that an entry is left out or partly ignored.
+   * Reports that an entry of the file is skipped or partly ignored.
    *
-   * @param node the node that is left out, if it is not `about`
+   * @param node path of the skipped znode; defaults to `about`
    */
   found(code: FindingCode, line: number, about?: string | null, node?: string | null): void;
 }

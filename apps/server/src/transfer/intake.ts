@@ -9,7 +9,7 @@ import type { FindingCode, Findings, FoundNode } from './found-node.ts';
 import { aclText, dataField } from './node-line.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
-/** Errors that leave out a node, and therefore also the nodes below it. */
+/** Errors that make the import skip a node, and therefore also the nodes below it. */
 const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set(['FIELD', 'BASE64', 'ACL', 'HIDDEN_VALUE']);
 /** Formats that list only nodes with data. The root of the import is then the common parent of these nodes. */
 const LEAVES: ReadonlySet<ImportFormat> = new Set(['zkui', 'json', 'yaml']);

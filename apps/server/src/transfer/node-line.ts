@@ -30,8 +30,8 @@ export function aclOf(text: string): AclView | null {
 }
 
 /**
- * Returns an ACL entry from typed values. Case and spaces in ZooKeeper's own names do not matter. Null if it is
- * invalid.
+ * Builds an ACL entry from user input; null if it is invalid. Built-in scheme names and the id `anyone` may have any
+ * letter case and surrounding spaces.
  */
 export function aclEntry(scheme: unknown, id: unknown, perms: unknown): AclView | null {
   const bits = typeof perms === 'string' && /^\d+$/.test(perms) ? Number(perms) : perms;

@@ -12,7 +12,10 @@ const MODES: Record<CreateKind, CreateModeName> = {
   'ttl-sequential': 'persistentSequentialWithTTL',
 };
 
-/** Returns the options for `create`. @throws BAD_REQUEST for a TTL with a kind that has none, or the other way round */
+/**
+ * Returns the options for `create`.
+ * @throws BAD_REQUEST if `ttlMs` is missing for a TTL kind, or given for any other kind
+ */
 export function createOptions(
   kind: CreateKind,
   ttlMs: number | null,

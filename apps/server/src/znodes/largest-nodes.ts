@@ -13,7 +13,10 @@ export interface LargestNodesParts {
   readonly wallMs: () => number;
 }
 
-/** Lists the largest znodes and subtrees of the replica. Without one, the sizes job has to read the whole tree. */
+/**
+ * Lists the largest znodes and subtrees from the replica. Without a replica, only the `sizes` job can find them, by
+ * reading the whole tree.
+ */
 export class LargestNodesList {
   readonly #parts: LargestNodesParts;
   readonly #list: Kept<LargestNodes>;

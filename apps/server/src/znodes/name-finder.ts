@@ -24,7 +24,7 @@ export interface NameFinderParts {
   readonly wallMs: () => number;
 }
 
-/** Finds znodes by a part of their name while somebody types it. The search job covers what this leaves out. */
+/** Search-as-you-type for znode names. Results may be incomplete; the search job covers the whole tree. */
 export class NameFinder {
   readonly #parts: NameFinderParts;
   /** Names that were read without a replica. */
@@ -36,7 +36,7 @@ export class NameFinder {
     this.#listing = new Kept({ keptMs: KEPT_MS, nowMs: parts.wallMs, read });
   }
 
-  /** Returns the best matches: whole names first, then beginnings, then short paths. Ignores letter case. */
+  /** Returns the best matches, ranked by `fitOf` and then by shortest path. Ignores letter case. */
   async find(text: string): Promise<FoundNodes> {
     const replica = this.#parts.replica();
     const found = replica === null ? await this.#inListing(text) : await inReplica(replica, text);

@@ -1,7 +1,7 @@
 import type { StatView } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
 
-/** Converts a stat to JSON; `owner` replaces the owner that clients see. */
+/** Converts a stat to its JSON form. If `owner` is given, it replaces the stat's `ephemeralOwner`. */
 export function statViewOf(stat: Stat, owner: bigint = stat.ephemeralOwner): StatView {
   return {
     czxid: hex64(stat.czxid),

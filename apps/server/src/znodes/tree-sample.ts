@@ -91,7 +91,10 @@ export class LimitedSample implements TreeSample {
     return this.#left >= 0;
   }
 
-  /** Tries a read on the replica. Null means: ask the ensemble, which may be newer or permit more. */
+  /**
+   * Tries a read on the replica. Returns null if there is no replica or the read fails. The caller then asks the
+   * ensemble, which may have newer data or grant more permissions.
+   */
   #fromReplica<T>(read: (replica: Replica) => T): T | null {
     const replica = this.#replica();
     if (replica === null) return null;

@@ -114,9 +114,9 @@ export class ZnodeReader {
   }
 
   /**
-   * Returns one page of children with their stats: by name (UTF-16 code units), or by time if there is a
-   * replica, which costs the ensemble one small read per page. While no member answers, it returns the last
-   * known state.
+   * Returns one page of children with their stats, sorted by name (UTF-16 code units). With a replica, they can also be
+   * sorted by time, and a page costs the ensemble only one small read. While no member answers, returns the last known
+   * state.
    */
   async children(
     path: string,

@@ -66,8 +66,8 @@ export class ZnodeWriter {
       },
       write: () => client.create(body.path, data, options),
     } as const;
-    // Prepare an undo for a lost reply only for plain nodes: the name of a sequential one is not known yet, and an
-    // ephemeral one is deleted with our session.
+    // Prepare the undo in advance, in case the reply is lost. Skip sequential nodes, whose name is not known yet, and
+    // ephemeral nodes, which are deleted with our session.
     const isPlain = !body.kind.includes('sequential') && body.kind !== 'ephemeral';
     const back = isPlain ? unheardCreate(body.path, data, client.lastZxid) : null;
     const { writes, undo } = this.#options;
@@ -101,8 +101,8 @@ export class ZnodeWriter {
     const { view: before, made } = await this.#expect(body);
     const client = this.#options.client();
     const { kind, ttlMs } = made;
-    // There is no undo for an ephemeral node, which belonged to its session, or with a hidden ACL, which
-    // could not be restored.
+    // Offer no undo if the node is ephemeral, because it belongs to its session, or if its ACL is hidden, because the
+    // ACL could not be restored.
     const isHidden = before.aclFault !== null || isMasked(before.acl);
     const { path, data, acl } = before;
     const back: Inverse | null =

@@ -24,7 +24,7 @@ const TABLE: Readonly<Record<Right, readonly Role[]>> = {
 const ENSEMBLES = ['pay', 'orders', 'sandbox'] as const;
 type Ensemble = (typeof ENSEMBLES)[number];
 
-/** Nobody has the same role on two ensembles, so that a mix-up of ensembles fails. */
+/** Nobody has the same role on two ensembles, so the test fails if the server mixes up ensembles. */
 const PEOPLE: Readonly<Record<string, Partial<Record<Ensemble, Role>>>> = {
   'local:ada': { pay: 'admin', orders: 'viewer' },
   'local:olga': { pay: 'operator', sandbox: 'editor' },

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { addressesIn } from '../../src/activity/audit-addresses.ts';
 
 it('finds sessions and addresses in lines of the audit logs of ZooKeeper 3.6 to 3.9', () => {
-  // Lines of ZooKeeper 3.8 with the pattern of its log4j.properties; 3.6 and 3.7 only name another logger.
+  // Lines of ZooKeeper 3.8 in the format of its log4j.properties. Those of 3.6 and 3.7 differ only in the logger name.
   const lines = [
     '2026-12-23 20:46:51,098 INFO audit.Slf4jAuditLogger: session=0x1000181173e0001\tuser=root\toperation=ephemeralZNodeDeletionOnSessionCloseOrExpire\tznode=/e\tresult=success',
     '2026-12-23 20:46:51,246 INFO audit.Slf4jAuditLogger: user=root\toperation=serverStart\tresult=success',

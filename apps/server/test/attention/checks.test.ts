@@ -22,7 +22,7 @@ import { LimitedSample, type SampledNode, type TreeSample } from '../../src/znod
 
 const MINUTE_MS = 60_000;
 
-/** Runs a check at its interval for some minutes. Returns the last result, and whether any was not empty. */
+/** Runs a check at its interval for `minutes`. Returns the last result, and whether any run found a problem. */
 async function runFor(check: Check, minutes: number, before: (nowMs: number) => void = () => undefined) {
   let last: readonly AttentionItem[] = [];
   let isEverFound = false;

@@ -3,8 +3,8 @@ import { sha256 } from '../../src/audit/audit-log.ts';
 const FIRST = '0'.repeat(64);
 
 /**
- * Returns lines as the released version wrote them to `audit.jsonl`: without a version, and with a hash over their
- * JSON.
+ * Returns `audit.jsonl` lines in the format of the released version: each record has no version field, and its hash is
+ * computed over its JSON.
  */
 export function releasedLines(bodies: readonly Readonly<Record<string, unknown>>[], from = 0, last = FIRST) {
   let prev = last;

@@ -11,7 +11,7 @@ import { auditText } from '../audit-text.ts';
 import { PageClient } from '../page-client.ts';
 import { SteadyWriter } from '../steady-writer.ts';
 
-/** Allowed difference between the outage on the page and that of an independent client, ms. */
+/** Allowed difference between the outage duration on the page and the one that an independent client measures, ms. */
 const GAP_TOLERANCE_MS = 50;
 /** Tolerance for comparing timestamps, ms: members and clients read separate clocks at slightly different times. */
 const CLOCKS_MS = 10;

@@ -59,7 +59,8 @@ function answerAt(port: number): Promise<void> {
 }
 
 it('writes nothing to another ZooKeeper on the port of a killed member, and shows none of its data', async () => {
-  // Enable the canary. It and the demo are clients besides the dashboard's own session that the test must cover.
+  // Enable the canary, so that the test covers all of the dashboard's clients: its own session, the demo and the
+  // canary.
   expect((await page.post('/api/ensemble/canary', { enabled: true })).status).toBe(200);
   await page.until(() => page.ensemble?.standing.canary?.lastAckAtMs !== null);
   const port = Number(dashboard.member.split(':')[1]);

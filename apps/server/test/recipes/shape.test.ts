@@ -90,7 +90,7 @@ describe('recipe recognition', () => {
   it('recognizes a queue only by a typical name and by numbers from its own server', () => {
     expect(recognise(shape('/x', [`x-${number(0)}`, `x-${number(1)}`], false))).toBeNull();
     expect(recognise(shape('/jobs', ['job-1700000000', 'job-1700000001'], false))).toBeNull();
-    // The nodes were copied from a parent with a higher counter.
+    // The sequence number exceeds the parent's counter, as it does when nodes were copied from another parent.
     expect(recognise(shape('/x', [`qn-${number(5_000)}`], false))).toMatchObject({ kind: 'queue' });
   });
 

@@ -86,7 +86,7 @@ describe('lock of a data folder', () => {
   /** Time after which an untouched lock file counts as stale, ms. Short, because no process refreshes these files. */
   const SILENT_MS = 200;
 
-  /** Leaves a lock file like that of this process, with some fields changed, but held by nobody. */
+  /** Writes a lock file that nobody holds. It describes this process, except for the fields in `change`. */
   async function leave(change: object): Promise<void> {
     const lock = await FolderLock.take(dataDir);
     const holder = JSON.parse(await readFile(file(), 'utf8'));

@@ -117,8 +117,8 @@ async function flushed(): Promise<void> {
 const pathAt = (batch: number, at: number): string => `/${batch}-${at}-${NAME}`;
 
 /**
- * Publishes far more than the server may queue for a page that does not read. Sends each batch after a page that does
- * read has received the previous one. Returns the largest queue of the slow page, in bytes.
+ * Publishes far more than the server may queue for `slow`, a page that does not read. Publishes each batch after
+ * `quick` has received the previous one. Returns the largest size of the queue for `slow`, in bytes.
  */
 async function flood(slow: Page, quick: Page): Promise<number> {
   let most = 0;

@@ -25,7 +25,7 @@ export async function switchNotifications(on: boolean): Promise<boolean> {
   return isGranted;
 }
 
-/** Shows a notification if the user wants them. Several open tabs show it once. */
+/** Shows a notification if the user has enabled them. It appears only once, even if several tabs are open. */
 export function notify(title: string, body: string): void {
   if (!wanted.get() || !isAllowed()) return;
   try {

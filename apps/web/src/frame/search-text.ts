@@ -33,8 +33,8 @@ function decode(text: string): string {
 }
 
 /**
- * Removes unknown query values. The router merges the validated values over the typed ones, so a dropped
- * value must be set to undefined, or it would come back.
+ * Wraps `validate` so that unknown query parameters are removed. The router merges the validated parameters over those
+ * in the URL, so a parameter must be set to undefined to remove it.
  */
 export function knownOnly<T extends object>(validate: (search: Record<string, unknown>) => T) {
   return (search: Record<string, unknown>): T => ({

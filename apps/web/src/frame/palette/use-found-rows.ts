@@ -18,8 +18,8 @@ const NODES_MAX = 8;
 const SESSIONS_MAX = 4;
 
 /**
- * Returns the znodes whose names contain the typed text, the sessions that match it, and a search of the whole tree.
- * Nothing is read for paths, which `usePathRows` completes, and for commands after `>`.
+ * Returns palette rows for the typed text: matching znodes, matching sessions, and a row that searches the whole tree.
+ * Fetches nothing if the text starts with `/` (`usePathRows` completes paths) or `>` (commands).
  */
 export function useFoundRows(typed: string): readonly Command[] {
   const pt = usePaletteTexts();

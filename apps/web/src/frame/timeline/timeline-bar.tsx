@@ -15,9 +15,7 @@ import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
 import { type Fault, TIMELINE_PX, timelineShape } from './timeline-shape.ts';
 
-/**
- * Outages are often only a few px wide. Add this much on each side of the link to make it easy to tap, px.
- */
+/** Padding on each side of an outage's link, px. Outages are often only a few px wide and would be hard to tap. */
 const FAULT_MORE_PX = 9;
 
 /** Returns all recorded outages of writes, including the current one. */

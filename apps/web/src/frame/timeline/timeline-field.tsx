@@ -32,8 +32,9 @@ export interface TimelineFieldProps {
 }
 
 /**
- * Makes the timeline explorable. The pointer or the arrow keys describe a bar; a click or a drag selects a
- * range, which stays until Esc and can be opened on the Activity page. On a phone a tap opens it there at once.
+ * Adds mouse and keyboard input to the timeline. Hovering shows a bar's details. A click, a drag or the arrow keys
+ * select bars and show a link to the Activity page; Esc clears the selection. On a phone, a tap opens the Activity page
+ * directly.
  */
 export function TimelineField({ box, strata, children, faults }: TimelineFieldProps) {
   const t = useTranslate();

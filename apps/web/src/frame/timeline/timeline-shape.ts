@@ -30,7 +30,7 @@ export interface TimelineShape {
   readonly odd: string;
   readonly even: string;
   readonly epochs: readonly EpochSpan[];
-  /** Labels of the epochs that have room for one; the newest always has. */
+  /** Labels of the epochs that have room for one. The newest epoch is always labelled. */
   readonly labels: readonly EpochLabel[];
   /** Periods without an answer or without writes. */
   readonly gaps: readonly { readonly fromPx: number; readonly toPx: number }[];
@@ -44,8 +44,8 @@ export interface TimelineShape {
 const LEAST_PEAK = 12;
 
 /**
- * Turns polls into shapes. Heights are logarithmic, so that a burst does not flatten the rest. The right edge
- * is now; the last `seenPx` are visible.
+ * Computes the timeline's SVG shapes, one bar per poll. Heights are logarithmic, so that a burst does not flatten the
+ * other bars. The right edge is now; `seenPx` is the visible width, measured from that edge.
  */
 export function timelineShape(
   strata: readonly Stratum[],

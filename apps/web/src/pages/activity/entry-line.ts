@@ -28,7 +28,7 @@ export interface Speech {
 
 /** Display texts of an entry. */
 export interface EntryLine {
-  /** `\0` marks the place of `name`. */
+  /** The entry's sentence, with `\0` as a placeholder for `name`. */
   readonly text: string;
   readonly name: string;
   readonly look: 'path' | 'leader' | 'plain';

@@ -16,8 +16,8 @@ interface Action {
 }
 
 /**
- * Action buttons of a member, with the effect of the hovered or focused one. The only action for an external member is
- * handing over leadership.
+ * Action buttons of a member, with a note that explains the hovered or focused button. The only action for an external
+ * member is handing over leadership.
  */
 export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
   const ct = useControlTexts();

@@ -12,7 +12,7 @@ export interface HourChartProps {
   readonly lostSinceMs: number | null;
 }
 
-/** Draws the writes of the last hour as one path. Its highest bar is that of the busiest minute. */
+/** Draws the writes of the last hour as bars in one SVG path, scaled to the busiest minute. */
 export function HourChart({ values, toMs, lostSinceMs }: HourChartProps) {
   const width = STEP * values.length;
   const most = Math.max(1, ...values.map((value) => value ?? 0));

@@ -45,8 +45,8 @@ interface Piece {
 }
 
 /**
- * Creates a time scale that shortens long periods without events. `times` are the events that must stay
- * apart.
+ * Creates a time scale that compresses long periods without events. `times` are the times of the events, which are
+ * never inside a compressed period.
  */
 export function foldScale(
   times: readonly number[],

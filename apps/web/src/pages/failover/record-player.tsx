@@ -49,7 +49,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
     player.seek(Number(t));
     onGo(without(search, ['mark'], { t }));
   };
-  // Between two events select the last one. At the end, before any interaction, select none.
+  // Between two events, select the earlier one. At the end, before any interaction, select none.
   const isUntouched = current === null && player.isAtEnd;
   const at = isUntouched
     ? null

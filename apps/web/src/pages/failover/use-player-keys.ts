@@ -7,7 +7,10 @@ export interface PlayerActs {
   readonly phase: (by: 1 | -1) => void;
 }
 
-/** Space plays, arrow keys step by event, and with Shift by phase, unless another element uses these keys. */
+/**
+ * Handles the playback keys: Space plays or pauses, Left and Right step by event, and with Shift by phase. Ignores keys
+ * that the focused element needs.
+ */
 export function usePlayerKeys(acts: PlayerActs): void {
   const latest = useRef(acts);
   latest.current = acts;

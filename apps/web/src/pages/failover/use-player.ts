@@ -8,13 +8,14 @@ export interface Player {
   readonly isPlaying: boolean;
   readonly isAtEnd: boolean;
   readonly toggle: () => void;
-  /** Stops playback at this time. */
+  /** Pauses playback and jumps to `tMs`. */
   readonly seek: (tMs: number) => void;
 }
 
 /**
  * Playback state of a failover recording. Play resumes at the current position, or restarts if that is the end. A
- * position at the end follows a growing recording. A null `startTMs` means the end; `onPause` receives the position.
+ * position at the end stays at the end while the recording grows. If `startTMs` is null, the initial position is the
+ * end. `onPause` is called with the position when the user pauses.
  */
 export function usePlayer(
   [from, to]: readonly [number, number],

@@ -1,4 +1,4 @@
-/** A parsed value, or the raw text if this page does not know its version. */
+/** A znode's parsed JSON, or its raw text if the format version is unknown. */
 export type Read<T> =
   | { readonly is: 'known'; readonly version: number; readonly value: T }
   | { readonly is: 'raw'; readonly text: string };

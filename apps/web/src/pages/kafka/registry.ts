@@ -112,7 +112,7 @@ async function readBrokerAt(above: string, id: string, at: string | null): Promi
   return { id, path, broker: readBroker(textOf(node)), sinceMs: node.stat.ctimeMs };
 }
 
-/** Reads topics and then the states of all their partitions, many in one request: there may be thousands. */
+/** Reads the topics and then the states of their partitions. Reads are batched, because there may be thousands. */
 async function readTopics(
   above: string,
   names: readonly string[],

@@ -49,7 +49,7 @@ function partitionsIn(registry: Registry | null | undefined): number {
   return (registry?.topics ?? []).reduce((sum, { partitions }) => sum + partitions.length, 0);
 }
 
-/** Returns brokers that left and have not returned, with the time. */
+/** Returns the brokers that left and have not returned, each with the time at which it left. */
 export function leftBrokers({ members, moves }: GroupFacts): { id: string; atMs: number }[] {
   const here = new Set(members.map(({ id }) => id));
   const left = new Map<string, number>();

@@ -17,7 +17,7 @@ export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
   return seesAllVoters ? <Margins {...step} /> : null;
 }
 
-/** How many voters may fail while a step is done, and after it. */
+/** Shows how many voters may fail during a step and after it. */
 export function Margins({ during, after, voters }: MarginsOfStep) {
   const t = useTranslate();
   const mt = useMembersTexts();

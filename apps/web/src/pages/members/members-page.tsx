@@ -22,7 +22,7 @@ import { Steps } from './steps.tsx';
 const READ_EVERY_MS = 4_000;
 const KEY = ['members'];
 
-/** Shows the members, and plans a change of them step by step with the remaining failure margin. */
+/** Shows the members and plans a membership change step by step, with how many voters may fail at each step. */
 export function MembersPage() {
   const t = useTranslate();
   const mt = useMembersTexts();

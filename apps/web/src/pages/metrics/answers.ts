@@ -55,7 +55,10 @@ const NEAR_LIMIT = 0.85;
 const GROWN = 0.01;
 const GROWN_A_DAY = 50;
 
-/** @param endsInOutage whether the range ends without a quorum; members then report no samples that would show it */
+/**
+ * @param endsInOutage whether the time range ends without a quorum. The samples cannot show this, because members
+ * report none during an outage.
+ */
 export function answersOf(
   page: SeriesPage,
   failovers: readonly FailoverSummary[],

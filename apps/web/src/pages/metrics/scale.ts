@@ -6,7 +6,7 @@ export interface Scale {
   readonly ticks: readonly number[];
 }
 
-/** Steps between two ticks, in tenths of a power of ten. */
+/** Round distances between ticks, in tenths: 15 stands for 1.5 times a power of ten. */
 const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
 /** A limit above this multiple of the highest value is shown only as text, because it would flatten the curve. */
 const LIMIT_IN_SIGHT = 6;

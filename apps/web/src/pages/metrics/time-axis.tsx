@@ -14,7 +14,7 @@ const FONT = '600 11px "Instrument Sans Variable"';
 /** Minimum gap between two labels, and width reserved for each tick, px. */
 const SPACE_PX = 4;
 const TICK_PX = 74;
-/** Below this width elections and restarts are named without time and member. */
+/** If the axis is narrower than this, px, the labels of elections and restarts omit the time and the member. */
 const SHORT_PX = 260;
 
 interface Label {
@@ -32,7 +32,10 @@ export interface TimeAxisProps {
   readonly atMs: number;
 }
 
-/** Labels times, elections and restarts below the charts. Overlapping labels are dropped, times first. */
+/**
+ * Time axis below the charts, with labels for times, elections and restarts. Overlapping labels are omitted; elections
+ * and restarts take priority over times.
+ */
 export function TimeAxis({ window, marks, atMs }: TimeAxisProps) {
   const mt = useMetricsTexts();
   const pen = usePen();

@@ -26,7 +26,7 @@ export function rangesWithData(sinceMs: number | null, nowMs: number): readonly 
   });
 }
 
-/** Returns the chosen range, or the longest one up to a day that holds data. */
+/** Returns the range in the URL. Defaults to the longest range in `offered` that is at most a day. */
 export function rangeOf({ range }: MetricsSearch, offered: readonly MetricRange[]): MetricRange {
   if (range !== undefined) return range;
   return offered.findLast((each) => RANGE_MS[each] <= RANGE_MS[USUAL]) ?? '1h';

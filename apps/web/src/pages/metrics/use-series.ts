@@ -27,7 +27,8 @@ export function useSeries(search: MetricsSearch) {
       const page = await metricsApi.series(windowOf(search, shown, nowMs), signal);
       const offered = rangesWithData(page.sinceMs, nowMs);
       since.current = page.sinceMs;
-      // The default range depends on when recording began, which the response reveals. Refetch if it differs.
+      // The default range depends on when recording began, which is known only from the response. Fetch again if the
+      // range that was just fetched turns out to be the wrong one.
       const better = rangeOf(search, offered);
       if (better === shown || from !== undefined) return { page, shown, offered };
       return {

@@ -19,7 +19,7 @@ export function tickText(value: number, unit: Unit, t: Translate): string {
   if (value === 0) return '0';
   // Abbreviate to "B": "300 bytes" does not fit beside the axis.
   if (unit === 'bytes' && value < 1_024) return `${count(Math.round(value))} B`;
-  // Without the zeros at the end of a fraction: "1.50 MiB" is "1.5 MiB", and "300 KiB" stays.
+  // Drop trailing zeros after the decimal point: "1.50 MiB" becomes "1.5 MiB", but "300 KiB" is unchanged.
   if (unit === 'bytes')
     return formatBytes(Math.round(value), t)
       .replace(/(\.\d*?)0+ /, '$1 ')

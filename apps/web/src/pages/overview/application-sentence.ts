@@ -24,7 +24,7 @@ type Held = `app.${
   | 'overlord'
   | 'leader'}`;
 
-/** Returns what an application does now, in one sentence. Unknown values are called unknown. */
+/** Describes an application's current state in one sentence. If a value could not be read, the sentence says so. */
 export function applicationSentence(facts: ApplicationFacts, ct: OverviewTranslate, t: Translate): string {
   const counted = (key: Counted, n: number | null) => (n === null ? ct(`${key}.unknown`) : ct(key, { n }));
   const held = (key: Held, holder: RoleHolder) => {

@@ -14,7 +14,10 @@ export interface Description {
   readonly sentence: string;
 }
 
-/** Describes an application by what was recognized at or below its path, else by its clients. */
+/**
+ * Describes an application by the known software recognized at or below its path, else by its recipe, else by its
+ * number of ephemeral nodes.
+ */
 export function describe(
   application: OutlineApplication,
   recognised: readonly ApplicationView[],

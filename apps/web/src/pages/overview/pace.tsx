@@ -9,7 +9,7 @@ import css from './pace.module.css';
 
 /** After this time without a write an application is called idle, ms. */
 const IDLE_MS = 15_000;
-/** Ages change in steps of this length, ms, so that the page is not drawn each second. */
+/** The idle time is rounded down to a multiple of this, ms, so that it is not re-rendered every second. */
 const STEP_MS = 5_000;
 /** Below this many writes per minute (0.1/s), the rate is shown per minute instead of per second. */
 const RARE = 6;
@@ -35,7 +35,7 @@ export function Pace({ application }: { readonly application: OutlineApplication
 
 const minutes = (ms: number): number => Math.floor(ms / 60_000) * 60_000;
 
-/** Formats the writes of a minute as a number per second. */
+/** Formats a number of writes per minute as a rate per second. */
 export function perSecondText(writes: number): string {
   const perSecond = writes / 60;
   return perSecond < 10 ? perSecond.toFixed(1) : String(Math.round(perSecond));

@@ -87,7 +87,7 @@ export function PlantKey({
   );
 }
 
-/** Replaces the legend while a znode or part is selected, and links to it. */
+/** Link to the selected znode or subtree of the drawing. It is shown in place of the legend. */
 export function SelectedMark({ path, name }: { readonly path: string; readonly name: string }) {
   const ct = useOverviewTexts();
   return (

@@ -11,7 +11,7 @@ import { Watchers } from './watchers.tsx';
 
 /** Number of characters that the server keeps of each version. */
 const TEXT_MAX = 200;
-/** Number of versions that are open at first, newest first. */
+/** Number of newest versions that are expanded initially. */
 const OPEN_FIRST = 2;
 
 /** Lists the versions of a configuration with their changes, and the sessions that watch it. */

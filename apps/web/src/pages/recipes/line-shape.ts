@@ -24,8 +24,8 @@ export function middleOf(row: number): number {
 }
 
 /**
- * Returns an arrow from each client to the node that it watches: straight to the previous row, curved past
- * others. Nodes outside the rows have no arrow.
+ * Returns an arrow from each client to the node that it watches: straight if that node is in the adjacent row,
+ * otherwise curved. There is no arrow if the watched node is not in `rows`.
  */
 export function arrowsOf(rows: readonly Waiting[]): Arrow[] {
   const at = new Map(rows.map(({ path }, row) => [path, row]));

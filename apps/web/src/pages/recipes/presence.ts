@@ -1,10 +1,10 @@
 import type { GroupFacts } from '@vivarium/contract';
 
-/** A period in which a member was present, cut at the start of the observation. */
+/** A period in which a group member was present, clipped to the time span of the chart. */
 export interface Stay {
   readonly fromMs: number;
   readonly toMs: number;
-  /** True if it joined during the observation. */
+  /** Whether `fromMs` is the time at which the member joined; false if it joined at an earlier or unknown time. */
   readonly isBeginSeen: boolean;
   readonly isHere: boolean;
 }

@@ -91,7 +91,7 @@ export function RecipesPage() {
   );
 }
 
-/** Shown if nothing is detected: what this page would show, and what such nodes look like. */
+/** Shown if no recipe of this kind is detected. Explains what the page would show and what the znodes look like. */
 function LooksLike({ kind, rt }: { readonly kind: RecipeKind; readonly rt: RecipeTranslate }) {
   return (
     <div className={css.looks}>

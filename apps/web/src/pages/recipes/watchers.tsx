@@ -18,8 +18,8 @@ export interface WatchersProps {
 }
 
 /**
- * Lists the sessions that watch the node. For external members only on request, because it is costly for
- * them.
+ * Lists the sessions that watch the node. An external ensemble is asked only when the user requests it, because listing
+ * watches is expensive for its members.
  */
 export function Watchers({ path, version, rt }: WatchersProps) {
   const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);

@@ -40,7 +40,7 @@ export function expiringFirst(sessions: readonly SessionView[]): readonly Sessio
     .slice(0, ROWS);
 }
 
-/** Returns the sessions with most ephemeral nodes; none without any. */
+/** Returns the sessions with the most ephemeral nodes, omitting sessions that have none. */
 export function mostEphemerals(sessions: readonly SessionView[]): readonly SessionView[] {
   return sessions
     .filter(({ ephemeralCount }) => (ephemeralCount ?? 0) > 0)
@@ -77,7 +77,7 @@ export function isNearLimit({ used }: HostCount): boolean {
   return used !== null && used > NEAR_LIMIT;
 }
 
-/** Returns which part of its timeout a session had left when the list was read, 0 to 1. */
+/** Returns the fraction of its timeout that a session had left when the list was read, 0 to 1. */
 export function shareLeft({ expiresMs, timeoutMs }: SessionView, readAtMs: number): number {
   if (expiresMs === null || timeoutMs === null) return 0;
   return Math.min(1, Math.max(0, (expiresMs - readAtMs) / timeoutMs));

@@ -63,7 +63,8 @@ function EndedClient({ session, present }: EndedClientProps) {
   const held = clientName({ ...(holds === undefined ? {} : { holds }), address: null }, undefined);
   const id = shownId(session);
   const role = client === null ? null : roleText(client, at);
-  // Only a named role shows that the client is back; an unnamed one may belong to a different client.
+  // Only a role with a name, such as "broker 3", shows that the same client is back. A role without a name may now
+  // belong to a different client.
   const isBack = role !== null && client?.name !== '' && present.has(role);
   return (
     <span className={css.client}>

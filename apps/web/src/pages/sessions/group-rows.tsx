@@ -27,7 +27,7 @@ export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: Gro
   const heardS = heardWithinS(rest, readAtMs);
   const unfold = (): void => {
     onToggle();
-    // The button disappears, so its focus goes to the first session that it unfolds.
+    // The button disappears, so move the focus to the first session that was hidden.
     requestAnimationFrame(() => document.getElementById(`session-${rest[0]?.alias}`)?.focus());
   };
   const Chevron = isOpen || isWhole ? ChevronDown : ChevronRight;

@@ -101,8 +101,8 @@ export function hasRest(shown: number, all: number): boolean {
 }
 
 /**
- * Returns how many sessions of each group are shown, so that all groups together need at most `lines`: a group's heading,
- * its sessions, and a line that counts the rest. Late clients are always shown.
+ * Returns how many sessions to show in each group, so that all groups fit into `lines` rows. A group needs a row for
+ * its heading, one per shown session, and one that counts the rest. Late clients (see `isLate`) are always shown.
  */
 export function shownOf(groups: readonly SessionGroup[], lines: number): readonly number[] {
   const shown = groups.map(({ late }) => late);

@@ -57,7 +57,7 @@ export function SessionTable(props: SessionTableProps) {
     ({ key, sessions: all }, at) =>
       height > 0 && !opened.has(key) && all.slice(shown[at]).some(({ alias }) => alias === chosen),
   )?.key;
-  // Unfold the group of a session that was chosen elsewhere, and keep it so when the details are closed.
+  // If a session was selected elsewhere, expand its group, and leave the group expanded after the details are closed.
   useEffect(() => {
     if (folded !== undefined) setOpened((now) => new Set([...now, folded]));
   }, [folded]);

@@ -95,7 +95,7 @@ function whoIs(
   return capital(text);
 }
 
-/** Returns the last two names of a path: `products/state.json` says more than `state.json`. */
+/** Returns the last two segments of a path: `products/state.json` says more than `state.json`. */
 export function shortName(path: string): string {
   const parent = parentOf(path);
   return visible(parent === '/' ? path : `${nameOf(parent)}/${nameOf(path)}`);

@@ -34,7 +34,7 @@ const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon
 };
 const DAY_MS = 86_400_000;
 
-/** Lists the important events of the last week. Writes never push them out. */
+/** Lists the important events of the last week. Routine writes never displace them from the list. */
 export function NoticeLines() {
   const et = useEventTexts();
   const notices = useNotices();

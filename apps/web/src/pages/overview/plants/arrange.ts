@@ -25,7 +25,7 @@ export interface ArrangeOptions {
   readonly measure: MeasureText;
   /** Largest width that each plant of a small tree has needed so far. */
   readonly widest: Map<string, Need>;
-  /** Paths that need attention. Their applications are always drawn. */
+  /** Paths that need attention. If not all applications fit, those that contain these paths are picked first. */
   readonly troubled: readonly string[];
   /** Applications that were recognised. They come first if the sizes of subtrees are unknown. */
   readonly recognised: readonly string[];
@@ -45,8 +45,8 @@ function arrangeSmall(outline: OutlineView, options: ArrangeOptions): Arrangemen
     const room = { ...size, width: size.width - (others.count > 0 ? GRASS_WIDTH : 0) };
     const roots = chosen.map(({ path }) => path);
     const drawn = smallPlants(outline.nodes ?? [], roots, room, measure, widest);
-    // Give up if even half of the applications do not fit; drawing parts instead of znodes then shows more.
     if (drawn !== null) return withGrass(drawn, others, size);
+    // Give up if not even half of the applications fit; drawing subtrees instead of znodes then shows more.
     if (count <= outline.applications.length / 2) return null;
   }
   return null;

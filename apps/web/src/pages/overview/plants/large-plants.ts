@@ -47,8 +47,8 @@ export interface LargePlants {
 }
 
 /**
- * Draws one stem for each application, and its parts as flowers: the largest on top, the others left and right in
- * turn. The height shows the size by its logarithm, so that a small application stays small beside a big one.
+ * Draws one stem for each application, and its subtrees as flowers: the largest on top, the others alternately left and
+ * right. A stem's height is logarithmic in the znode count, so a small application is lower than a big one.
  */
 export function largePlants(
   plants: readonly LargePlant[],

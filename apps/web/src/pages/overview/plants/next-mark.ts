@@ -1,8 +1,8 @@
 import type { Mark } from './drawing.ts';
 
 /**
- * Returns the path that an arrow key selects: left and right for the root of the next plant, up and down along the
- * branches of the same plant; null if there is none.
+ * Returns the path that an arrow key selects; null if there is none. Left and Right move to the root of the adjacent
+ * plant, Up and Down move along the branches of the current plant.
  */
 export function nextMark(marks: readonly Mark[], from: string, key: string): string | null {
   const at = marks.findIndex(({ path }) => path === from);

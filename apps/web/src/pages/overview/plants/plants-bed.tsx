@@ -150,7 +150,7 @@ function freshPaths({ nodes, readAtMs }: OutlineView): Set<string> {
   return new Set(fresh.map(({ path }) => path));
 }
 
-/** Returns a function that describes the parts of an application, those with trouble included. */
+/** Returns a function that lists the subtrees to draw for an application, including every subtree with a problem. */
 function useParts(troubles: readonly Trouble[]): (application: OutlineApplication) => readonly LargePart[] {
   const t = useTranslate();
   const ct = useOverviewTexts();

@@ -35,8 +35,8 @@ interface Placed {
 }
 
 /**
- * Draws every znode of a small tree, one plant for each of `roots`. Returns null if they do not fit side by side.
- * `widest` keeps how wide each plant has been, so that plants do not move whenever a leaf comes or goes.
+ * Draws every znode of a small tree, one plant for each of `roots`. Returns null if the plants do not fit side by side.
+ * `widest` stores each plant's largest width so far, so that plants do not move whenever a leaf is added or removed.
  */
 export function smallPlants(
   nodes: readonly PlantNode[],
