@@ -24,12 +24,12 @@ export default defineConfig({
     // By default each module that two pages share becomes a file of its own, and a first visit needs 70 requests.
     rolldownOptions: {
       output: {
-        // The name of a shared file would list every page that uses it.
+        // Shorten the names of shared chunks, which by default list every page that uses them.
         chunkFileNames: ({ name }) => `assets/${name.split('~', 1)[0]}-[hash].js`,
         codeSplitting: {
           groups: [
             { name: 'frame', tags: ['$initial'] },
-            // Keep these apart, so that the first screen does not load the code of other pages with them.
+            // Give the first screen's shared modules their own chunk, so that it does not load other pages' code.
             { name: (id, graph) => (isOnFirstScreen(id, graph) ? 'common' : null), minShareCount: 2 },
             { name: 'shared', entriesAware: true, entriesAwareMergeThreshold: 20_000, minShareCount: 2 },
           ],

@@ -14,7 +14,7 @@ const CALM_MS = 500;
 
 /**
  * Kills the leader without warning while a client writes one request at a time, and measures the time to the next
- * acknowledged write. Then the member is restarted. Alternates between both servers, like all cells.
+ * acknowledged write. Then restarts the killed member. Like all benchmarks, alternates between Apache and Vivarium.
  */
 export async function measureFailover(repetitions: number, members: number, figures: Figures): Promise<void> {
   const subjects = {

@@ -22,8 +22,8 @@ function rewritten(outcome: Outcome, rewrite: (frame: Frame) => Frame): Outcome 
 }
 
 /**
- * Sorts the events of a closing session: Apache deletes its ephemeral nodes in the order of a hash set, so only their
- * watch events have no guaranteed order.
+ * Sorts the watch events that a closeSession causes, because Apache deletes the session's ephemeral nodes in the order
+ * of a hash set. The outcomes of all other steps keep their order.
  */
 function ordered(step: Step, outcome: Outcome): Outcome {
   if (step.kind !== 'request' || step.type !== OpCode.closeSession) return outcome;

@@ -65,8 +65,8 @@ function byText(a: unknown, b: unknown): number {
 }
 
 /**
- * Masks a decoded value: zxids, times and owners by the name of their field. Sets are sorted, because their order is
- * undefined.
+ * Masks the zxids, times and owners in a decoded value; they are recognised by their field names. Sorts sets, because
+ * their order is undefined.
  */
 export function masked(value: unknown, masks: Masks, field = ''): unknown {
   if (value instanceof Uint8Array) return Buffer.from(value).toString('latin1');

@@ -25,7 +25,7 @@ const ODD_PATHS = [
   '/zookeeper/x',
   '/absent',
 ] as const;
-/** Paths that are only read: invalid data in them kills the thread of Apache that applies transactions. */
+/** Paths that the script never writes: invalid data there kills Apache's thread that applies transactions. */
 const READ_ONLY_PATHS = [
   '/zookeeper/quota',
   '/zookeeper/quota/a',

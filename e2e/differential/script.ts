@@ -201,7 +201,7 @@ export class Script {
     const flags = this.#flags(type);
     const path = flags === 2 || flags === 3 || flags === 6 ? this.#names.sequential() : this.#names.fresh();
     const record = { path, data: this.#data(), acl: [...this.#random.weighted(ACLS)], flags };
-    // Apache accepts a TTL of -1 with flags of a node without TTL, and then fails to apply it: DIVERGENCE.md.
+    // Avoid a TTL of -1 with non-TTL flags: Apache accepts it and then fails to apply it (DIVERGENCE.md).
     const none =
       flags === CreateMode.persistentWithTTL || flags === CreateMode.persistentSequentialWithTTL ? -1 : 0;
     const ttlMs = this.#random.pick([1, 60_000, 3_600_000, 0, none, 2 ** 40 - 1, 2 ** 40]);

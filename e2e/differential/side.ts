@@ -55,7 +55,10 @@ export class Side {
   /** Maps each session id to a name that is equal on both servers: its client slot and serial number. */
   readonly #sessions = new Map<bigint, string>();
   #serial = 0;
-  /** From zxid `from` on, this server's zxids are `by` ahead of Apache's. The last matching entry applies. */
+  /**
+   * Offsets between this server's zxids and Apache's: `by` is the offset, `from` is the first zxid it applies to. Later
+   * entries override earlier ones.
+   */
   readonly #ahead: { readonly from: number; readonly by: number }[] = [{ from: 1, by: 0 }];
   /** The unmasked zxid of the last reply. */
   lastZxid = 0;
@@ -160,7 +163,8 @@ export class Side {
     connection.send(frame(this.#connectBody(slot, attach, short)));
     const answer = await connection.next();
     const frames = [this.#connectAnswer(at, slot, attach, answer)];
-    // The server closes a refused session after its reply. Wait for that, so that both servers are in the same state.
+    // If the server refuses the session, it closes the connection after its reply. `#fence` waits for that, so that
+    // both servers are in the same state.
     slot.connection = connection;
     return this.#fence(at, OpCode.createSession, frames, false);
   }

@@ -2,7 +2,7 @@ import type { Zxid } from '@vivarium/jute';
 
 /** How a connection asks for a session. */
 export type Attach =
-  /** A new session. With the usual timeout it survives any stall of the machine. */
+  /** A new session. The script uses a timeout long enough that a stall of the machine does not expire it. */
   | { readonly as: 'new'; readonly timeoutMs: number }
   /** Resumes this client's own session with the correct password. */
   | { readonly as: 'same' }

@@ -90,8 +90,8 @@ export function contradictions(history: History): string[] {
 const badVersion = -103;
 
 /**
- * Orders the effective writes of each register. A write without a reply is placed by the reads that returned its
- * value.
+ * Returns the writes that took effect, by register, each with its zxid and version. For a write without a reply, these
+ * come from the reads that returned its value.
  */
 function place(history: History, found: string[]): Map<string, Placed[]> {
   const byValue = new Map<string, WriteRecord>();

@@ -17,8 +17,8 @@ interface Gate {
 }
 
 const refusedForMs: Readonly<Record<Purpose, number>> = {
-  // A learner may connect before its leader listens. Without a proxy it would be refused and retry, so the proxy
-  // retries for this long.
+  // A learner may connect before its leader listens. Without a proxy the learner would be refused and would retry. Here
+  // the proxy has already accepted the connection, so the proxy retries instead, for this long.
   quorum: 1_000,
   election: 0,
 };

@@ -8,8 +8,8 @@ export interface EnsembleLoadOptions extends EnsembleClientOptions {
   readonly clients: number;
   readonly registers: number;
   /**
-   * Ports of Apache's members. Apache's leader answers a sync of its own clients before it has applied what its
-   * followers have acknowledged, so a read after it may be older than such a write. Default: none.
+   * Ports of Apache's members, whose syncs are not trusted. Apache's leader answers a sync from its own clients before
+   * it has applied the writes that its followers have acknowledged, so the next read may miss them. Default: none.
    */
   readonly apachePorts?: readonly number[];
 }

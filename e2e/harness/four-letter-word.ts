@@ -1,9 +1,9 @@
 import { connect } from 'node:net';
 
 /**
- * Sends a four-letter command and resolves with the whole reply as text. Rejects with the socket's error when the
- * port is closed, or after `timeoutMs` without data. For a blocked or unknown command the server just closes the
- * connection, which resolves with ''.
+ * Sends a four-letter command and resolves with the whole reply as text. Rejects with the socket's error when the port
+ * is closed, or after `timeoutMs` without data. Resolves with '' if the server closes the connection without a reply,
+ * as it does for an unknown command.
  */
 export function fourLetterWord(port: number, word: string, timeoutMs = 10_000): Promise<string> {
   return new Promise((resolve, reject) => {

@@ -20,7 +20,10 @@ import { readRecording } from '../../apps/web/src/pages/failover/recording-file.
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 
-/** Archive of a data folder that the first release wrote, with one of everything, and a list of ids in it. */
+/**
+ * Archive of a data folder that the first release wrote, with one sample of each kind of data. Its facts.json lists the
+ * ids of the samples.
+ */
 const ARCHIVE = fileURLToPath(new URL('data-43779e6.tar.gz', import.meta.url));
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 
@@ -47,7 +50,7 @@ beforeAll(async () => {
   vivarium = await Vivarium.on(0, join(folder, 'data'), ['--no-demo']);
   api = await DashboardClient.enter(vivarium);
   await api.until('a connection to the ensemble', ({ client }) => client.state === 'connected');
-  // Only the replica of the tap knows containers and TTL nodes.
+  // Wait for the observer tap: only its replica of the tree can identify containers and TTL nodes.
   const isTapped = async () =>
     (await api.get<ConnectionView>('/api/connections')).replica?.streaming === true;
   await vi.waitUntil(isTapped, { timeout: 60_000 });

@@ -41,7 +41,7 @@ async function untilSeen(stage: Stage, path: string): Promise<void> {
   }
 }
 
-/** Measures how long the Activity page waits for the writes of one znode among all transactions so far. */
+/** Measures how long the Activity page's query takes to find one znode's writes among all recorded transactions. */
 export async function measureActivity(
   stage: Stage,
   txns: number,

@@ -23,7 +23,10 @@ async function openPage(
   }
 }
 
-/** Measures one hung member, then one, two and all members down. They are not restarted. */
+/**
+ * Measures how fast the page renders with one member hung, then with one, two and all members killed. The members are
+ * not restarted afterwards.
+ */
 export async function measureOutages(stage: Stage, outcomes: Outcomes): Promise<void> {
   const { members } = stage.ensemble;
   const add = async (name: string, unwell: number, reason: RegExp): Promise<void> => {

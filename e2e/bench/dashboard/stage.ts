@@ -83,8 +83,8 @@ export class Stage {
   }
 
   /**
-   * Returns the session cookie of browser number `at`, signing it in first if needed. The dashboard keeps few
-   * sessions.
+   * Returns the session cookie of browser number `at`. Signs in only on first use, because the dashboard keeps only a
+   * few sessions.
    */
   async browserCookie(at: number): Promise<string> {
     this.#cookies[at] ??= await this.#enter();

@@ -165,7 +165,7 @@ async function fill(job: FillJob): Promise<void> {
   done(job.count, performance.now() - started);
 }
 
-/** Sends all creates of a fill in batches of up to `window`; filling needs no constant number in flight. */
+/** Sends the creates of a `FillJob` in batches of up to `window`. Filling needs no constant number in flight. */
 async function fillOver(
   connection: LoadConnection,
   window: number,

@@ -7,7 +7,7 @@ const SESSION_TIMEOUT_MS = 40_000;
 const EVENT_XID = -1;
 const REPLY_HEADER_BYTES = 16;
 const NOTHING = new Uint8Array(0);
-/** All connections read into one buffer, so that the generator leaves more of the cores to the server. */
+/** One read buffer for all connections, so that the generator uses less CPU and leaves more to the server. */
 const READ_BUFFER = new Uint8Array(64 * 1024);
 
 /** Encoded connect request that asks for a new session. */

@@ -9,7 +9,7 @@ const cliMt = '/usr/lib/zookeeper/bin/cli_mt';
 
 interface Step {
   readonly command: string;
-  /** Only for steps of the shared session: matches the end of the output. */
+  /** Matches the end of the command's output. If set, the step runs in the shared shell; otherwise in its own. */
   readonly until?: RegExp;
 }
 

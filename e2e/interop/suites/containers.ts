@@ -128,8 +128,8 @@ interface Settings {
 }
 
 /**
- * Returns the settings. With a host per process, only the folders differ from the container; on a shared host, all
- * ports do too.
+ * Returns the replacements for these hosts. If each process has its own host, only the folders differ from the
+ * container; if they share a host, all ports differ too.
  */
 async function settingsFor(names: readonly string[], { members }: Hosts): Promise<Settings> {
   const apart = members.every(({ name }, at) => name === names[at]);

@@ -105,8 +105,8 @@ async function expectTree(client: ZooKeeper, top: string): Promise<void> {
 }
 
 /**
- * Checks that the list contains the dashboard's own session, and that members whose sessions are unknown are
- * reported.
+ * Checks that the session list contains the dashboard's own session, and that it reports members whose sessions could
+ * not be read.
  */
 export async function listsSessions(dashboard: DashboardClient): Promise<void> {
   const { sessions, blind } = await dashboard.get<SessionList>('/api/sessions');

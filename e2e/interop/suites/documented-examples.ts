@@ -149,7 +149,7 @@ async function tryAdminServer(): Promise<void> {
     '/etc/zookeeper/conf/zoo.cfg': configPath,
     '/var/lib/zookeeper': dataDir,
   };
-  // Examples are selected by their address, so that none runs with a port that was not replaced.
+  // Select each example by the address in it, so that no example runs with a port that was not replaced.
   const curl = (address: string) => shell(cwd, example('server.md', `http://127.0.0.1${address}`), here);
   appendFileSync(configPath, replace(example('server.md', 'httpPort=7000'), here));
   try {

@@ -30,7 +30,7 @@ export function example(page: string, containing: string): string {
   return blocks[0] as string;
 }
 
-/** Runs shell commands, with texts replaced, and returns their output. Rejects if one of them fails. */
+/** Applies the text replacements to shell commands, runs them and returns their output. Rejects if a command fails. */
 export async function shell(
   cwd: string,
   commands: string,

@@ -22,7 +22,7 @@ export async function trySchema(): Promise<void> {
   expect(Object.keys(properties).join(' '), 'ensembles');
 }
 
-/** Serves the smallest file of the manual, with the sections added that a token needs. */
+/** Runs `vivarium serve` with the manual's smallest configuration, plus the sections that an API token needs. */
 export async function tryServe(): Promise<void> {
   const cwd = freshDirectory('serve-example');
   const listen = `127.0.0.1:${await freePort()}`;

@@ -8,7 +8,7 @@ import { type KillTarget, Round, summariseKills } from './kill-rounds.ts';
 
 const kills = 60;
 const acknowledgedInTotal = 100_000;
-/** Number of processes that share the kills: while one restarts, the other receives writes. */
+/** Number of ensemble processes that the kills are split over: while one restarts, the other receives writes. */
 const processes = 2;
 const readyTimeoutMs = 60_000;
 
@@ -71,7 +71,7 @@ class EmbeddedProcess implements KillTarget {
 
   readonly logs = (): string => readFileSync(this.#log, 'utf8');
 
-  /** Returns the client port of member `index`, starting over after the last one. */
+  /** Returns the client port of member `index`, modulo the number of members. */
   port(index: number): number {
     return this.ports[index % this.ports.length]!;
   }

@@ -30,8 +30,8 @@ function leaderSays(strategy: Strategy, sid: number, said: string): boolean {
 }
 
 /**
- * Restarts a follower of every kind when it is slightly behind, and with an empty disk when it is far behind. Then
- * restarts a leader that has transactions which no other member received.
+ * Restarts one follower and one observer of each server kind twice: slightly behind (DIFF), then far behind with an
+ * empty disk (SNAP). Then restarts a leader that has transactions which no other member received (TRUNC).
  */
 export async function rejoin(
   report: SuiteReport,
@@ -96,8 +96,9 @@ async function comeBack(ensemble: Ensemble, member: EnsembleMember, strategy: St
 }
 
 /**
- * Makes the leader log transactions that no other member receives: pauses both followers, and kills all three before it
- * steps down. The followers continue without it; when it returns, these transactions must be removed.
+ * Makes the leader log transactions that no other member receives: pauses both followers, sends writes, and kills all
+ * three before the leader steps down. The followers restart without it; when it rejoins, it must discard these
+ * transactions.
  */
 async function beAhead(ensemble: Ensemble, leader: EnsembleMember, client: Conversation): Promise<void> {
   serial += 1;

@@ -28,7 +28,7 @@ const knownOfApache: readonly RegExp[] = [
   /ERROR .*Learner - (Unexpected exception, retries exceeded|Failed connect to)/,
   // An election connection was closed at once: the other member was killed, or both had connected to each other.
   /ERROR .*QuorumCnxManager - Failed to send last message\. Shutting down thread/,
-  // The thread that writes the log can still write a transaction of the last epoch, which the next start finds.
+  // The log thread may still write a transaction of the previous epoch; the next start then logs this error.
   /ERROR .*FileTxnSnapLog - #\(highestZxid\) > #\(next log\)/,
   // A member was killed while it wrote to its log.
   /ERROR .*persistence\.Util - Last transaction was partial/,

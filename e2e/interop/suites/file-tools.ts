@@ -9,8 +9,8 @@ const formatter = 'org.apache.zookeeper.server.SnapshotFormatter';
 const filesOfAKind = 3;
 
 /**
- * Reads the files of a data directory with Apache's tools and ours; both must print the same. Compares the session,
- * cxid and zxid of each log record, and the sessions and each node's czxid and mzxid of a snapshot.
+ * Reads the files of a data directory with Apache's tools and ours; both must print the same. For logs, compares each
+ * record's session, cxid and zxid. For snapshots, compares the sessions and each node's czxid and mzxid.
  */
 export async function compareTools(report: SuiteReport, name: string, dataDir: string): Promise<void> {
   const folder = join(dataDir, 'version-2');

@@ -104,7 +104,7 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
   }
 }
 
-/** Runs the examples of docs/install.md, and checks them with the types of the package. */
+/** Runs the examples of docs/install.md, and type-checks them against the installed package. */
 async function examples(report: SuiteReport, project: string): Promise<void> {
   const client = example('install.md', "from 'vivarium';\n\nconst zk");
   const cluster = example('install.md', 'TestingCluster.start({ members: 3 });');

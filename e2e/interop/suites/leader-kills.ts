@@ -117,9 +117,9 @@ async function pause({ server }: EnsembleMember, ms: number): Promise<void> {
 }
 
 /**
- * Returns how much longer the recorded outage is than the measured one, ms; null when the record is wrong. `atMostMs`
- * is the time since a leader was seen. Only the release check requires the two outages to match, because load on the
- * machine lengthens them unequally.
+ * Returns how much longer the recorded outage is than the measured one, ms; null when the record is wrong. Only the
+ * release check requires the two to match, because machine load lengthens them unequally. Other runs only check the
+ * record against `atMostMs`, the time since the old leader was seen before the kill.
  */
 function judge(
   { cause, fromLeader, toLeader, gapMs, gapResolutionMs }: FailoverSummary,

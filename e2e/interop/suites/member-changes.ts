@@ -21,7 +21,8 @@ const APPLIED_MS = 60_000;
 
 /**
  * Changes the members of running ensembles under load by `reconfig`: the leader leaves and comes back, a voter becomes
- * an observer and votes again. Vivarium alone, and together with Apache's members in both roles.
+ * an observer and votes again. Runs with only our members, and in mixed ensembles that start with either our leader or
+ * Apache's.
  */
 export const memberChangesSuite: Suite = {
   name: 'member changes',

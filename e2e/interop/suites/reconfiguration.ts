@@ -39,8 +39,8 @@ async function compareShells(report: SuiteReport): Promise<void> {
 }
 
 /**
- * Returns the steps. They restore the initial members for the second shell, and never remove the leader, which is the
- * last member.
+ * Returns the shell commands to compare. They end with the initial members, so that the second shell starts from the
+ * same state. They never remove the leader, which is the last member.
  */
 function stepsOn({ members: servers }: Ensemble): Step[] {
   const lines = servers.map(({ server, sid }) => `${lineOf(server.dir, sid)};${server.address}`);

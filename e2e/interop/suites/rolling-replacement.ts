@@ -51,7 +51,8 @@ async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   // Only the run with our members must meet this limit: on a busy machine, Apache 3.4 alone can exceed it.
   if (oursMs < SESSION_TIMEOUT_MS) report.pass();
   else report.fail(`${subject}: no outage ends sessions`, `no write was acknowledged for ${oursMs} ms`);
-  // Only report both outages: random election waits decide which is longer. The benchmark compares failovers.
+  // Report both outages without comparing them: random election waits decide which is longer. The benchmark compares
+  // failover times.
   report.note(
     `longest time without an acknowledged write: ${oursMs} ms, Apache's members alone: ${usualMs} ms`,
   );

@@ -102,7 +102,7 @@ async function idle(report: SuiteReport, version: string, ensemble: Ensemble): P
   throw new Error(`new connections in each period: ${seen.join('; ')}`);
 }
 
-/** Counts the connections in the log from this offset on, by their client ports. */
+/** Counts the connections in the log from offset `from` on, as the number of distinct source ports. */
 function clientPortsIn(server: RunningServer, from: number): number {
   const ports = server
     .logs()

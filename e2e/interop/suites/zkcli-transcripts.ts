@@ -38,9 +38,9 @@ const oneShots: readonly (readonly string[])[] = [
 ];
 
 /**
- * Sections that differ on purpose. An invalid number ends Apache's shell with a stack trace; ours prints an error.
- * Apache's addWatch remembers the mode of the previous call; the section on lasting watches covers it with explicit
- * modes.
+ * Sections that are skipped because the shells differ on purpose. An invalid number ends Apache's shell with a stack
+ * trace; ours prints an error. Apache's addWatch reuses the mode of the previous call; the section on lasting watches
+ * tests addWatch with explicit modes instead.
  */
 const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 

@@ -14,8 +14,8 @@ export const zkCliEnv = {
 };
 
 /**
- * Settings of the servers that are compared. Sessions outlast the scripts: Apache's shell does not close the one whose
- * `addauth` was refused, and its expiry would shift the zxids of later sections.
+ * Settings of the compared servers. The session timeout is longer than the scripts run: Apache's shell does not close a
+ * session whose `addauth` was refused, and that session's expiry would shift the zxids of later sections.
  */
 export const serverConfig = {
   extendedTypesEnabled: 'true',

@@ -106,7 +106,8 @@ function parseHost(part: string): Endpoint {
     return endpoint(bracketed[1] as string, bracketed[2], part);
   const plain = /^([^:[\]\s]+)(?::(\d+))?$/.exec(part);
   if (plain !== null) return endpoint(plain[1] as string, plain[2], part);
-  // A bare IPv6 address. Its last group is the port if there is one group too many, or if it is 2181.
+  // An IPv6 address without brackets. Its last group is the port if it is 2181, or if the address has one group too
+  // many with it.
   const [, address = '', last = ''] = /^(.*):(\d+)$/.exec(part) ?? [];
   if (isIPv6(address) && (!isIPv6(part) || Number(last) === DEFAULT_CLIENT_PORT))
     return endpoint(address, last, part);

@@ -11,14 +11,15 @@ export interface HandOverReport {
   readonly gapMs: number;
 }
 
-/** Timeout of a handover. Longer than a typical syncLimit, within which the leader abandons its attempt. */
+/** Timeout of a handover. It exceeds a typical syncLimit, the time within which the leader abandons its attempt. */
 const PATIENCE_MS = 30_000;
 /** Errors after which the client refuses every request. A closed client reports SESSIONEXPIRED too. */
 const FINAL_CODES: readonly number[] = [ErrorCode.sessionExpired, ErrorCode.authFailed];
 
 /**
- * Asks the leader to hand over to the server `to`, or to any voter in sync, and waits until another one leads. Only
- * Vivarium's leaders can do this. Apache's refuse with BADARGUMENTS or RECONFIGDISABLED.
+ * Asks the leader to hand over leadership to the server `to`, and waits for the new leader. If `to` is null, the leader
+ * picks a voter that is in sync. Only Vivarium's leaders can do this; Apache's refuse with BADARGUMENTS or
+ * RECONFIGDISABLED.
  *
  * @throws ZooKeeperError if the leader refuses or the session ends
  */

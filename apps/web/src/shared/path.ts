@@ -25,7 +25,7 @@ export function lineageOf(path: string): string[] {
   return lineage;
 }
 
-/** Compares names by UTF-16 code units, like the pages that the server sends. */
+/** Compares names by UTF-16 code units, the order in which the server lists children. */
 export function compareNames(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -55,7 +55,7 @@ export function visibleName(name: string): string {
   return visible(name).replace(/^ +| +$/g, (spaces) => '\\u{20}'.repeat(spaces.length));
 }
 
-/** Shortens a path in the middle. Put the full path in a title. */
+/** Shortens a path in the middle. Callers should show the full path in a `title` attribute. */
 export function shortPath(path: string, charsMax: number): string {
   const chars = [...path];
   if (chars.length <= charsMax) return path;

@@ -16,7 +16,7 @@ const LINE_WORDS = 4;
 /** Meaning of a search text: a session id, a znode, or else words. */
 export interface SessionQuery {
   readonly text: string;
-  /** Hex digits of an id without leading zeros, whole or its first ones; null if there is none. */
+  /** Hex digits of a session id or of its beginning, without leading zeros; null if the text contains no id. */
   readonly digits: string | null;
   readonly isWholeId: boolean;
   readonly path: string | null;
@@ -50,8 +50,9 @@ export function isPublic(typed: string): boolean {
 }
 
 /**
- * Returns the sessions that the server found, whose id begins with the digits, or that match every word. If a
- * log line names none of these, returns those whose address it contains.
+ * Returns the sessions that match the query. A session matches if the server found it (`found`), if its id begins with
+ * the query's digits, or if it matches every word. If none matches and the text may be a pasted log line, returns the
+ * sessions whose address appears in that line.
  */
 export function matching(
   sessions: readonly SessionView[],

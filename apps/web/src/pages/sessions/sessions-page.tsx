@@ -194,8 +194,8 @@ export function SessionsPage() {
 }
 
 /**
- * Moves the focus to the row of a session when it is chosen elsewhere, and when its details are closed, because the button
- * that had the focus disappears.
+ * Moves the focus to a session's row if the focused button has disappeared. That happens when the session is selected
+ * from outside the list, and when its details are closed.
  */
 function useReturnToRow(id: string | undefined): void {
   const last = useRef(id);
@@ -206,7 +206,7 @@ function useReturnToRow(id: string | undefined): void {
   }, [id]);
 }
 
-/** Calls `back` on Esc, unless the key belongs to a menu, a dialog or another field. */
+/** Calls `back` on Esc, unless a menu or dialog is open, or the focus is in an input other than the search field. */
 function useEscape(isActive: boolean, back: () => void): void {
   useEffect(() => {
     if (!isActive) return;

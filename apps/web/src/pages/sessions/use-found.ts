@@ -15,8 +15,8 @@ export interface Found {
 }
 
 /**
- * Asks the server which sessions own a znode or, if the user may not see session ids, which session has an id. The
- * server matches only complete ids.
+ * Runs the part of a search that needs the server. For a path, finds the sessions that own ephemeral nodes at or below
+ * it. For a complete session id, finds its session; this is needed only if the user may not see session ids.
  */
 export function useFound(query: SessionQuery, sessions: readonly SessionView[]): Found {
   const { digits, isWholeId, path } = query;

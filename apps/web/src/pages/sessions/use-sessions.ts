@@ -27,12 +27,12 @@ async function readSessions(signal: AbortSignal): Promise<SessionList> {
   return list;
 }
 
-/** Returns whether any source lists sessions. Vivarium's own sessions are listed in any case. */
+/** Returns whether any data source lists sessions. Vivarium's own sessions are listed even without a data source. */
 export function isTold({ sessions, sources }: SessionList): boolean {
   return (sources ?? []).length > 0 || sessions.some(({ member }) => member !== null);
 }
 
-/** Returns whether the list is complete: all members answered, or it comes from transactions. */
+/** Returns whether the list is complete: all members answered, or the observer tap is one of its sources. */
 export function isWhole({ blind, sources }: SessionList): boolean {
   return blind.length === 0 || (sources ?? []).some(({ name }) => name === 'tap');
 }
@@ -64,7 +64,7 @@ export function useBlast(alias: string | null) {
   });
 }
 
-/** Returns the recipes that contain these ephemeral nodes, as far as they were detected. */
+/** Returns the detected recipes (such as locks) that these ephemeral nodes belong to, at most `RECIPES_MAX`. */
 export function useHeldRecipes(paths: readonly string[]): readonly RecipeView[] {
   const parents = [...new Set(paths.map((path) => parentOf(path)))];
   const isWanted = parents.length > 0;

@@ -14,7 +14,7 @@ import { runLines, setHistory, shell, typedText } from './shell-store.ts';
 const ROWS_MAX = 8;
 
 interface Offer extends ShellCompletions {
-  /** Index of the completion in the field; null while the field shows their common prefix. */
+  /** Index of the completion that the field shows; null while it shows only the common prefix of all completions. */
   readonly chosen: number | null;
 }
 

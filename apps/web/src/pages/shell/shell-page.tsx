@@ -31,7 +31,7 @@ export function ShellPage() {
   useGreeting();
   useWatchEvents();
   useKeysForField(field);
-  // Scroll to the latest output, but show a list of commands from its top.
+  // Scroll to the latest output. Do not scroll for the first entry, so that the list of commands is shown from its top.
   const follow = useCallback(() => {
     if (shell.get().entries.length > 1) end.current?.scrollIntoView({ block: 'nearest' });
   }, []);

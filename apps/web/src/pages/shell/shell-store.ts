@@ -30,14 +30,12 @@ export interface ShellState {
 const ENTRIES_KEPT = 200;
 const STORED = keyHere('vivarium.shell');
 
-/**
- * State of the page's shell. It survives a change of the page, and its session and history survive a reload.
- */
+/** State of the shell. It is kept while the user visits other pages; its session and history also survive a reload. */
 export const shell = createStore<ShellState>({ ...stored(), entries: [] });
 /** Text in the field; kept while another page is open. */
 export const typedText = createStore('');
 let nextId = 1;
-/** Lines are sent one after the other, because the first one opens the session for all. */
+/** Queue that sends lines one at a time, because the first line opens the session that the others use. */
 let turn: Promise<void> = Promise.resolve();
 
 /** Runs lines one after the other and stops at the first that fails. */

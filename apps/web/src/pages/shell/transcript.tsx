@@ -270,8 +270,8 @@ export function textOf({ parts }: ShellLine): string {
 }
 
 /**
- * Removes the empty lines and the heading that zkCli.sh prints around each event, and events of the session
- * itself.
+ * Removes the `WATCHER::` heading that zkCli.sh prints before each event, and the empty lines around that heading. Also
+ * removes session state events (type None).
  */
 export function withoutFrame(lines: readonly ShellLine[]): ShellLine[] {
   return lines.filter((line, at) => {

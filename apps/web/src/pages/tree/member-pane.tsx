@@ -12,7 +12,7 @@ import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useNodeTexts } from './en.ts';
 
-/** Shows the last known state of a member and its age. */
+/** Shows the last known state of a member, and how old that state is. */
 export function MemberPane() {
   const t = useTranslate();
   const nt = useNodeTexts();

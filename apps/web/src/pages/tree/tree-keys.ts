@@ -101,7 +101,7 @@ function commandAct(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): T
 function jumpAct(nodes: readonly NodeRow[], at: number, press: KeyPress): TreeAct | null {
   if (press.key.length !== 1 || press.typed === '') return null;
   const text = press.typed.toLowerCase();
-  // The first letter moves to the next match. Further letters may stay on the current one.
+  // For the first letter, search from the next row. For further letters, the current row may still match.
   const from = press.typed.length === 1 ? at + 1 : at;
   for (let step = 0; step < nodes.length; step += 1) {
     const node = nodes[(from + step) % nodes.length];

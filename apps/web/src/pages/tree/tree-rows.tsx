@@ -156,8 +156,8 @@ function useStillTop(
     const element = list.current;
     const past = before.current;
     before.current = rows;
-    // At the top nothing can be added above. Reading the element would force a layout for each batch of
-    // changes.
+    // Skip this if the list is scrolled to the top, where no rows can be added above the view. Check `isScrolled`
+    // first, because reading `scrollTop` would force a layout for each batch of changes.
     if (!isScrolled || element === null || past === rows || element.scrollTop === 0) return;
     const first = firstRow(past.length, rowPx, element.scrollTop, element.clientHeight);
     const top = past[Math.floor(first)];

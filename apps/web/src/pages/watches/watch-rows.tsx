@@ -101,7 +101,10 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   );
 }
 
-/** Link to a watching session. Unlike elsewhere, it names a group member, because the row lacks the member's znode. */
+/**
+ * Link to a watching session. For a member of a group recipe it shows the member's name. `SessionName` omits that name
+ * by default, because other lists show the member's znode beside the link.
+ */
 function Watcher({ session }: { readonly session: string }) {
   const known = useSessionRoles().get(session);
   return <SessionName session={session}>{known?.role === 'member' ? known.text : undefined}</SessionName>;

@@ -1,7 +1,7 @@
 import type { DeliveryReason } from '@vivarium/contract';
 import type { useAlertTexts } from './en.ts';
 
-/** Says why a message did not arrive. Returns `cause` for a message that was stored without a reason. */
+/** Explains why a notification was not delivered. Translates `reason`; if none was stored, returns `cause` as it is. */
 export function deliveryCauseText(
   cause: string,
   reason: DeliveryReason | undefined,

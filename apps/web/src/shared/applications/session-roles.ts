@@ -14,8 +14,8 @@ export interface SessionRole {
 }
 
 /**
- * Returns the roles of sessions by their aliases. Sessions that belong to no recognised application have none. With
- * `isLive`, they are read again every 10 s; use it once per page, because each use has its own timer.
+ * Returns each session's role, keyed by alias. Sessions outside recognised applications have no entry. `isLive`
+ * refetches the roles every 10 s; set it only once per page, because each caller has its own timer.
  */
 export function useSessionRoles({ isLive = false, isEnabled = true } = {}): ReadonlyMap<string, SessionRole> {
   const at = useApplicationTexts();
@@ -23,7 +23,9 @@ export function useSessionRoles({ isLive = false, isEnabled = true } = {}): Read
   return useMemo(() => rolesIn(data, at), [data, at]);
 }
 
-/** Returns one role for each session: a certain one before a guess, else the first. */
+/**
+ * Returns one role per session. If a session has several, a certain role wins over a guess; otherwise the first wins.
+ */
 export function rolesIn(
   list: ApplicationList | undefined,
   at: ApplicationTranslate,
@@ -42,7 +44,7 @@ export function rolesIn(
   return roles;
 }
 
-/** Returns what a client is, such as "broker 3". */
+/** Returns the text for a client's role, such as "broker 3". */
 export function roleText(
   { role, name, certainty }: NonNullable<EndedSession['client']>,
   at: ApplicationTranslate,

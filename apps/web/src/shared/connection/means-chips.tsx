@@ -6,7 +6,7 @@ import { useConnectionTexts } from './en.ts';
 import css from './means-chips.module.css';
 import { useConnection } from './use-connection.ts';
 
-/** Lists the data sources of this page with their states. Values that no source provides are not shown. */
+/** Lists the data sources and their states. The dashboard shows only values that one of these sources provides. */
 export function MeansChips() {
   const ct = useConnectionTexts();
   const explain = useExplain();

@@ -13,7 +13,7 @@ export interface Effect {
 type Outcome = Consequence['outcome'] | 'notInSync';
 type Judged = Omit<Consequence, 'outcome'> & { readonly outcome: Outcome };
 
-/** Outcomes from harmless to severe. For several controls only the most severe one is shown. */
+/** Outcomes from harmless to severe. For several actions, only the most severe outcome is shown. */
 const GRAVITY: readonly Outcome[] = [
   'nothing',
   'stillNoQuorum',
@@ -74,8 +74,8 @@ export function isRunning({ members }: EnsembleView, id: number): boolean {
 }
 
 /**
- * Describes a control: "Kill zk-2" (act), "zk-2 stops." (does), "zk-2 is stopped" (did). `ms` is the time without an
- * acknowledged write after a hand-over.
+ * Describes an action in the given `tense`: "Kill zk-2" (act), "zk-2 stops." (does) or "zk-2 is stopped" (did). For a
+ * leader hand-over, `ms` is the time without an acknowledged write.
  */
 export function controlText(
   tense: 'act' | 'does' | 'did',

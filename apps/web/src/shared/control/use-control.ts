@@ -7,7 +7,7 @@ import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
 import { type ControlTranslate, useControlTexts } from './en.ts';
 
-/** Returns whether a control stops, disconnects or delays something and therefore needs confirmation. */
+/** Returns whether an action needs confirmation, because it stops, disconnects or delays something. */
 export function needsIntent(ensemble: EnsembleView, control: ControlBody): boolean {
   if (control.action === 'restart') return isRunning(ensemble, control.member);
   return ['kill', 'pause', 'isolate', 'cut', 'handOver'].includes(control.action);
@@ -34,7 +34,7 @@ export async function sendControls(
   return null;
 }
 
-/** Provides `act`, which sends harmless controls immediately and asks for confirmation of disruptive ones. */
+/** Provides `act`, which sends harmless actions immediately and asks for confirmation of disruptive ones. */
 export function useControl(ensemble: EnsembleView) {
   const ct = useControlTexts();
   const [fault, setFault] = useState<Fault | null>(null);

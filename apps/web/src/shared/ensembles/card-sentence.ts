@@ -96,7 +96,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
 const joined = (parts: readonly string[], et: EnsemblesTranslate): string =>
   parts.filter((part) => part !== '').join(et('locale') === 'en' ? ' ' : '');
 
-/** Returns the trouble of an ensemble in two or three words; empty if it is well. */
+/** Returns an ensemble's problem in two or three words; empty if it is healthy. */
 export function shortText(card: EnsembleCard, nowMs: number, et: EnsemblesTranslate): string {
   const { state, verdict, sinceMs, alerts } = card;
   const time = lasted(nowMs - (sinceMs ?? nowMs), et);

@@ -29,7 +29,7 @@ export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
   });
 }
 
-/** Returns the writes of the last hour, which change once a minute. */
+/** Returns each ensemble's write rate for every minute of the last hour. The data changes once a minute. */
 export function useHours(): EnsembleHours | undefined {
   return useQuery({
     queryKey: ['ensembles', 'hours'],

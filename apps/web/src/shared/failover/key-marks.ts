@@ -15,7 +15,7 @@ const STORY: readonly FailoverMark['kind'][] = [
   'sessionExpired',
 ];
 
-/** Returns the important events in order of time, including votes that changed a member's own vote. */
+/** Returns the important events, oldest first. A received vote counts only if it changed the receiver's own vote. */
 export function keyMarks(view: FailoverView): FailoverMark[] {
   return inOrder(view.marks).filter(
     (mark) => STORY.includes(mark.kind) || (mark.kind === 'voteReceived' && mark.won),

@@ -7,7 +7,7 @@ export interface JoinedBlind {
   readonly ids: readonly number[];
   readonly cause: string;
   readonly reason: Reason;
-  /** One zoo.cfg line that allows all of them; with several such lines only the last would count. */
+  /** One zoo.cfg line that allows all these commands. With one line per command, only the last line would apply. */
   readonly line: string | null;
 }
 

@@ -64,7 +64,7 @@ export function writtenPaths({ kind, path, target }: JobView): readonly string[]
   return kind === 'move' ? [path, target] : [target];
 }
 
-/** Explains what stays if the job is cancelled. */
+/** Explains which changes remain if the job is cancelled. */
 export function cancelSentence(job: JobView, t: TranslateJob): string {
   switch (job.kind) {
     case 'delete':

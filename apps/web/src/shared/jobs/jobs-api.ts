@@ -30,7 +30,7 @@ async function started(path: string, body: unknown): Promise<JobView> {
 export const jobsApi = {
   items: (id: string, from: number, signal?: AbortSignal) =>
     get<JobItems>(`/api/jobs/items?id=${encodeURIComponent(id)}&from=${from}`, signal),
-  /** Downloads the file of a job. A download cannot send our header, so its URL contains a ticket. */
+  /** Downloads a job's file. A download cannot send the key header, so a ticket in the URL authenticates it. */
   async download(id: string): Promise<void> {
     const { ticket } = await api.ticket();
     saveFrom(

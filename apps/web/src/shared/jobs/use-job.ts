@@ -9,7 +9,7 @@ export function useJob(id: string | null): JobView | undefined {
   return useStore(live, ({ jobs }) => jobs.find((job) => job.id === id));
 }
 
-/** Calls `onEnd` once when a job has ended, also if it ended before this page received its start. */
+/** Calls `onEnd` once when a job has ended, even if this page never saw the job running. */
 export function useJobEnd(job: JobView | undefined, onEnd: (job: JobView) => void): void {
   const told = useRef('');
   const end = useRef(onEnd);

@@ -118,8 +118,8 @@ export function voteText(
 }
 
 /**
- * Returns the fill of a member's lag bar: 1 is in sync, 0 is the largest lag of any member, or 10 transactions if that
- * is more.
+ * Returns how full a member's lag bar is: 1 if the member is in sync, less the further it is behind. The bar is scaled
+ * to the largest lag of any member, but to at least 10 transactions. Null if the lag is unknown.
  */
 export function lagShare(member: MemberView, members: readonly MemberView[]): number | null {
   if (member.lagTxns === null) return null;

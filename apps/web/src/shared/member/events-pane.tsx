@@ -39,7 +39,7 @@ type Shown = 'important' | 'all';
 export interface EventsPaneProps {
   /** Initial filter. */
   readonly first: Shown;
-  /** Replaces the list of important events. */
+  /** Content to show instead of the event list while the filter is "Important". */
   readonly important?: ReactNode;
   /** Footer to render below the list. */
   readonly foot?: ReactNode;

@@ -8,14 +8,14 @@ export function fetchHistory(path: string, signal?: AbortSignal): Promise<NodeHi
   return get<NodeHistory>(`/api/history?path=${encodeURIComponent(path)}`, signal);
 }
 
-/** Returns the zxid just before this one. The tree at that zxid is what the transaction changed. */
+/** Returns the zxid just before this one. Reading the tree there gives the state before the transaction. */
 export function zxidBefore(zxid: string): string {
   return `0x${(BigInt(zxid) - 1n).toString(16)}`;
 }
 
 /**
- * Returns a znode's data before the version at `index`; null if it is not kept or may not be read. Data that was
- * written before the history began is in no version, so it is read from the tree at that time.
+ * Returns a znode's data before the version at `index`; null if that data is no longer kept or may not be read. If no
+ * recorded version has the data (it predates the history), reads it from the past tree.
  */
 export async function dataBefore(
   { path, versions }: NodeHistory,

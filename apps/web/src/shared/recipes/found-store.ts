@@ -13,12 +13,12 @@ export interface Found {
   readonly fault: Fault | null;
 }
 
-/** Result of the last search for recipes. The list of pages shows its counts. */
+/** Result of the last search for recipes. The navigation shows the number of recipes from it. */
 export const found = createStore<Found>({ list: null, fault: null });
 
 /** Interval between two searches while a page lists recipes, ms. */
 const LOOK_MS = 10_000;
-/** Interval at which the only timer checks whether a search is due, ms. Timers may fire a little early. */
+/** Interval at which the shared timer checks whether a search is due, ms. `EARLY_MS` allows for it firing early. */
 const CHECK_MS = 5_000;
 const EARLY_MS = 500;
 
@@ -52,8 +52,8 @@ function check(): void {
 }
 
 /**
- * Searches for recipes unless the last search is recent, and again at an interval. All callers share one timer and its
- * result. Returns a function that stops it.
+ * Searches for recipes every `intervalMs`, starting now unless the last search is recent. All callers share one timer
+ * and one result. Returns a function that cancels this caller's polling.
  */
 export function searchEvery(intervalMs: number): () => void {
   const need = { intervalMs };

@@ -1,8 +1,8 @@
 import { nameOf, visible } from '../path.ts';
 
 /**
- * Shortens the name of a node in a queue: removes the client's UUID and keeps the last four digits of the
- * counter. Candidates of Solr are named `<session>-<node>-n_<counter>`; only the node says who it is.
+ * Shortens the name of a recipe's sequential znode: removes the client's UUID and keeps the last four digits of the
+ * counter. Solr's election candidates, named `<session>-<node>-n_<counter>`, are shortened to `<node>`.
  */
 export function recipeName(pathOrName: string): string {
   return visible(nameOf(pathOrName))

@@ -16,13 +16,13 @@ import { type Body, linkLine } from './ring-layout.ts';
 
 /** Candidate positions of a rate label, as fractions of the link's length from the sender, best first. */
 const COUNTER_SHARES = [0.36, 0.2, 0.64, 0.8, 0.5];
-/** Possible distances of a counter from its link, px. */
+/** Possible distances of a rate label from its link, px. */
 const ASIDE_PX = [12, 22, 32];
 const EPOCH_PX = 52;
-/** Half the width and height of a counter, px. */
+/** Half the width and height of a rate label, px. */
 const COUNTER_PX = { x: 17, y: 8 };
 
-/** Area that counters must not cover. */
+/** Area that rate labels must not cover. */
 export interface RingGround {
   readonly bodies: ReadonlyMap<number, Body>;
   /** Centre of the ring, where the epoch is written. */
@@ -54,7 +54,7 @@ export interface PlacedCounter {
   readonly text: string;
 }
 
-/** Places each counter beside its link, off the ring if possible. Leaves out those that would cover another text. */
+/** Places each rate label beside its link, off the ring if possible. Omits labels that would cover another text. */
 export function placeCounters(
   rates: readonly LinkRate[],
   { bodies, centre, radius }: RingGround,

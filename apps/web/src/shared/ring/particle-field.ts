@@ -28,7 +28,7 @@ const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, 
 const VOTE_STAYS_MS = 2_400;
 /** Token bucket size. It keeps a link that was idle from spending a whole second's particles in one burst. */
 const BUCKET_MAX = 24;
-/** Time for which a link counts as busy after its last messages, ms. They arrive about once a second. */
+/** How long a link counts as busy after its last batch of messages, ms. Batches arrive about once a second. */
 const BUSY_MS = 2_000;
 
 interface LinkState {

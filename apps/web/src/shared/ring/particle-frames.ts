@@ -8,7 +8,7 @@ export function drawWhileFlying(field: ParticleField, draw: () => void): () => v
   let pause: ReturnType<typeof setTimeout> | undefined;
   let frame = 0;
   let isFlying = false;
-  /** Whether the next frame waits for a message that starts later. */
+  /** True while the loop sleeps until the start time of the next particle. */
   let isWaiting = false;
   const next = () => {
     draw();

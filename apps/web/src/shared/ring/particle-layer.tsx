@@ -96,7 +96,7 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
   );
 }
 
-/** Passes messages from the socket to the simulation. A hidden page drops them. */
+/** Adds the member messages that the WebSocket reports to the particle field. Drops them while the page is hidden. */
 function useMessages(field: ParticleField, members: readonly RingMember[]): void {
   const names = useRef(new Map<number, string>());
   names.current = new Map(members.map((member) => [member.id, member.name]));
@@ -143,8 +143,8 @@ function useMessages(field: ParticleField, members: readonly RingMember[]): void
 }
 
 /**
- * Returns the resolved colours of the current theme. Custom properties would contain the colours of both
- * themes.
+ * Reads the current theme's colours from the swatch elements. Reading the CSS custom properties directly would give
+ * `light-dark(…)` with the colours of both themes.
  */
 function paletteOf(swatches: HTMLDivElement | null): Palette {
   const colour = (index: number) => {

@@ -13,7 +13,7 @@ export interface Known {
   markedAtMs: number;
   /** Names of the listed children, sorted; null until the node is opened. */
   names: string[] | null;
-  /** The nodes of `names` in the same order; null until they are looked up again. */
+  /** Cached nodes for `names`, in the same order; null when they must be looked up again. */
   kids: Known[] | null;
   /** There are more children after the last listed name. */
   more: boolean;

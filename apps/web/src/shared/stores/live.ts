@@ -158,8 +158,8 @@ export const isImportant = ({ path, what }: EventView): boolean => path === null
 function withEvent(events: readonly EventView[], event: EventView): readonly EventView[] {
   const rest = events[0]?.id === event.id ? events.slice(1) : events;
   if (rest.length < EVENTS_KEPT) return [event, ...rest];
-  // Drop writes first, because they are frequent and would push out events of members. Without a write, the
-  // index is -1, which drops the oldest event.
+  // Drop the oldest write event first, because writes are frequent and would push out member events. If there is no
+  // write event, the index is -1, which drops the oldest event of all.
   const oldest = rest.findLastIndex((each) => !isImportant(each));
   return [event, ...rest.toSpliced(oldest, 1)];
 }

@@ -25,7 +25,7 @@ export class Session {
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
   #closed = false;
-  /** Channel on which other tabs announce a sign-in, whose session is valid for this tab too. */
+  /** Channel on which other tabs announce a sign-in. That sign-in is valid for this tab too. */
   #entered: BroadcastChannel | null = null;
   #stopMotion: () => void = () => undefined;
 

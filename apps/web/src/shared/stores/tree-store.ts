@@ -202,7 +202,10 @@ export class TreeStore {
     if (isFocus && kind !== 'stat') this.#rereadFocus();
   }
 
-  /** Applies a data change to the cached selected node. If more may have changed, the pending refetch runs instead. */
+  /**
+   * Applies a data change to the cached selected node and cancels its pending refetch. Does nothing if the node was
+   * recreated, its ACL changed or the cache is newer; the refetch then runs.
+   */
   #show(stat: StatView, data: string): void {
     const queryKey = ['node', this.#focus];
     const now = this.#queries.getQueryData<NodeView>(queryKey);

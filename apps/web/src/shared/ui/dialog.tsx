@@ -18,7 +18,7 @@ export function Dialog({ title, danger = false, onClose, children }: DialogProps
     const dialog = ref.current;
     if (dialog === null || dialog.open) return;
     dialog.showModal();
-    // Focusing a button at the end scrolls down; start at the top.
+    // Opening the dialog may focus a button at its bottom, which scrolls down. Scroll back to the top.
     dialog.scrollTop = 0;
   }, []);
   return (
@@ -38,7 +38,7 @@ export function Dialog({ title, danger = false, onClose, children }: DialogProps
   );
 }
 
-/** Names an ensemble tagged PROD above each dialog that writes to it. Those dialogs contain `data-writes`. */
+/** Banner with the name of an ensemble tagged PROD. CSS shows it only in write dialogs, marked by `data-writes`. */
 function DialogBand() {
   const tag = useStore(live, (now) => now.guard?.tag);
   const label = useStore(live, (now) => now.ensemble?.label);

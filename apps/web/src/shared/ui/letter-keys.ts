@@ -4,10 +4,7 @@ import { isTyping } from './is-typing.ts';
 
 const letterKeys = keptChoice('vivarium.letterKeys', ['on', 'off']);
 
-/**
- * Returns whether a single letter is a shortcut now: not in a text field, and not if the user turned them
- * off.
- */
+/** Returns whether single-letter shortcuts are active. They are not while the user is typing or has turned them off. */
 export function takesLetters(target: EventTarget | null): boolean {
   return letterKeys.get() === 'on' && !isTyping(target);
 }

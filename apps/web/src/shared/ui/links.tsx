@@ -28,7 +28,7 @@ export function PathLink({ path }: { readonly path: string }) {
   );
 }
 
-/** A session as a link to its page: its role in a recognised application, such as "broker 3", else its alias. */
+/** Link to a session. Shows its role in a recognised application, such as "broker 3", or else its alias. */
 export function SessionName({
   session,
   children,

@@ -4,8 +4,8 @@ import { useEffect, useMemo, useState } from 'react';
 const KNOWN_MAX = 4_000;
 
 /**
- * Returns a function that measures a text in a CSS font, in px. It is replaced when the page's fonts have
- * loaded.
+ * Returns a function that measures the width of a text in a CSS font, in px. Returns a new function once the page's
+ * fonts have loaded, so that callers measure again.
  */
 export function usePen(): (text: string, font: string) => number {
   const [fonts, setFonts] = useState(0);

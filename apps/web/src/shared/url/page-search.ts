@@ -65,7 +65,7 @@ export interface MembersSearch {
   server?: string;
   /** Client port of the new member, with or without a host. */
   client?: string;
-  /** When the restarts began, ms since 1970. */
+  /** When the user began the rolling restart for this change, ms since 1970. */
   since?: string;
 }
 
@@ -120,7 +120,7 @@ export function validateSessionsSearch(search: Record<string, unknown>): Session
   return { ...texts(search, 'id', 'q', 'of'), ...(by === undefined ? {} : { by }) };
 }
 
-/** State of the Watches page: grouping (only totals if missing), and the path that is asked for. */
+/** State of the Watches page: the grouping (without one, only totals are shown) and the path to look up. */
 export interface WatchesSearch {
   by?: 'path' | 'session';
   path?: string;

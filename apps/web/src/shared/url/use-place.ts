@@ -6,7 +6,7 @@ export function usePlace() {
   // The route may have changed already while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/tree', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/tree' });
-  /** Pass `replace` when the cursor moves; opening something adds an entry to the history. */
+  /** Adds an entry to the browser history, unless `replace` is set. Set it when only the tree's cursor moves. */
   const go = (next: TreeSearch, replace = false) =>
     navigate({ search: (now: TreeSearch) => ({ ...now, ...next }), replace });
   return { search, path: search.path ?? '/', go };

@@ -5,10 +5,10 @@ import { keyHeaders } from './key.ts';
 /** An error response; `fault` explains it and what to do. */
 export class ApiFault extends Error {
   readonly fault: Fault;
-  /** Whether the same request may succeed later, because the server was busy, broken or not reached. */
+  /** Whether a retry may succeed: the server was busy (429), failed (5xx) or was not reached. */
   readonly isPassing: boolean;
 
-  /** @param status HTTP status of the response, if it names a fault */
+  /** @param status HTTP status of the response, if the response contains a fault */
   constructor(fault: Fault, status?: number) {
     super(`${fault.code}: ${fault.meaning}`);
     this.fault = fault;

@@ -1,8 +1,9 @@
 import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
 
 /**
- * Returns the header that proves that a request comes from this page. Its key is kept in browser storage, which is per
- * origin, whereas cookies go to every port of a host. Even when empty, the header shows that a page sent it.
+ * Returns the header with the secret key that proves that a request comes from this page. The key is kept in browser
+ * storage, which is per origin; a cookie would be sent to every port of the host. Without a stored key the header is
+ * sent empty, which still shows that the request comes from a page.
  */
 export function keyHeaders(): Readonly<Record<string, string>> {
   return { [KEY_HEADER]: storedKey() ?? '' };

@@ -13,7 +13,7 @@ export interface ConflictProps {
   readonly theirs: string;
   readonly isRecreated: boolean;
   readonly onDiscard: () => void;
-  /** Continues with this text, based on the current version of the node. */
+  /** Bases the draft on the current version of the node. If `text` is given, it replaces the draft's text. */
   readonly onKeep: (text?: string) => void;
 }
 

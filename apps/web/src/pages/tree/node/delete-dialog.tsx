@@ -92,7 +92,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   );
 }
 
-/** Shows the exact bytes of a name that looks like another one. */
+/** Shows a name's bytes in hex if it has spaces or is not printable ASCII, because it could look like another name. */
 export function RawName({ path }: { readonly path: string }) {
   const nt = useNodeTexts();
   const name = nameOf(path);

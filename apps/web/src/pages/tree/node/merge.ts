@@ -41,7 +41,7 @@ export function merge(base: string, mine: string, theirs: string): Merged {
   return { text: out.join('\n'), overlaps };
 }
 
-/** Takes all overlapping or adjacent hunks of both sides, starting at `from`. */
+/** Removes and returns the leading hunks of `a` and `b` that overlap or touch, starting at line `from`. */
 function region(a: Hunk[], b: Hunk[], from: number): { ours: Hunk[]; others: Hunk[]; to: number } {
   const ours: Hunk[] = [];
   const others: Hunk[] = [];

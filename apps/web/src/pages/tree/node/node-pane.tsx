@@ -38,7 +38,7 @@ export interface NodePaneProps {
   readonly onAct: (act: NodeAct, path: string) => void;
 }
 
-/** Reads the selected node. The socket invalidates it, so there is no polling. */
+/** Fetches the selected node. It does not poll: changes reported by the WebSocket invalidate the query. */
 export function useNode(path: string) {
   return useQuery({ queryKey: ['node', path], queryFn: ({ signal }) => api.node(path, signal) });
 }

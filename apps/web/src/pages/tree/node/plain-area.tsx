@@ -38,9 +38,9 @@ export function untilLeft(): Promise<void> {
   });
 }
 
-/** A plain editor, used until the code editor has loaded and this field is no longer focused. */
+/** A plain text area. The code editor replaces it once the editor has loaded and the text area is not focused. */
 export function PlainArea({ text, lineBreak, isReadOnly, label, caret, onChange }: PlainAreaProps) {
-  // The browser would turn a lone `\r` into a line break.
+  // A text with a lone `\r` is read-only here, because the browser would turn that character into a line break.
   const isExact = lineBreak === '\r\n' || !text.includes('\r');
   const watch = useCallback(
     (area: HTMLTextAreaElement) => () => {

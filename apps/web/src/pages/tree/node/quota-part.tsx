@@ -105,7 +105,7 @@ interface LimitsProps {
 
 function Limits({ quota, canWrite, onDone }: LimitsProps) {
   const nt = useNodeTexts();
-  // Quotas are stored below /zookeeper, so that prefix must be confirmed.
+  // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
   const guard = useGuardDraft('/zookeeper/quota');
   const [typed, setTyped] = useState<Record<Field, string>>(() => textsOf(quota.limits));
   const [fault, setFault] = useState<Fault | null>(null);

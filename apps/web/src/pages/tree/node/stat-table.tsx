@@ -15,7 +15,7 @@ import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import css from './node.module.css';
 
-/** Lists all fields of the stat, explained and raw. */
+/** Lists all fields of the stat, each with an explanation and its raw value. */
 export function StatTable({ stat }: { readonly stat: StatView }) {
   const t = useTranslate();
   const nt = useNodeTexts();
@@ -87,7 +87,7 @@ function Moment({ ms, ageMs }: { readonly ms: number; readonly ageMs: number }) 
   );
 }
 
-/** Links to the owner session. The target page looks up which session it is. */
+/** Links an ephemeral node to the Sessions page, which finds the owner by the node's path. */
 function Owner({ owner }: { readonly owner: string }) {
   const nt = useNodeTexts();
   const { path } = usePlace();

@@ -21,7 +21,7 @@ import { RestoreActs, type Restoring } from './restore-acts.tsx';
 
 export interface PastTreePaneProps {
   readonly moment: PastMoment;
-  /** The later moment of the second column; null for the present. */
+  /** The later point in time that the past tree is compared with; null for the present. */
   readonly later: PastMoment | null;
   readonly onCopy: (path: string) => void;
   readonly onRestore: (what: Restoring) => void;

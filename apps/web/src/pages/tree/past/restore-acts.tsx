@@ -25,7 +25,7 @@ export interface RestoreActsProps {
   readonly onRestore: (what: Restoring) => void;
 }
 
-/** Buttons that restore a znode. The main one restores its subtree if that was deleted. */
+/** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */
 export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   const t = usePastTreeTexts();
   const block = useWriteBlock();

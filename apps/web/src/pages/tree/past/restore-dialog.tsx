@@ -116,7 +116,7 @@ interface ReviewProps {
   readonly moment: PastMoment;
 }
 
-/** Lists the writes. A znode that has changed meanwhile comes first, with the difference. */
+/** Summarises the planned restore: counts by kind, plus a data diff for one znode or a list of paths for a subtree. */
 function Review({ plan, path, isWhole, moment }: ReviewProps) {
   const t = usePastTreeTexts();
   const tt = useTranslate();

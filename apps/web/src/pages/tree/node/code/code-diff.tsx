@@ -16,7 +16,7 @@ export interface CodeDiffProps {
   readonly folded: string;
 }
 
-/** Shows two texts as one, with changes marked to the character and unchanged parts folded. */
+/** Shows a unified diff of two texts. Changed characters are highlighted, and unchanged parts are folded. */
 export function CodeDiff({ before, after, language, label, folded }: CodeDiffProps) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {

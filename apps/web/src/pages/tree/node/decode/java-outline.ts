@@ -123,7 +123,7 @@ class Outline {
     const lineage: ClassDesc[] = [];
     for (let each: ClassDesc | null = desc; each !== null; each = each.parent) lineage.unshift(each);
     for (const { flags, fields } of lineage) {
-      // Without block data only the class itself can read an Externalizable object.
+      // An Externalizable object written without block data has a format that only its own class can read.
       if ((flags & 0x04) !== 0 && (flags & 0x08) === 0) throw new Unreadable();
       if ((flags & 0x02) !== 0)
         for (const { type, name } of fields) this.#value(`${name}: `, type, depth + 1);
