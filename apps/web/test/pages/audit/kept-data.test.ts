@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textOfBytes } from '../../../src/pages/audit/kept-data.ts';
+import { textOfBytes } from '../../../src/shared/wire/bytes.ts';
 
 describe('data in an audit record', () => {
   it('are shown as text only if they are UTF-8', () => {
