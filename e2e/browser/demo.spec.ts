@@ -2,14 +2,17 @@ import type { Page } from '@playwright/test';
 import { overlappingNames } from './overlaps.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
-/** One `vivarium up` with the demo for all tests in this file. A worker fixture would make the file run last, alone. */
+/**
+ * All tests in this file share one `vivarium up` with the demo. It is not a worker fixture, because Playwright would
+ * then run this file last, with no other file in parallel.
+ */
 let playing: Vivarium;
 test.beforeAll(async () => {
   playing = await Vivarium.up();
 });
 test.afterAll(() => playing.discard());
 
-/** Returns the number of clients that the menu shows for an actor, as `running/all`. */
+/** Locates the client count (`running/all`) that the demo menu shows for an actor, such as "Work queue". */
 const clientsOf = (page: Page, actor: string) =>
   page
     .getByRole('listitem')

@@ -102,8 +102,8 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   other,
   strays,
 }) => {
-  // A member that leads without followers, or waits for a leader in vain, does so for up to initLimit (20 s here)
-  // before the next election.
+  // A leader without followers, or a follower whose leader does not answer, waits for up to initLimit (20 s here)
+  // before it starts the next election.
   const patience = { timeout: 90_000 };
   await other.create('/quorum');
   await vivarium.open(page, ENSEMBLE);

@@ -21,7 +21,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   const gapMs = await page.getByTestId('gap-ms').getAttribute('data-ms');
   expect(Number(gapMs)).toBeGreaterThan(0);
 
-  // At the end, Space plays the recording from the start. Pause the clock so that playback cannot end early.
+  // With the playhead at the end, Space replays from the start. Pause the clock so that playback cannot end early.
   const playhead = page.getByTestId('playhead');
   const atEnd = await playhead.textContent();
   await page.clock.pauseAt(Date.now() + 60_000);

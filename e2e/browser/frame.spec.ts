@@ -16,7 +16,7 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   await page.reload();
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
   await expect.poll(width).toBe(52);
-  // The links keep their accessible names.
+  // The links of the collapsed sidebar keep their accessible names.
   await rail.getByRole('link', { name: /^Tree/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/tree/);
   await page.getByRole('button', { name: 'Expand the sidebar' }).click();
@@ -122,7 +122,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
 test('a page in Chinese stays visible until the next one is ready', async ({ browser, vivarium }) => {
   const context = await browser.newContext({ locale: 'zh-CN' });
   const page = await context.newPage();
-  // After each change of the document, record the page if it has no visible heading: a screen reader would find none.
+  // After each DOM change, record the URL path if no heading is visible, because a screen reader would find none.
   await page.addInitScript(() => {
     const blanks: string[] = [];
     let isSeen = false;

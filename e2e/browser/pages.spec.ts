@@ -50,8 +50,8 @@ async function settled(page: Page): Promise<void> {
 }
 
 /**
- * Checks a page in both languages and both sizes; returns the problems found. axe checks each language in one theme.
- * The other theme has the same widths, so it is only needed for pictures.
+ * Checks a page in both languages, at desktop and phone width; returns the problems found. Each language is checked in
+ * one theme only: the theme does not affect the layout, so the other theme is only needed for screenshots.
  */
 async function look(page: Page, address: string, info: TestInfo): Promise<string[]> {
   const wrong: string[] = [];

@@ -22,7 +22,7 @@ const executablePath = chromium();
 export default defineConfig({
   testDir: '.',
   outputDir: '../../test-results',
-  // Compiled packages need no transpiling, which takes seconds in each new clone.
+  // Do not transpile the compiled packages again; that would take seconds in each new clone.
   build: { external: ['**/packages/*/dist/**', '**/apps/*/dist/**'] },
   fullyParallel: false,
   // Each worker starts its own `vivarium up` and spends part of its time waiting for it.

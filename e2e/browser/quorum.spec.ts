@@ -46,7 +46,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
     for (const note of await page.getByTestId('aged').all())
       await expect(note).toContainText(/^Last updated /);
     for (const write of writes) await expect(write).toBeDisabled();
-    // The server refuses direct requests too, and does not write later.
+    // The server also refuses a write sent directly to its API, and does not carry it out once the quorum is back.
     const url = `${vivarium.origin}/api/tree/create`;
     const data = { path: '/lost/never', data: '', kind: 'persistent' };
     const answer = await page.request.post(url, { data, headers: { origin: vivarium.origin } });

@@ -33,7 +33,7 @@ test('after a server restart an open page keeps its draft and shows the changes 
     const again = await second.client();
     await again.create('/kept/meanwhile');
     await again.close();
-    // Each start prints a new address; opening it in another tab also signs in this one.
+    // Each start prints a new sign-in link. Opening it in a second tab also signs in the first tab.
     await expect(page.getByRole('alert').filter({ hasText: 'Next:' })).toBeVisible();
     const tab = await page.context().newPage();
     await second.open(tab);

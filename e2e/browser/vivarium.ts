@@ -84,7 +84,7 @@ async function uproot(client: ZooKeeper, path: string): Promise<void> {
   await tryToDelete(client, path);
 }
 
-/** Allows everybody to delete the children of a node. Nodes that a test made private stay. */
+/** Gives a node the open ACL, so that its children can be deleted. Returns false if the ACL cannot be changed. */
 async function openedToAll(client: ZooKeeper, path: string): Promise<boolean> {
   return patiently(() => client.setACL(path, OPEN_ACL)).then(
     () => true,

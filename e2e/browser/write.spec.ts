@@ -190,11 +190,11 @@ test('a quota is set after confirming its protected prefix, and bars show its us
   await other.create('/limited/one', 'abc');
   await vivarium.open(page, treeUrl('/limited', '&tab=quota'));
   const quota = page.getByTestId('quota');
-  await quota.getByLabel('Znodes, soft').fill('5');
+  await quota.getByLabel('Soft limit (znodes)').fill('5');
   await expect(quota.getByRole('button', { name: 'Set quota' })).toBeDisabled();
   await quota.getByTestId('protected').getByRole('textbox').fill('/zookeeper');
   await quota.getByRole('button', { name: 'Set quota' }).click();
-  await expect(page.getByTestId('quota-nodes')).toContainText('soft 5');
+  await expect(page.getByTestId('quota-nodes')).toContainText('soft limit 5');
   expect(await other.exists('/zookeeper/quota/limited/zookeeper_limits')).not.toBeNull();
   await quota.getByTestId('protected').getByRole('textbox').fill('/zookeeper');
   await quota.getByRole('button', { name: 'Remove quota' }).click();

@@ -41,7 +41,7 @@ export const en = {
   'keys.plant': 'In the Overview’s Plants view',
   'keys.otherPlant': 'previous or next application',
   'keys.asList': 'switch between plants and list',
-  'keys.branch': 'move between its znodes',
+  'keys.branch': 'move between the application’s znodes',
   'keys.openNode': 'open the node',
 } satisfies Catalogue;
 

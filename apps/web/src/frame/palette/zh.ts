@@ -41,6 +41,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.plant': '在概览的植物图上',
   'keys.otherPlant': '上一个或下一个应用',
   'keys.asList': '切换植物图与列表',
-  'keys.branch': '在其 znode 之间移动',
+  'keys.branch': '在该应用的 znode 之间移动',
   'keys.openNode': '打开节点',
 };

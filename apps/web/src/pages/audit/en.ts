@@ -5,7 +5,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 export const en = {
   title: 'Audit',
   caption: 'everything done from this dashboard, newest first',
-  none: 'Nothing was written from this dashboard yet.',
+  none: 'Nothing has been written from this dashboard yet.',
   noMatch: 'No record matches the filter.',
   reading: 'Reading the audit log…',
   searching: ({ time }) => `Searched back to ${time}. Searching older records…`,
@@ -49,7 +49,7 @@ export const en = {
   'most.of': ({ n }) => `of the ${many(n, 'listed record', 'listed records')}`,
   failures: 'Recent failures',
   'failures.none': 'None of the listed records failed.',
-  address: 'From address',
+  address: 'Source address',
   connection: 'Connection',
   members: 'Members',
   version: 'Expected version',

@@ -23,9 +23,9 @@ export const en = {
   'reason.cuts': ({ n, names }) =>
     `${many(n, 'link is', 'links are')} cut: ${names}. These members cannot reach each other.`,
   'reason.noLeader': ({ n, needed }) =>
-    `No leader yet: ${n} voters answer, ${needed} must vote for the same one.`,
+    `No leader yet: ${n} voters answer, ${needed} must vote for the same candidate.`,
   'reason.minority': ({ n, needed }) =>
-    `A minority: ${many(n, 'voter answers', 'voters answer')}, ${needed} are needed to elect or to commit.`,
+    `Only ${many(n, 'voter answers', 'voters answer')}; ${needed} are needed to elect a leader or commit a write.`,
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
   'reason.behind': ({ name, n, leader }) => `${name} is ${n} txns behind ${leader}.`,
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,

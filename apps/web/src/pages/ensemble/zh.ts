@@ -20,7 +20,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.cuts': ({ n, names }) => `${n} 条链路已切断：${names}。两端无法互相连接。`,
   'reason.noLeader': ({ n, needed }) =>
     `尚无 leader：${n} 个投票成员有应答，需要 ${needed} 个投给同一个成员。`,
-  'reason.minority': ({ n, needed }) => `只有少数：${n} 个投票成员有应答，选举或提交需要 ${needed} 个。`,
+  'reason.minority': ({ n, needed }) =>
+    `只有 ${n} 个投票成员有应答，选出 leader 或提交写入需要 ${needed} 个。`,
   'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入多数派。`,
   'reason.behind': ({ name, n, leader }) => `${name} 比 ${leader} 落后 ${n} 个事务。`,
   'reason.alone': ({ names }) => `独立运行的服务器：${names}。它们与其他服务器没有共同的数据。`,

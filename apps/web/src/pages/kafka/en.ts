@@ -5,7 +5,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 export const en = {
   brokers: 'Brokers',
   topics: 'Topics',
-  admin: 'Pending',
+  admin: 'Pending tasks',
   view: 'What to show',
   simulated: 'simulated by the demo: no Kafka runs here',
   read: ({ age }) => `read ${age}`,

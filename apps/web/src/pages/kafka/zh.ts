@@ -5,7 +5,7 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   brokers: 'Broker',
   topics: 'Topic',
-  admin: '待处理',
+  admin: '待处理任务',
   view: '显示内容',
   simulated: '由演示模拟：这里没有运行 Kafka',
   read: ({ age }) => `${age}读取`,

@@ -38,8 +38,8 @@ export const en = {
   'step.join': ({ id }) => `Add server ${id} as an observer: it copies the data and has no vote yet`,
   'step.vote': ({ id, old }) =>
     old === undefined
-      ? `Give server ${id} a vote`
-      : `Give server ${id} the vote of server ${old}, which leaves the ensemble`,
+      ? `Make server ${id} a voter`
+      : `Make server ${id} a voter and remove server ${old} from the ensemble`,
   'step.leave': ({ old }) => `Remove server ${old} from the ensemble`,
   'step.stop': ({ old }) => `Stop server ${old} on its machine: the ensemble does not need it any more`,
   throughout: (fill) => `During this step and afterwards: ${margin(fill)}.`,
@@ -64,7 +64,7 @@ export const en = {
   embedded:
     'Vivarium started these members together, and their number is fixed. To change members here, connect to an ensemble that runs elsewhere.',
   byHand:
-    'This ensemble runs without reconfigEnabled=true, so its members read a change only when they restart. Restart one member at a time, and the next one when all are in sync.',
+    'This ensemble runs without reconfigEnabled=true, so a membership change needs a rolling restart. Restart one member at a time, and wait until all are in sync before the next.',
   'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these',
   'hand.stop': ({ id }) => `Stop server ${id} permanently`,
   'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its myid file`,

@@ -12,7 +12,7 @@ export const en = {
   'range.7d': '7 days',
   'range.90d': '90 days',
   range: 'Time range',
-  lines: 'Lines',
+  lines: 'Show values for',
   'by.member': 'Each member',
   'by.ensemble': 'Ensemble',
   zoomOut: 'Zoom out',
@@ -37,7 +37,7 @@ export const en = {
 
   'chart.writesPerSecond': 'Writes per second',
   'chart.outstanding': 'Outstanding requests',
-  'chart.lag': 'Behind the leader, transactions',
+  'chart.lag': 'Transactions behind the leader',
   'chart.latencyMs': 'Request latency, average',
   'chart.fsyncMs': 'Disk sync (fsync), average',
   'chart.jvmPauseMs': 'JVM pauses per minute',

@@ -12,7 +12,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'range.7d': '7 天',
   'range.90d': '90 天',
   range: '时间范围',
-  lines: '曲线',
+  lines: '显示对象',
   'by.member': '各成员',
   'by.ensemble': '整个集群',
   zoomOut: '缩小',

@@ -72,7 +72,7 @@ export const en = {
   'take.taken': ({ name }) => `Joined the lock queue as ${name}`,
   'take.waits': ({ n }) => `Stop waiting (${count(n)} ahead)`,
   'take.holds': 'Release the lock',
-  'take.leave': ({ path }) => `Deletes ${path}. The client behind it is next.`,
+  'take.leave': ({ path }) => `Deletes ${path}. The next client in line moves up.`,
   'take.left': 'Left the lock queue',
   edit: 'Edit a config',
   'edit.will': ({ path }) => `Opens ${path}. Clients that watch it are notified when you save.`,

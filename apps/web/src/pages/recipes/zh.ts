@@ -129,7 +129,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'lock.line': '队列，持有者在前',
   'herd.title': '惊群。',
   herd: ({ n, name }) => `${count(n)} 个客户端对 ${name} 设有 watch：它消失时会全部被唤醒。`,
-  'herd.readers': '读写锁中等待的读者本来就会这样。',
+  'herd.readers': '对于等待读写锁的读者，这是正常现象。',
 
   'election.lineage': '历任主节点',
   'election.line': '当前主备',

@@ -85,7 +85,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'impact.pulsar': ({ who }) => `${who} 会离开集群，其 topic 会转移到其他 broker。`,
   'impact.replica': ({ who, n }) =>
     `${who} ${Number(n) === 0 ? '的复制表' : `上的 ${n} 张表`}会变为只读，直到它重新连接。`,
-  'impact.node': ({ who }) => `${who} 会离开存活节点列表，由它领导的分片会由其他副本接管。`,
+  'impact.node': ({ who }) => `${who} 会离开集群（从 live_nodes 中移除），由它领导的分片会由其他副本接管。`,
   'impact.master': ({ who }) => `${who} 会失去 leader 角色，`,
   'impact.standbyLeads': '由备用节点接管。',
   'impact.noStandby': '且没有备用节点可以接管。',
@@ -109,7 +109,7 @@ export const zh: Record<keyof typeof en, Message> = {
   asking: '正在读取它持有的内容…',
   since: '连接于',
   lastOp: '最近操作',
-  traffic: '接收、发送',
+  traffic: '收、发数据包',
   id: '会话 ID',
   idHint: '与客户端日志中的写法相同。请像密码一样保管：只有可结束会话的用户能看到。',
   aliasOf: '链接和审计日志中的名称',

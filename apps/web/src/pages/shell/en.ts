@@ -13,8 +13,8 @@ export const en = {
   block: ({ n }) => `${n} commands. Enter runs them one after the other and stops at the first that fails.`,
   'block.ask': ({ n, writes }) =>
     Number(writes) === Number(n)
-      ? `All ${n} commands may write. Enter runs them; any change of the text cancels.`
-      : `${writes} of ${n} commands may write. Enter runs them; any change of the text cancels.`,
+      ? `All ${n} commands may write. Press Enter to run them, or edit the text to cancel.`
+      : `${writes} of ${n} commands may write. Press Enter to run them, or edit the text to cancel.`,
   notRun: ({ n }) =>
     Number(n) === 1 ? 'Stopped here. Not run:' : `Stopped here. ${n} commands were not run:`,
   'notRun.write': 'Edit them',
@@ -35,7 +35,7 @@ export const en = {
   terminalOnly: ({ command }) =>
     `${command} only works in a terminal. This page closes its session when idle.`,
   sessionAnew:
-    'The previous session of this page has ended. This new one has none of its identities and watches.',
+    'The previous session of this page has ended. Its identities (addauth) and watches do not carry over to the new session.',
   watch: 'Watch',
   review: 'Run it as written',
   confirm: ({ prefix }) => `Type ${prefix} to confirm`,
@@ -46,7 +46,7 @@ export const en = {
   more: ({ n }) => `${n} more, keep typing`,
   noCompletion: 'No completions.',
   'help.addWatch':
-    'watch until removed; mode PERSISTENT_RECURSIVE (default) includes all below, PERSISTENT does not',
+    'add a persistent watch; mode PERSISTENT_RECURSIVE (default) covers the subtree, PERSISTENT only the node',
   'help.addauth': 'add an identity to this session',
   'help.close': 'terminal only',
   'help.config': 'the ensemble’s configuration',
@@ -61,7 +61,7 @@ export const en = {
   'help.getEphemerals': 'ephemeral nodes of this session',
   'help.help': 'this list',
   'help.history': 'recent commands with their numbers',
-  'help.listquota': 'limits and counts of a quota',
+  'help.listquota': 'limits and usage of a quota',
   'help.ls': 'children; -R everything below, -s with the stat, -w watch once',
   'help.printwatches': 'whether watch events are printed',
   'help.quit': 'terminal only',
@@ -69,7 +69,7 @@ export const en = {
   'help.reconfig': 'change the members of the ensemble',
   'help.redo': 'rerun a command from the history',
   'help.removewatches': 'remove watches from a node',
-  'help.set': 'set the data of a node; -v only at this version',
+  'help.set': 'set the data of a node; with -v, only if its version matches',
   'help.setAcl': 'set the ACL; -R also for everything below',
   'help.setquota': 'limit nodes (-n soft, -N hard) or bytes (-b, -B)',
   'help.stat': 'the stat of a node',

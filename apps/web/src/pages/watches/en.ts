@@ -32,7 +32,7 @@ export const en = {
   'most.sessions': 'Sessions with most watches',
   'most.sessions.caption': 'lost when the session ends',
   'most.paths': 'Paths with most watchers',
-  'most.paths.caption': 'notified by one change',
+  'most.paths.caption': 'sessions notified per change',
   empty: 'Nobody watches this path.',
   more: 'The list is not complete.',
   filter: 'Filter what is listed',

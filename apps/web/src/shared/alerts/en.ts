@@ -13,7 +13,7 @@ export const en = {
   since: ({ time }) => `since ${time}`,
 
   'rule.no-leader': ({ time }) => `No leader can be reached for ${time}`,
-  'rule.two-leaders': ({ time }) => `Two members lead for ${time}`,
+  'rule.two-leaders': ({ time }) => `Two members claim to be leader for ${time}`,
   'rule.member-silent': ({ time }) => `A member does not answer for ${time}`,
   'rule.leader-changes': ({ limit }) => `More than ${limit} leader changes in 10 min`,
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,

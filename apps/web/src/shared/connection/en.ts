@@ -24,7 +24,7 @@ export const en = {
   'off.chroot': 'Off with a chroot, because the tap would see the whole tree.',
   'off.old': 'Off on ZooKeeper 3.4: probe and tap need the protocols of 3.5.',
   'off.counted':
-    'Off before ZooKeeper 3.5.4, where an observer counts towards the quorum that agrees on an epoch (ZOOKEEPER-2959).',
+    'Off on ZooKeeper older than 3.5.4: those versions wrongly count an observer towards the quorum for a new epoch (ZOOKEEPER-2959).',
   'waiting.copy': ({ minutes }) =>
     `Next full sync in ${minutes} min. Full syncs are spaced out, because the leader reads its whole tree for each.`,
   'waiting.cutOff': ({ minutes }) =>
@@ -44,7 +44,7 @@ export const en = {
   'tree.watches on what is open': 'watches on open nodes',
   means: 'Data sources',
   streaming: ({ leader }) => `follows ${leader}`,
-  notStreaming: 'not following; reads go to the members',
+  notStreaming: 'not following the leader; reads go to the members',
   replica: 'Replica',
   replicaCaption: 'copy of the tree, from the observer tap',
   replicaState: 'State',
@@ -78,7 +78,7 @@ export const en = {
   storageCaption: 'disk space that Vivarium uses',
   'storage.members': 'Members',
   'storage.history': 'History',
-  'storage.records': 'Records',
+  'storage.records': 'Jobs, undo, metrics',
   'storage.audit': 'Audit log',
   'storage.log': 'Log',
   'storage.all': 'Total',

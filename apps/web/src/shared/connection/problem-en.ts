@@ -23,7 +23,8 @@ export const en = {
   unknownCa: ({ server }) => `The certificate of ${server} was signed by a CA that is not trusted.`,
   'fix.unknownCa': 'Set tls.ca to the certificate of the CA that signed it.',
   wrongName: ({ server, about, asked }) => `The certificate of ${server} is for ${about}, not for ${asked}.`,
-  'fix.wrongName': 'Connect by a name that the certificate has, or set tls.serverName to it.',
+  'fix.wrongName':
+    'Connect with a host name listed in the certificate, or set tls.serverName to such a name.',
   clientCertificate: ({ server }) => `${server} requires a client certificate that it trusts.`,
   'fix.clientCertificate': 'Set tls.cert and tls.key to a certificate that its trust store accepts.',
   handshake: ({ server, about }) => `${server} refused the TLS handshake: ${about}.`,
@@ -33,7 +34,7 @@ export const en = {
   wantsTls: ({ server }) => `${server} requires TLS, but this connection does not use it.`,
   'fix.wantsTls': 'Start with --connect-config and a file that sets tls, or use the port without TLS.',
   closed: ({ server }) => `${server} closed the connection without an answer.`,
-  'fix.closed': 'If this address has too many connections there, raise maxClientCnxns.',
+  'fix.closed': 'If Vivarium’s host has too many connections to that server, raise maxClientCnxns.',
   notZooKeeper: ({ server }) => `The server at ${server} is not ZooKeeper.`,
   'fix.notZooKeeper': 'Check the port. The usual client port is 2181.',
   notServing: ({ server }) => `${server} is running, but has no quorum and serves no requests.`,
@@ -45,7 +46,7 @@ export const en = {
     'The server needs a section "Server" in its jaas file, and from version 3.9 on also -Dzookeeper.fips-mode=false.',
   loginRequired: ({ server }) => `${server} accepts no requests without a login.`,
   'fix.loginRequired':
-    'Start with --connect-config and a file that sets auth, with a scheme of the server’s enforce.auth.schemes.',
+    'Start with --connect-config and a file that sets auth, with a scheme listed in the server’s enforce.auth.schemes.',
   noChroot: ({ about }) => `The chroot ${about} does not exist in this ensemble.`,
   'fix.noChroot': 'Correct the chroot, or create this node.',
   mayNotRead: ({ about }) => `This login has no permission to read ${about}.`,

@@ -38,7 +38,7 @@ export const en = {
   'does.isolate': ({ name }) => `${name} loses its links to all other members.`,
   'does.rejoin': ({ name }) => `${name} gets its links to the other members back.`,
   'does.handOver': ({ name }) =>
-    `Another voter that is in sync leads instead of ${name}. Clients stay connected; their writes wait for a moment.`,
+    `Another voter that is in sync takes over as leader from ${name}. Clients stay connected; their writes wait for a moment.`,
   'does.cut': ({ pairs }) => `These members can no longer connect: ${pairs}.`,
   'does.heal': ({ pairs }) => `${pairs} can connect again.`,
   'outcome.nothing': () => 'Nothing else changes.',
@@ -50,7 +50,7 @@ export const en = {
   'outcome.notInSync': ({ after, voters, needed }) =>
     `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another has caught up.`,
   'outcome.stillNoQuorum': ({ after, voters, needed }) =>
-    `${after} of ${many(voters, 'voter', 'voters')}, ${needed} needed: writes are still not possible.`,
+    `${after} of ${many(voters, 'voter', 'voters')} available, ${needed} needed: writes are still not possible.`,
   'outcome.quorumRegained': ({ after, voters }) =>
     `${after} of ${many(voters, 'voter', 'voters')} are connected again: writes resume.`,
   cutOff: ({ names }) => `Cut off from the leader: ${names}.`,

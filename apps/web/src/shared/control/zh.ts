@@ -46,7 +46,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'outcome.notInSync': ({ after, voters, needed }) =>
     `已同步的投票成员只剩 ${after} / ${voters} 个，需要 ${needed} 个：在其他成员追上之前，所有写入都会中断。`,
   'outcome.stillNoQuorum': ({ after, voters, needed }) =>
-    `${after} / ${voters} 个投票成员，需要 ${needed} 个：仍然无法写入。`,
+    `${after} / ${voters} 个投票成员可用，需要 ${needed} 个：仍然无法写入。`,
   'outcome.quorumRegained': ({ after, voters }) => `${after} / ${voters} 个投票成员重新连通：写入恢复。`,
   cutOff: ({ names }) => `与 leader 断开的成员：${names}。`,
   clientsMove: ({ n }) => `${n} 个客户端将重新连接到其他成员。`,

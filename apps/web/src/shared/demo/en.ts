@@ -12,9 +12,10 @@ export const en = {
   start: 'Start the demo',
   menu: 'Demo clients',
   rate: ({ n, max }) => `${n} writes/s, at most ${max}`,
-  paused: 'paused: no writes, sessions stay',
+  paused: 'paused: no writes, sessions stay open',
   idle: 'all demo clients are off',
-  about: 'Clients that Vivarium runs on its own members. Their nodes are below the paths listed here.',
+  about:
+    'Sample clients that Vivarium runs against its embedded members. Their nodes are below the paths listed here.',
   switchAll: ({ actor }) => `Run ${actor}`,
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
@@ -38,7 +39,7 @@ export const en = {
   'remove.what':
     'Ends the sessions of all demo clients and deletes /demo and these paths, with everything below them:',
   'remove.other':
-    'That includes what others put there, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
+    'That includes znodes that other clients created there, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
   'remove.again': 'The demo can be started again from the command palette.',
   'remove.submit': 'Remove',
   'remove.keep': 'Cancel',

@@ -20,7 +20,7 @@ export const en = {
   well: 'Healthy',
   here: 'you are here',
   noneFound: 'No ensemble matches.',
-  samePage: ({ page }) => `Opens the same page there: ${page}`,
+  samePage: ({ page }) => `Opens that ensemble’s ${page} page`,
   keys: 'Enter opens, Ctrl Enter in a new tab',
 
   'for.s': ({ s }) => `${s} s`,
@@ -58,11 +58,11 @@ export const en = {
   'why.member-silent': '',
   'why.leader-changes': 'Each change interrupts all writes.',
   'why.outstanding': 'Its clients wait longer than usual.',
-  'why.fsync': 'Writes wait for its disk.',
+  'why.fsync': 'Its slow disk delays writes.',
   'why.open-files': 'At 100 % it accepts no more clients.',
   'why.lag': 'Its clients read stale data.',
   'why.znodes': 'Restarts and snapshots take longer.',
-  'why.certificate': 'After that, clients and members refuse its TLS connections.',
+  'why.certificate': 'Clients and members refuse TLS connections with an expired certificate.',
   'why.no-approval': 'written without approval',
   'why.audit': 'Nothing can be written from this dashboard.',
 

@@ -17,7 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   well: '正常',
   here: '当前集群',
   noneFound: '没有匹配的集群。',
-  samePage: ({ page }) => `在那里打开同一页面：${page}`,
+  samePage: ({ page }) => `打开该集群的“${page}”页面`,
   keys: 'Enter 打开，Ctrl Enter 在新标签页打开',
 
   'for.s': ({ s }) => `${s} 秒`,
@@ -53,7 +53,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.member-silent': '',
   'why.leader-changes': '每次变更都会中断所有写入。',
   'why.outstanding': '它的客户端等待时间变长。',
-  'why.fsync': '写入需要等待它的磁盘。',
+  'why.fsync': '它的磁盘较慢，拖慢了写入。',
   'why.open-files': '达到 100 % 后不再接受新的客户端。',
   'why.lag': '它的客户端读到旧数据。',
   'why.znodes': '重启和快照耗时变长。',

@@ -38,7 +38,7 @@ export const en = {
   close: 'Close',
   prefixes: 'Protected prefixes',
   'prefixes.note':
-    'To write at or below a protected path, its prefix must be typed again. /zookeeper is always protected.',
+    'To confirm a write at or below a protected path, you must type that path. /zookeeper is always protected.',
   'prefixes.add': 'Protect a path',
   'prefixes.path': 'Path',
   'prefixes.drop': ({ path }) => `Stop protecting ${path}`,
@@ -65,7 +65,7 @@ export const en = {
   'doubt.found': 'Found',
   'doubt.node': ({ zxid, path, time, czxid }) =>
     `last zxid ${zxid}; ${path} created ${time} by transaction ${czxid}`,
-  'doubt.gone': ({ zxid, path }) => `last zxid ${zxid}; no ${path}`,
+  'doubt.gone': ({ zxid, path }) => `last zxid ${zxid}; ${path} does not exist`,
   'doubt.zxid': ({ zxid }) => `last zxid ${zxid}`,
   'doubt.new': 'Accept as a new ensemble',
   'doubt.newNote': 'It gets its own jobs and undo history, and keeps the safety settings.',

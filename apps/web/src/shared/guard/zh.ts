@@ -62,7 +62,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'doubt.found': '实际',
   'doubt.node': ({ zxid, path, time, czxid }) =>
     `最后的 zxid 为 ${zxid}；${path} 由事务 ${czxid} 创建于 ${time}`,
-  'doubt.gone': ({ zxid, path }) => `最后的 zxid 为 ${zxid}；没有 ${path}`,
+  'doubt.gone': ({ zxid, path }) => `最后的 zxid 为 ${zxid}；${path} 不存在`,
   'doubt.zxid': ({ zxid }) => `最后的 zxid 为 ${zxid}`,
   'doubt.new': '作为新集群接受',
   'doubt.newNote': '它有自己的任务和撤销记录，并沿用现有的保护设置。',

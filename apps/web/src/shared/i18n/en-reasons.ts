@@ -1,8 +1,8 @@
 import type { Reason, ReasonTexts } from '@vivarium/timeline';
 
 /**
- * Replacements for unclear `cause` texts, which the server cannot reword because released versions parse them. The
- * other texts come from the server, which keeps the initial bundle small.
+ * Replacements for unclear `cause` texts, which the server cannot reword because released versions parse them. For all
+ * other reasons the page shows the server's text; not repeating those here keeps the initial bundle small.
  */
 const PLAIN: Partial<ReasonTexts> = {
   notServing: ({ at }) => `${at} is running but not serving requests yet`,

@@ -58,7 +58,7 @@ export const zh = {
   'link.stale': ({ s }) => `已 ${s} 秒没有更新`,
   'link.lost': ({ s }) => `无法连接 Vivarium 服务，${s} 秒后重试`,
   'link.lostNow': '无法连接 Vivarium 服务，正在重试',
-  'link.ended': '会话已结束。草稿保留在此标签页中。',
+  'link.ended': '登录已失效。草稿保留在此标签页中。',
   'link.signIn': '登录',
   'link.retry': '立即重试',
   'link.reload': '重新加载页面',

@@ -20,7 +20,7 @@ export const en = {
   'early.none': 'Vivarium has no record of this ensemble yet',
   'early.go': 'Show that moment',
   'gap.title': 'Vivarium was not observing at that moment',
-  'gap.why': 'The members kept their history, but Vivarium has no copy of it.',
+  'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Earlier states are not known',
   'noTap.why':
     'Without the observer tap, Vivarium knows only its own changes. This is the live tree; changes made here are in Audit.',

@@ -20,7 +20,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'early.none': 'Vivarium 还没有此集群的记录',
   'early.go': '显示该时刻',
   'gap.title': '那一时刻 Vivarium 没有在观察',
-  'gap.why': '各成员保留了历史，但 Vivarium 没有其副本。',
+  'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '无法得知更早的状态',
   'noTap.why':
     '没有 observer 订阅时，Vivarium 只知道自己所做的更改。这里是实时的树；在此所做的更改见“审计”。',

@@ -5,7 +5,7 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   'export.title': 'Export a subtree',
   'export.note': ({ path }) =>
-    `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that may not be read are left out and listed in the job’s result.`,
+    `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that the dashboard has no permission to read are left out and listed in the job’s result.`,
   'export.start': 'Export',
   'import.title': 'Import',
   'import.note':
@@ -30,10 +30,11 @@ export const en = {
   'finding.REPEATED': ({ line }) => `Line ${line}: duplicate path; the first entry is used`,
   'finding.HIDDEN_VALUE': ({ line }) => `Line ${line}: hidden by zkui; export as administrator`,
   'finding.PARENT': ({ line }) => `Line ${line}: skipped because an ancestor was skipped`,
-  'finding.UNKNOWN_FIELD': ({ line, about }) => `Unknown field “${about}” is ignored, from line ${line} on.`,
+  'finding.UNKNOWN_FIELD': ({ line, about }) =>
+    `Unknown field “${about}” is ignored (first at line ${line}).`,
   'finding.LIST': ({ line, about, times }) =>
-    `Line ${line}: the list at ${about} is stored as JSON text${Number(times) > 1 ? `, as are ${Number(times) - 1} more` : ''}.`,
-  'finding.DELETES': ({ line }) => `Lines that delete nodes are ignored, from line ${line} on.`,
+    `Line ${line}: the list at ${about} is stored as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
+  'finding.DELETES': ({ line }) => `Lines that delete nodes are ignored (first at line ${line}).`,
   'finding.SYSTEM_NODES': ({ times }) => `ZooKeeper's own nodes below /zookeeper are left out: ${times}.`,
   'finding.NOT_EXPORTED': ({ times }) => `Nodes that the export could not read are missing: ${times}.`,
   'file.SYNTAX': ({ line }) => `Unknown format, or damaged at line ${line}.`,

@@ -27,10 +27,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.REPEATED': ({ line }) => `第 ${line} 行：重复，以第一个为准`,
   'finding.HIDDEN_VALUE': ({ line }) => `第 ${line} 行：被 zkui 隐藏，请以管理员身份导出`,
   'finding.PARENT': ({ line }) => `第 ${line} 行：其上级节点不会导入`,
-  'finding.UNKNOWN_FIELD': ({ line, about }) => `忽略未知字段“${about}”（从第 ${line} 行起）。`,
+  'finding.UNKNOWN_FIELD': ({ line, about }) => `忽略未知字段“${about}”（首次出现在第 ${line} 行）。`,
   'finding.LIST': ({ line, about, times }) =>
     `第 ${line} 行：${about} 处的列表以 JSON 文本保存${Number(times) > 1 ? `，另有 ${Number(times) - 1} 处` : ''}。`,
-  'finding.DELETES': ({ line }) => `忽略删除节点的行（从第 ${line} 行起）。`,
+  'finding.DELETES': ({ line }) => `忽略删除节点的行（首次出现在第 ${line} 行）。`,
   'finding.SYSTEM_NODES': ({ times }) => `不导入 /zookeeper 下 ZooKeeper 自己的节点：${times} 个。`,
   'finding.NOT_EXPORTED': ({ times }) => `导出时无法读取的节点不在文件中：${times} 个。`,
   'file.SYNTAX': ({ line }) => `格式无法识别，或文件在第 ${line} 行损坏。`,

@@ -37,7 +37,7 @@ describe('explanation of the ensemble’s state', () => {
     const given = lost();
     const standing = { ...given.standing, cuts: [{ a: 1, b: 2 }] };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
-      'A minority: 1 voter answers, 2 are needed to elect or to commit.',
+      'Only 1 voter answers; 2 are needed to elect a leader or commit a write.',
       '1 link is cut: zk-1 – zk-2. These members cannot reach each other.',
     ]);
     const members = given.members.map((each) => (each.id === 1 ? { ...each, isolated: true } : each));

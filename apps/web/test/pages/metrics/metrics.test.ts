@@ -79,7 +79,7 @@ describe('answers', () => {
       ms: 50,
       untilMs: 300_000,
     });
-    // No member is singled out if all are equally slow.
+    // If all members are equally slow, none is reported as the slow one.
     const all = [1, 2, 3].map((id) => member(id, { latencyMs: same(50) }));
     expect(answersOf(page(...all), [], null).slow.is).toBe('fine');
   });

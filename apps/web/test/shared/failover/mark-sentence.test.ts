@@ -9,8 +9,8 @@ describe('description of a failover event', () => {
       markSentence(mark, namesOf(view), english, ({ cause }) => cause ?? ''),
     );
     expect(told[3]).toBe(
-      'zk-3 receives vote (zk-2, 0x6000019e0, e6) of zk-2: better than its own (zk-3, 0x6000019df, e6) by zxid, so it changes its vote',
+      'zk-3 receives vote (zk-2, 0x6000019e0, e6) from zk-2: higher zxid than its own vote (zk-3, 0x6000019df, e6), so it changes its vote',
     );
-    expect(told[4]).toContain('worse than its own (zk-2, 0x6000019e0, e6) by zxid');
+    expect(told[4]).toContain('lower zxid than its own vote (zk-2, 0x6000019e0, e6)');
   });
 });

@@ -6,7 +6,7 @@ import { fetched } from '../../../src/shared/ui/fetched.ts';
 const before = live.get();
 afterEach(() => live.set(before));
 
-/** Returns a loader that fails this many times before it succeeds. */
+/** Returns a loader that fails `times` times before it succeeds. */
 function failing(times: number): { readonly load: () => Promise<string>; calls: number } {
   const code = {
     calls: 0,

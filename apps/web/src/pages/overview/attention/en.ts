@@ -9,7 +9,7 @@ export const en = {
   order: 'most urgent first',
   todo: 'What to do',
   'memberDown.title': ({ name }) => `${name} does not answer`,
-  'memberDown.text': ({ cause, span }) => `For ${span}: ${cause}.`,
+  'memberDown.text': ({ cause, span }) => `No answer for ${span}: ${cause}.`,
   'memberDown.losable': ({ n }) =>
     Number(n) === 0
       ? 'If one more voter fails, nothing can be written.'
@@ -17,7 +17,7 @@ export const en = {
   'memberDown.next': ({ name }) => `Open ${name}`,
   'memberBehind.title': ({ name, n }) => `${name} is ${many(n, 'transaction', 'transactions')} behind`,
   'memberBehind.text': ({ span }) =>
-    `For ${span}. Its clients read stale data. Check its disk and its network.`,
+    `It has lagged for ${span}. Its clients read stale data. Check its disk and its network.`,
   'sessionSilent.title': ({ who }) => `${who} has gone silent`,
   'sessionSilent.text': ({ heard, left }) => `Last heard ${heard} ago, its session expires in ${left}.`,
   'sessionSilent.loses': ({ n }) => `Then ${many(n, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
@@ -25,19 +25,19 @@ export const en = {
   'role.other': ({ name }) => `The client at ${name}`,
   'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} is lagging`,
   'replicationQueue.text': ({ table, n }) =>
-    `${many(n, 'entry is', 'entries are')} waiting in the replication queue of ${table}. Queries there miss new rows. See system.replication_queue for the reason.`,
+    `${many(n, 'entry is', 'entries are')} waiting in the replication queue of ${table}. Queries on this replica miss new rows. See system.replication_queue for the reason.`,
   'replicationQueue.next': 'Open queue',
   'replicationQueue.clause': ({ replica }) => `${replica} is lagging.`,
   'replicationQueue.figure': ({ n }) => `${count(n)} waiting`,
   'shrunkIsr.title': ({ n }) =>
     `${many(n, 'Kafka partition has', 'Kafka partitions have')} replicas out of sync`,
   'shrunkIsr.text': ({ span, topics }) =>
-    `For ${span}, in ${topics}. If another broker fails, their data may be unavailable. Check the brokers that are missing.`,
+    `Out of sync for ${span}, in ${topics}. If another broker fails, their data may be unavailable. Check the brokers that are missing.`,
   'shrunkIsr.next': 'Open topics',
   'shrunkIsr.clause': ({ n }) => `${many(n, 'partition', 'partitions')} out of sync.`,
   'lockHeld.title': ({ holder }) => `${holder} is not releasing a lock`,
   'lockHeld.text': ({ path, span, n }) =>
-    `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If it hangs, end its session.`,
+    `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If the holder is stuck, end its session.`,
   'lockHeld.next': 'Open lock',
   'lockHeld.clause': ({ span }) => `Held for ${span}.`,
   'queueGrows.title': ({ path }) => `${path} is filling up`,
@@ -48,7 +48,7 @@ export const en = {
   'manyConnections.title': ({ host, n }) =>
     `${host} has ${many(n, 'connection', 'connections')} to one member`,
   'manyConnections.text': ({ name, limit }) =>
-    `${name} refuses more than ${count(limit)} from one host (maxClientCnxns). Look for a client that opens too many.`,
+    `${name} accepts at most ${count(limit)} connections from one host (maxClientCnxns). Look for a client that opens too many.`,
   'manyConnections.next': 'Show sessions',
   'largeZnode.title': ({ name, size }) => `${name} is ${size}`,
   'largeZnode.text': ({ limit }) =>
@@ -56,14 +56,14 @@ export const en = {
   'largeZnode.list.title': ({ name, size }) => `The child names of ${name} total ${size}`,
   'largeZnode.list.text': ({ limit }) =>
     `Above ${limit} (jute.maxbuffer) nobody can list them. Delete some, or spread them over several parents.`,
-  'largeZnode.assumed': ' This is the default; the members may have a different limit.',
+  'largeZnode.assumed': ' The limit shown is the default; the members may use a different one.',
   'largeZnode.next': 'Open znode',
   'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.one': ({ needed, voters }) =>
-    `One of them is enough: ${needed} of ${voters} voters can elect a leader.`,
+    `Starting one is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>
-    `${n} of them are needed: ${needed} of ${voters} voters can elect a leader.`,
+    `Start at least ${n} of them: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.none': 'No voter answers. Check whether the servers are running and can be reached from here.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',

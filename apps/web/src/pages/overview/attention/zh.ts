@@ -53,7 +53,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'largeZnode.list.title': ({ name, size }) => `${name} 的子节点名称共 ${size}`,
   'largeZnode.list.text': ({ limit }) =>
     `超过 ${limit}（jute.maxbuffer）后将无法列出子节点。请删除一部分，或分散到多个父节点下。`,
-  'largeZnode.assumed': '这是默认值，成员的实际上限可能不同。',
+  'largeZnode.assumed': '所示上限是默认值，成员的实际上限可能不同。',
   'largeZnode.next': '打开 znode',
   'largeZnode.clause': ({ name }) => `${name} 接近大小上限。`,
   'outage.start': ({ names }) => `启动 ${names}`,

@@ -61,7 +61,7 @@ export const en = {
   'dialog.change': ({ n }) => many(n, 'znode to overwrite', 'znodes to overwrite'),
   'dialog.same': ({ n }) => `${count(n)} already the same`,
   'dialog.ephemeral': ({ n }) => `${many(n, 'ephemeral znode', 'ephemeral znodes')} left out`,
-  'dialog.hidden': ({ n }) => `${many(n, 'znode', 'znodes')} without permission to read`,
+  'dialog.hidden': ({ n }) => `${many(n, 'znode', 'znodes')} left out (no read permission)`,
   'dialog.kept': ({ n }) => `${many(n, 'znode', 'znodes')} left unchanged (node type has changed)`,
   'dialog.effect': ({ size }) =>
     `Writes ${size}. Data and ACLs are restored; versions of created znodes start again at 0.`,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aclText, isMasked, lettersOf, permsFor } from '../../../../src/pages/tree/node/perms.ts';
 
 const anyone = { scheme: 'world', id: 'anyone', perms: 1 };
-/** Contains a hash, not a password. */
+/** ACL id of the user ann in the `digest` scheme. The part after the colon is a hash, not the password. */
 const ANN = 'ann:aLyk5E2nXgPZBHhPL+5pRTG2Rqg=';
 const digest = { scheme: 'digest', id: ANN, perms: 31 };
 

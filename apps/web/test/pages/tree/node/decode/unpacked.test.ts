@@ -29,7 +29,7 @@ describe('serialized Java object', () => {
 
   it('is shown by its values', () => {
     expect(javaOutline(bytes('aced0005 74 0005 68656c6c6f'))).toBe('"hello"');
-    // new Integer(7), as ObjectOutputStream writes it.
+    // The bytes that Java's ObjectOutputStream writes for `new Integer(7)`.
     const integer =
       'aced0005 73 72 0011 6a6176612e6c616e672e496e7465676572 12e2a0a4f7818738 02 0001 49 0005 76616c7565' +
       '78 72 0010 6a6176612e6c616e672e4e756d626572 86ac951d0b94e08b 02 0000 78 70 00000007';
