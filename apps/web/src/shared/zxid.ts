@@ -14,3 +14,9 @@ export function lastChangeOf({ mzxid, pzxid }: Pick<StatView, 'mzxid' | 'pzxid'>
   const [data, children] = [BigInt(mzxid), BigInt(pzxid)];
   return data > children ? data : children;
 }
+
+/** Whether `stat` describes a later state of a path than `other` does. */
+export function isNewerStat(stat: StatView, other: StatView): boolean {
+  if (stat.czxid !== other.czxid) return BigInt(stat.czxid) > BigInt(other.czxid);
+  return stat.version > other.version || stat.cversion > other.cversion || stat.aversion > other.aversion;
+}

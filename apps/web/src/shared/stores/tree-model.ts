@@ -1,5 +1,6 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
+import { isNewerStat } from '../zxid.ts';
 import { blank, type Known, type Mark, type NoteRow, type Row, rowOf } from './known.ts';
 
 /** Sort order of children: by name, by creation (newest or oldest first), or by last data change (newest first). */
@@ -188,9 +189,10 @@ export class TreeModel {
     else this.#redraw(node);
   }
 
-  /** Applies a stat received while the parent's children were loading, unless the znode has a (newer) stat by now. */
+  /** Applies a stat that was received while a page of children was loading, unless that page had a newer one. */
   missedStat(path: string, stat: StatView | null): void {
-    if (this.#known.get(path)?.stat === null) this.stat(path, stat);
+    const loaded = this.#known.get(path)?.stat ?? null;
+    if (stat !== null && (loaded === null || isNewerStat(stat, loaded))) this.stat(path, stat);
   }
 
   /** Clears expired change highlights. Returns when the next one expires; null if none are left. */

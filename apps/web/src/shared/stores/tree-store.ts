@@ -24,7 +24,7 @@ const STILL_MS = 2_000;
 /** Minimum time between two reads of the selected node, ms. */
 const REREAD_MS = 100;
 
-/** A change to a child while its folder was being read. */
+/** A change to a folder or one of its children while the folder was being read. */
 type Missed =
   | { readonly kind: 'created' | 'deleted'; readonly path: string }
   | { readonly kind: 'stat'; readonly path: string; readonly stat: StatView | null };
@@ -46,8 +46,8 @@ export class TreeStore {
   #rereadAtMs = 0;
   /** Incremented by a reset, so that answers to older requests are ignored. */
   #generation = 0;
-  /** Changes received while a znode's children were being fetched, by parent path. The response may predate them. */
-  readonly #meanwhile = new Map<string, Missed[]>();
+  /** Requests for children that are under way, with the changes received since. Their responses may predate those. */
+  readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[] }>();
 
   /** The moment in the past that is shown; null for the live tree. */
   #at: string | null;
@@ -143,8 +143,8 @@ export class TreeStore {
   /** Fetches a page of children; returns null if the request failed or its response is outdated. */
   async #load(path: string, after: string | undefined): Promise<ChildrenPage | null> {
     const generation = this.#generation;
-    const meanwhile: Missed[] = [];
-    this.#meanwhile.set(path, meanwhile);
+    const load = { path, missed: [] as Missed[] };
+    this.#loads.add(load);
     this.model.loading(path);
     try {
       const page = await (this.#at === null
@@ -154,7 +154,7 @@ export class TreeStore {
       if (this.model.order !== 'name' && page.readFrom !== 'replica') this.unsorted.set(true);
       this.model.page(page, after, Date.now());
       this.readAtMs.set(page.readAtMs);
-      for (const missed of meanwhile) {
+      for (const missed of load.missed) {
         if (missed.kind === 'stat') this.model.missedStat(missed.path, missed.stat);
         else this.model[missed.kind](missed.path, Date.now());
       }
@@ -164,15 +164,22 @@ export class TreeStore {
       if (generation === this.#generation) this.model.failed(path, faultOf(error));
       return null;
     } finally {
-      if (this.#meanwhile.get(path) === meanwhile) this.#meanwhile.delete(path);
+      this.#loads.delete(load);
     }
+  }
+
+  /** Keeps a change for the requests under way whose responses could undo it. */
+  #noteMissed(change: Missed): void {
+    const parent = parentOf(change.path);
+    for (const { path, missed } of this.#loads)
+      if (path === parent || (path === change.path && change.kind === 'stat')) missed.push(change);
   }
 
   #change(change: Extract<Change, { kind: 'znode' }>): void {
     this.#znode(change.change, change.path);
     if (change.change === 'stat') {
       const { path, stat } = change;
-      this.#meanwhile.get(parentOf(path))?.push({ kind: 'stat', path, stat });
+      this.#noteMissed({ kind: 'stat', path, stat });
       this.model.stat(path, stat);
       if (path === this.#focus && stat !== null && change.data !== undefined) this.#show(stat, change.data);
     }
@@ -191,7 +198,7 @@ export class TreeStore {
 
   #znode(kind: ZnodeChange, path: string): void {
     const nowMs = Date.now();
-    if (kind === 'created' || kind === 'deleted') this.#meanwhile.get(parentOf(path))?.push({ kind, path });
+    if (kind === 'created' || kind === 'deleted') this.#noteMissed({ kind, path });
     if (kind === 'created') this.model.created(path, nowMs);
     if (kind === 'deleted') this.model.deleted(path, nowMs);
     if (kind === 'changed') this.model.changed(path, nowMs);

@@ -75,6 +75,32 @@ it('a loaded stat is not replaced by an older one', async () => {
   expect(store.model.rows().at(-1)).toMatchObject({ path: '/worker', stat: listed });
 });
 
+it('a page of children that was read earlier does not undo newer stats', async () => {
+  const read = pending();
+  vi.spyOn(api, 'children').mockReturnValue(read.promise);
+  const opened = store.open('/');
+  const folder = { ...stat, cversion: 1, numChildren: 2 };
+  const child = { ...stat, version: 1 };
+  changes.tell({ kind: 'znode', change: 'stat', path: '/', stat: folder });
+  changes.tell({ kind: 'znode', change: 'stat', path: '/worker', stat: child });
+  read.resolve({ path: '/', stat, total: 1, rows: [{ name: 'worker', stat }], more: false, readAtMs: 0 });
+  await opened;
+  expect(store.model.rows()).toMatchObject([{ stat: folder }, { stat: child }]);
+});
+
+it('a change reaches all pages of a folder that are loading', async () => {
+  const [first, second] = [pending(), pending()];
+  vi.spyOn(api, 'children').mockReturnValueOnce(first.promise).mockReturnValueOnce(second.promise);
+  const [opened, more] = [store.open('/'), store.more('/')];
+  changes.tell({ kind: 'znode', change: 'created', path: '/worker', stat: null });
+  const empty = { path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 };
+  second.resolve(empty);
+  await more;
+  first.resolve(empty);
+  await opened;
+  expect(store.model.has('/worker')).toBe(true);
+});
+
 /** Opens a node, and counts how often it is read again after a change. */
 function openNode(): { readonly rereads: () => number; readonly node: () => NodeView | undefined } {
   const node: NodeView = {
