@@ -2,13 +2,13 @@ import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
+import { fetchHistory } from '../../../shared/past/node-history.ts';
 import { useSettled } from '../../../shared/past/use-settled.ts';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/call.ts';
 import { utf8 } from '../node/decode/charsets.ts';
-import { nodeApi } from '../node/node-api.ts';
 import { useNode } from '../node/node-pane.tsx';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
@@ -65,7 +65,7 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
   const { data } = useQuery({
     enabled: path === settled,
     queryKey: ['history', path, 'gone', moment.zxid],
-    queryFn: ({ signal }) => nodeApi.history(path, signal),
+    queryFn: ({ signal }) => fetchHistory(path, signal),
     staleTime: 0,
   });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
