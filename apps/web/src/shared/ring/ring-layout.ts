@@ -1,4 +1,4 @@
-import { arc } from 'd3';
+import { arc } from 'd3-shape';
 import type { Size } from '../ui/use-size.ts';
 import { type Box, boxAround, distance, type Point, type Segment } from './geometry.ts';
 import { type Label, type Measure, placeLabels } from './ring-labels.ts';
