@@ -57,9 +57,11 @@ interface RowProps {
 
 function Row({ application, description: { kind, sentence }, trouble }: RowProps) {
   const ct = useOverviewTexts();
-  const { path, pace, writes, znodes } = application;
+  const { path, pace, writes, znodes, isClosed } = application;
+  // Phones show one pane, and the ACL of a node that may not be read is in the node's pane.
+  const search = isClosed ? ({ path, pane: 'node' } as const) : { path };
   return (
-    <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} className={css.row}>
+    <Link to="/c/$conn/tree" params={{ conn: here }} search={search} className={css.row}>
       <SmallPlant application={application} tone={trouble?.tone ?? 'plain'} />
       <span className={css.text}>
         <b>{visible(path)}</b>

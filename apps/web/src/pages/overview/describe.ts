@@ -48,7 +48,7 @@ export function describe(
       kind: { name: ct(`kind.${recipe.kind}`), icon: iconOfRecipe(recipe.kind) },
       sentence: recipeSentence(recipe, ct),
     };
-  if (isClosed) return { kind: null, sentence: ct('closed') };
+  if (isClosed) return { kind: null, sentence: ct('closed.open') };
   return { kind: null, sentence: ephemerals === null ? '' : ct('clients', { n: ephemerals }) };
 }
 

@@ -36,6 +36,7 @@ export const en = {
   session: ({ session }) => `session ${session}`,
   children: ({ n }) => (Number(n) === 1 ? '1 child' : `${count(n)} children`),
   closed: 'no permission to list its children',
+  'closed.open': 'No permission to read. Open its ACL.',
   clients: ({ n }) => (Number(n) === 0 ? 'No clients online.' : `${many(n, 'client', 'clients')} online.`),
   online: ({ n }) => `${count(n)} online`,
   others: ({ n }) => `${n} more`,

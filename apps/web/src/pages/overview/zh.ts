@@ -35,6 +35,7 @@ export const zh: Record<keyof typeof en, Message> = {
   session: ({ session }) => `会话 ${session}`,
   children: ({ n }) => `${count(n)} 个子节点`,
   closed: '无权列出其子节点',
+  'closed.open': '无权读取。查看其 ACL。',
   clients: ({ n }) => (Number(n) === 0 ? '没有在线客户端。' : `${count(n)} 个客户端在线。`),
   online: ({ n }) => `${count(n)} 个在线`,
   others: ({ n }) => `另有 ${n} 个`,
