@@ -1,4 +1,5 @@
 import type { AttentionItem, RecipeView } from '@vivarium/contract';
+import type { QueueDepth } from '../recipes/recipe-survey.ts';
 import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
 
@@ -8,7 +9,7 @@ const DEPTH_MIN = 50;
 const PER_SECOND_MIN = 0.05;
 
 /** Finds queues that have grown for several minutes. */
-export function growingQueueCheck(recipes: () => readonly RecipeView[]): Check {
+export function growingQueueCheck(recipes: () => readonly (RecipeView | QueueDepth)[]): Check {
   const growth = new GrowthWatch();
   return {
     everyMs: 10_000,

@@ -1,6 +1,7 @@
-import type { RecipeView, SessionList } from '@vivarium/contract';
+import { LARGE_ZNODE_SHARE, type RecipeView, type SessionList } from '@vivarium/contract';
 import type { ApplicationBook } from '../applications/application-book.ts';
 import type { DemoDesk } from '../demo/demo-desk.ts';
+import { DEFAULT_MAX_BUFFER_BYTES } from '../ensemble/inside.ts';
 import type { EnsembleWatch } from '../ensemble/watch-ensemble.ts';
 import type { RecipeBook } from '../recipes/recipe-book.ts';
 import type { SessionBook } from '../sessions/session-book.ts';
@@ -14,6 +15,7 @@ import { largeZnodeCheck } from './large-znodes.ts';
 import { longLockCheck } from './long-locks.ts';
 import { memberCheck } from './members.ts';
 import { silentSessionCheck } from './silent-sessions.ts';
+import { surveyCheck } from './survey-check.ts';
 
 /** Read budgets for one run of a check: when reading the replica, and when reading the ensemble. */
 const FREE_READS = 50_000;
@@ -41,8 +43,22 @@ export function openAttention(ports: AttentionPorts): Attention {
     sample: () => new LimitedSample(watch.client, watch.replica, isFree() ? FREE_READS : ASKED_READS),
     isFree,
   };
+  const { maxBufferBytes } = watch.inside;
+  const survey = recipes.survey(LARGE_ZNODE_SHARE * (maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES));
+  const surveying = surveyCheck((nowMs) => {
+    if (isFree()) return null;
+    // Fail before the survey starts if there is no connection; a failed search is not repeated for ten minutes.
+    watch.client();
+    return survey.read(nowMs, ASKED_READS);
+  });
+  const found = () => surveying.findings(hub.nowMs);
+  const surveyedSizes = { ready: async () => undefined, large: () => found().large };
   // Ignore recipes while the demo is paused, because it then holds its locks on purpose.
-  const running = (): readonly RecipeView[] => (demo.view().isPaused ? [] : recipes.latestBelow('/'));
+  const running = <T extends { readonly path: string }>(surveyed: readonly T[]): (RecipeView | T)[] => {
+    if (demo.view().isPaused) return [];
+    const followed = recipes.latestBelow('/');
+    return [...followed, ...surveyed.filter(({ path }) => !followed.some((each) => each.path === path))];
+  };
   return new Attention(hub, [
     memberCheck(picture),
     silentSessionCheck({
@@ -52,10 +68,11 @@ export function openAttention(ports: AttentionPorts): Attention {
     }),
     clickhouseQueueCheck(reads),
     kafkaIsrCheck(reads),
-    longLockCheck(running),
-    growingQueueCheck(running),
+    surveying,
+    longLockCheck(() => running(found().locks)),
+    growingQueueCheck(() => running(found().queues)),
     hostConnectionCheck({ sessions, nameOf: picture.nameOf }),
-    largeZnodeCheck(() => (isFree() ? watch.inside.counts : null), watch.inside.maxBufferBytes),
+    largeZnodeCheck(() => (isFree() ? watch.inside.counts : surveyedSizes), maxBufferBytes),
   ]);
 }
 

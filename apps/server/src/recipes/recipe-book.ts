@@ -17,6 +17,7 @@ import { parentOf } from '../znodes/znode-path.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
+import { RecipeSurvey } from './recipe-survey.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
@@ -133,6 +134,11 @@ export class RecipeBook {
       (recipe) => (kind === null || recipe.kind === kind) && !isInternal(recipe, owned),
     );
     return { ...rest, recipes: wanted.map((recipe) => this.#summarised(recipe)) };
+  }
+
+  /** Creates a survey of the same ensemble. The book does not follow the recipes that the survey finds. */
+  survey(largeBytes: number): RecipeSurvey {
+    return new RecipeSurvey(this.#reader, largeBytes);
   }
 
   close(): void {

@@ -81,10 +81,15 @@ export class RecipeReader {
       return lookIn(replica, path);
     }
     const read = await attempt(() => this.#client().getChildren(path), null);
-    const stat = read?.stat ?? (await attempt(() => this.#client().exists(path), null));
+    const stat = read?.stat ?? (await this.stat(path));
     if (stat === null) return null;
     const names = sorted(read?.children ?? []);
     return { names, stat, recognised: await this.#recognise(path, stat, names, stat) };
+  }
+
+  /** Returns the stat of a node, with one request; null if the node does not exist. */
+  stat(path: string): Promise<Stat | null> {
+    return attempt(() => this.#client().exists(path), null);
   }
 
   /** Returns the current recipe at a path, or null if there is no node. `memory` is updated. */

@@ -34,7 +34,7 @@ interface Sight {
 
 /** Searches level by level, so that recipes near the root are found even if the tree is too large. */
 export async function searchRecipes(
-  reader: RecipeReader,
+  reader: Pick<RecipeReader, 'look'>,
   isAll: boolean,
   memory: SearchMemory,
 ): Promise<Omit<FoundRecipes, 'atMs'>> {
@@ -62,7 +62,7 @@ export async function searchRecipes(
 
 /** Searches one node: the recipe there, and where to continue. */
 async function look(
-  reader: RecipeReader,
+  reader: Pick<RecipeReader, 'look'>,
   path: string,
   widthMax: number,
   memory: SearchMemory,

@@ -1,0 +1,26 @@
+import type { Surveyed } from '../recipes/recipe-survey.ts';
+import type { Check } from './check.ts';
+
+const EVERY_MS = 30_000;
+/** Findings are dropped at this age, ms, because nothing renews them while no page is open. */
+const KEPT_MS = 3 * EVERY_MS;
+const NOTHING: Surveyed = { locks: [], queues: [], large: [] };
+
+/**
+ * Renews a survey while a page is open. It reports nothing itself: other checks judge its findings.
+ * @param read returns null if no survey is needed
+ */
+export function surveyCheck(
+  read: (nowMs: number) => Promise<Surveyed> | null,
+): Check & { findings(nowMs: number): Surveyed } {
+  let latest = { atMs: 0, found: NOTHING };
+  return {
+    everyMs: EVERY_MS,
+    needsPage: () => true,
+    async run(nowMs) {
+      latest = { atMs: nowMs, found: (await read(nowMs)) ?? NOTHING };
+      return [];
+    },
+    findings: (nowMs) => (nowMs - latest.atMs > KEPT_MS ? NOTHING : latest.found),
+  };
+}

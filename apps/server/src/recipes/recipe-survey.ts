@@ -1,0 +1,129 @@
+import { type FoundRecipe, RECIPE_ROWS_MAX, type RecipeView } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { LargeNode } from '@vivarium/observe';
+import { RecipeMemory } from './recipe-memory.ts';
+import type { RecipeReader } from './recipe-reader.ts';
+import { searchRecipes } from './search-recipes.ts';
+
+/** Shortest time between two searches, ms. */
+const SEARCH_MS = 600_000;
+/** Number of locks and queues that are followed, largest first. */
+const FOLLOWED_MAX = 100;
+/** Number of large znodes that are followed, largest first. */
+const LARGE_MAX = 10;
+/** Requests that reading a lock takes, besides one for each participant. */
+const LOCK_READS = 10;
+/** Bytes in front of each name in a list of children. */
+const LENGTH_BYTES = 4;
+
+/** A queue of which only the depth is known. */
+export interface QueueDepth {
+  readonly path: string;
+  readonly facts: { readonly kind: 'queue'; readonly depth: number };
+}
+
+export interface Surveyed {
+  /** Locks that have more than one participant. */
+  readonly locks: readonly RecipeView[];
+  readonly queues: readonly QueueDepth[];
+  /** Largest first. */
+  readonly large: readonly LargeNode[];
+}
+
+/** A large znode, with the mean size of an entry in its list of children. */
+interface Large {
+  readonly path: string;
+  readonly bytes: number;
+  readonly entryBytes: number;
+}
+
+/**
+ * Finds locks, queues and large znodes in an ensemble without a replica. Unlike `RecipeBook`, which rereads a recipe
+ * after each change from then on, it sends requests only during `read()`.
+ */
+export class RecipeSurvey {
+  readonly #reader: Pick<RecipeReader, 'look' | 'read' | 'stat'>;
+  readonly #largeBytes: number;
+  #searchedAtMs = Number.NEGATIVE_INFINITY;
+  #recipes: readonly FoundRecipe[] = [];
+  #large: readonly Large[] = [];
+  #memories = new Map<string, RecipeMemory>();
+
+  /** @param largeBytes size from which data or a list of children counts as large */
+  constructor(reader: Pick<RecipeReader, 'look' | 'read' | 'stat'>, largeBytes: number) {
+    this.#reader = reader;
+    this.#largeBytes = largeBytes;
+  }
+
+  /**
+   * Searches if that is due, and returns the current state of what was found.
+   * @param reads number of requests, apart from the search, after which no further lock is read
+   * @throws the errors of a read
+   */
+  async read(nowMs: number, reads: number): Promise<Surveyed> {
+    if (nowMs - this.#searchedAtMs >= SEARCH_MS) await this.#search(nowMs);
+    const queues: QueueDepth[] = [];
+    const contended: { readonly path: string; readonly size: number }[] = [];
+    for (const { path, kind } of this.#recipes) {
+      const size = (await this.#reader.stat(path))?.numChildren ?? 0;
+      if (kind === 'queue') queues.push({ path, facts: { kind, depth: size } });
+      else if (size > 1) contended.push({ path, size });
+    }
+    const locks: RecipeView[] = [];
+    let left = reads - this.#recipes.length - this.#large.length;
+    // Read short lines first, so that one long line cannot use up all requests.
+    for (const { path, size } of contended.sort((a, b) => a.size - b.size)) {
+      const memory = this.#memories.get(path);
+      if (left <= 0 || memory === undefined) break;
+      left -= LOCK_READS + Math.min(size, RECIPE_ROWS_MAX);
+      const view = await this.#reader.read(path, null, memory);
+      if (view !== null) locks.push(view);
+    }
+    return { locks, queues, large: await this.#readLarge() };
+  }
+
+  async #readLarge(): Promise<LargeNode[]> {
+    const sizes: LargeNode[] = [];
+    for (const { path, entryBytes } of this.#large) {
+      const stat = await this.#reader.stat(path);
+      if (stat === null) continue;
+      sizes.push({ path, what: 'data', bytes: stat.dataLength });
+      sizes.push({ path, what: 'children', bytes: Math.round(stat.numChildren * entryBytes) });
+    }
+    return sizes.filter(({ bytes }) => bytes >= this.#largeBytes).sort((a, b) => b.bytes - a.bytes);
+  }
+
+  async #search(nowMs: number): Promise<void> {
+    // A search that fails counts too, so that a struggling ensemble is not searched again at once.
+    this.#searchedAtMs = nowMs;
+    const large: Large[] = [];
+    const look = async (path: string) => {
+      const seen = await this.#reader.look(path);
+      const size = seen === null ? null : sizeOf(path, seen.stat, seen.names);
+      if (size !== null && size.bytes >= this.#largeBytes) large.push(size);
+      return seen;
+    };
+    const { recipes } = await searchRecipes({ look }, false, {
+      recognisedAt: (path) => this.#memories.get(path)?.recognised ?? null,
+      onFound: () => undefined,
+    });
+    this.#large = large.sort((a, b) => b.bytes - a.bytes).slice(0, LARGE_MAX);
+    this.#recipes = recipes
+      .filter(({ kind }) => kind === 'lock' || kind === 'queue')
+      .sort((a, b) => b.size - a.size)
+      .slice(0, FOLLOWED_MAX);
+    this.#memories = new Map(
+      this.#recipes.map(({ path, kind, confidence, evidence }) => {
+        const memory = this.#memories.get(path) ?? new RecipeMemory(nowMs);
+        memory.recognised = { kind, confidence, evidence };
+        return [path, memory];
+      }),
+    );
+  }
+}
+
+function sizeOf(path: string, stat: Stat, names: readonly string[]): Large {
+  const listBytes = names.reduce((sum, name) => sum + LENGTH_BYTES + Buffer.byteLength(name), 0);
+  const entryBytes = listBytes / Math.max(1, names.length);
+  return { path, bytes: Math.max(stat.dataLength, listBytes), entryBytes };
+}
