@@ -52,6 +52,7 @@ export const en = {
   'next.none': 'No client session with a known timeout.',
   late: 'late',
   rest: ({ n }) => `${n} more`,
+  showMore: ({ n }) => `Show ${n} more`,
   heard: ({ s }) => `heard less than ${s} s ago`,
   by: 'Group by',
   'by.application': 'Application',

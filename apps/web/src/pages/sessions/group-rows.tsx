@@ -1,6 +1,6 @@
 import type { SessionView } from '@vivarium/contract';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { visible } from '../../shared/path.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
@@ -8,27 +8,44 @@ import { useSessionTexts } from './en.ts';
 import { type GroupTitle, hasRest, type SessionGroup } from './session-groups.ts';
 import css from './session-table.module.css';
 
+/** Number of rows that a group draws at first, and adds with each "Show more". */
+const PAGE_ROWS = 200;
+
 export interface GroupRowsProps {
   readonly group: SessionGroup;
   /** Number of sessions shown while the group is collapsed. */
   readonly shown: number;
   readonly readAtMs: number;
   readonly isOpen: boolean;
+  /** Alias of the selected session. Its row is drawn even if its page is not. */
+  readonly chosen: string | null;
   readonly onToggle: () => void;
   readonly row: (session: SessionView) => ReactNode;
 }
 
 /** Rows of a group. While it is collapsed, shows only the most important sessions and a count of the rest. */
-export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: GroupRowsProps) {
+export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, row }: GroupRowsProps) {
   const st = useSessionTexts();
   const { key, title, sessions } = group;
   const isWhole = shown >= sessions.length;
   const rest = isOpen ? [] : sessions.slice(shown);
   const heardS = heardWithinS(rest, readAtMs);
-  const unfold = (): void => {
+  const [limit, setLimit] = useState(PAGE_ROWS);
+  const listed = isOpen ? sessions : sessions.slice(0, shown);
+  const drawn = listed.filter(({ alias }, at) => at < limit || alias === chosen);
+  const more = listed.slice(limit, limit + PAGE_ROWS).filter(({ alias }) => alias !== chosen);
+  const toggle = (): void => {
+    setLimit(PAGE_ROWS);
     onToggle();
-    // The button disappears, so move the focus to the first session that was hidden.
-    requestAnimationFrame(() => document.getElementById(`session-${rest[0]?.alias}`)?.focus());
+  };
+  const unfold = (): void => {
+    if (shown >= limit) setLimit(shown + PAGE_ROWS);
+    onToggle();
+    focusRow(rest[0]);
+  };
+  const showMore = (): void => {
+    setLimit(limit + PAGE_ROWS);
+    focusRow(more[0]);
   };
   const Chevron = isOpen || isWhole ? ChevronDown : ChevronRight;
   return (
@@ -40,7 +57,7 @@ export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: Gro
             className={css.heading}
             disabled={isWhole}
             aria-expanded={isOpen || isWhole}
-            onClick={onToggle}
+            onClick={toggle}
             {...(shown === 0 ? ROW_MARK : {})}
           >
             <Chevron size={14} strokeWidth={1.75} aria-hidden="true" />
@@ -49,8 +66,17 @@ export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: Gro
           </button>
         </th>
       </tr>
-      {(isOpen ? sessions : sessions.slice(0, shown)).map(row)}
-      {isOpen || !hasRest(shown, sessions.length) ? null : (
+      {drawn.map(row)}
+      {more.length === 0 ? null : (
+        <tr className={css.rest}>
+          <td colSpan={6}>
+            <button type="button" onClick={showMore} {...ROW_MARK}>
+              {st('showMore', { n: more.length })}
+            </button>
+          </td>
+        </tr>
+      )}
+      {isOpen || more.length > 0 || !hasRest(shown, sessions.length) ? null : (
         <tr className={css.rest}>
           <td colSpan={6}>
             <button type="button" onClick={unfold} {...ROW_MARK}>
@@ -62,6 +88,11 @@ export function GroupRows({ group, shown, readAtMs, isOpen, onToggle, row }: Gro
       )}
     </tbody>
   );
+}
+
+/** Moves the focus to the first session that was hidden, because the pressed button moves or disappears. */
+function focusRow(session: SessionView | undefined): void {
+  requestAnimationFrame(() => document.getElementById(`session-${session?.alias}`)?.focus());
 }
 
 function Title({ title }: { readonly title: GroupTitle }) {

@@ -86,13 +86,17 @@ function sorted(
     const role = roleOf(session)?.role;
     return role !== undefined && counts.get(role) === 1 ? 1 : 2;
   };
-  return [...sessions].sort(
-    (a, b) =>
-      rank(a) - rank(b) ||
-      compare(roleOf(a)?.text ?? '', roleOf(b)?.text ?? '') ||
-      (b.ephemeralCount ?? 0) - (a.ephemeralCount ?? 0) ||
-      compare(a.alias, b.alias),
-  );
+  // A group can have thousands of sessions: compute the keys once, and use the collator only for different roles.
+  return sessions
+    .map((session) => ({ session, rank: rank(session), text: roleOf(session)?.text ?? '' }))
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        (a.text === b.text ? 0 : compare(a.text, b.text)) ||
+        (b.session.ephemeralCount ?? 0) - (a.session.ephemeralCount ?? 0) ||
+        (a.session.alias < b.session.alias ? -1 : 1),
+    )
+    .map(({ session }) => session);
 }
 
 /** Whether a group needs a row that counts its hidden sessions. If all are hidden, its heading has the count. */

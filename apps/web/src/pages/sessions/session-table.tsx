@@ -96,6 +96,7 @@ export function SessionTable(props: SessionTableProps) {
                   shown={shown[at] ?? 0}
                   readAtMs={readAtMs}
                   isOpen={opened.has(group.key)}
+                  chosen={chosen}
                   onToggle={() => toggle(group.key)}
                   row={row}
                 />

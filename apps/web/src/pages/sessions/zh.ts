@@ -49,6 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'next.none': '没有已知超时的客户端会话。',
   late: '延迟',
   rest: ({ n }) => `另有 ${n} 个`,
+  showMore: ({ n }) => `再显示 ${n} 个`,
   heard: ({ s }) => `（${s} 秒内有心跳）`,
   by: '分组',
   'by.application': '应用',
