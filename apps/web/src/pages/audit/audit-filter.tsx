@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Field } from '../../shared/ui/field.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
 import css from './audit.module.css';
@@ -28,8 +29,8 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
     });
   const who = (
     <>
-      <Field label={at('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
-      <Field label={at('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
+      <FilterField label={at('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
+      <FilterField label={at('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
       {isFiltered ? (
         <Button look="quiet" onClick={clear}>
           {at('clear')}
@@ -39,13 +40,18 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
   );
   const when = (
     <div className={css.when}>
-      <Field label={at('from')} value={search.from} type="datetime-local" onSet={(from) => onGo({ from })} />
-      <Field label={at('to')} value={search.to} type="datetime-local" onSet={(to) => onGo({ to })} />
+      <FilterField
+        label={at('from')}
+        value={search.from}
+        type="datetime-local"
+        onSet={(from) => onGo({ from })}
+      />
+      <FilterField label={at('to')} value={search.to} type="datetime-local" onSet={(to) => onGo({ to })} />
     </div>
   );
   return (
     <form className={css.filter} onSubmit={(event) => event.preventDefault()}>
-      <Field label={at('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
+      <FilterField label={at('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
       {isPhone ? null : who}
       {isPhone ? null : when}
       <Choice
@@ -67,7 +73,7 @@ export function AuditFilter({ search, onGo }: AuditFilterProps) {
   );
 }
 
-interface FieldProps {
+interface FilterFieldProps {
   readonly label: string;
   readonly value: string | undefined;
   readonly type?: 'text' | 'datetime-local';
@@ -76,7 +82,7 @@ interface FieldProps {
 }
 
 /** Applies the filter on blur or Enter, because half a path or name would match nothing. */
-function Field({ label, value, type = 'text', isMono = false, onSet }: FieldProps) {
+function FilterField({ label, value, type = 'text', isMono = false, onSet }: FilterFieldProps) {
   const [text, setText] = useState(value ?? '');
   useEffect(() => setText(value ?? ''), [value]);
   const use = () => {
@@ -84,20 +90,17 @@ function Field({ label, value, type = 'text', isMono = false, onSet }: FieldProp
     if (next !== value) onSet(next);
   };
   return (
-    <label className={css.field}>
-      <span className="label">{label}</span>
-      <input
-        type={type}
-        className={isMono ? 'mono' : undefined}
-        value={text}
-        spellCheck={false}
-        autoComplete="off"
-        onChange={(event) => setText(event.target.value)}
-        onBlur={use}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter' && !event.nativeEvent.isComposing) use();
-        }}
-      />
-    </label>
+    <Field
+      label={label}
+      className={css.field}
+      type={type}
+      isMono={isMono}
+      value={text}
+      onText={setText}
+      onBlur={use}
+      onKeyDown={(event) => {
+        if (event.key === 'Enter' && !event.nativeEvent.isComposing) use();
+      }}
+    />
   );
 }

@@ -3,16 +3,18 @@ import type { InputHTMLAttributes } from 'react';
 export interface FieldProps extends Omit<InputHTMLAttributes<HTMLInputElement>, 'onChange'> {
   readonly label: string;
   readonly value: string;
+  /** Whether the text is set in the monospace font. Default: true. */
+  readonly isMono?: boolean;
   readonly onText: (text: string) => void;
 }
 
 /** A labelled text field for paths, names and codes, without spell check and completion. */
-export function Field({ label, className, onText, ...input }: FieldProps) {
+export function Field({ label, className, isMono = true, onText, ...input }: FieldProps) {
   return (
     <label className={className}>
       <span className="label">{label}</span>
       <input
-        className="mono"
+        className={isMono ? 'mono' : undefined}
         spellCheck={false}
         autoComplete="off"
         onChange={(event) => onText(event.target.value)}
