@@ -41,15 +41,14 @@ test('a node that may not be read shows its ACL, and opens after authenticating'
 });
 
 test('the Overview links a path that may not be read to its ACL', async ({ page, vivarium, other }) => {
-  await other.create('/closed');
-  await other.create('/closed/child');
-  await other.setACL('/closed', [{ scheme: 'world', id: 'anyone', perms: ADMIN }]);
+  await other.create('/closed', '', { acl: [{ scheme: 'world', id: 'anyone', perms: ADMIN }] });
   for (const width of [390, 1_440]) {
     await page.setViewportSize({ width, height: 900 });
     await vivarium.open(page, '/');
     await page.getByRole('link', { name: /closed.*Open its ACL/ }).click();
     await expect(page.getByTestId('refused').getByRole('table').first()).toContainText('anyone');
   }
+  await other.delete('/closed');
 });
 
 test('a write refused by the ACL keeps its text and offers to authenticate', async ({

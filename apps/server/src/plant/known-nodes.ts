@@ -1,6 +1,6 @@
 import type { Change } from '@vivarium/contract';
-import type { Stat } from '@vivarium/jute';
-import type { KindSource, NodeKind } from '../znodes/node-kind.ts';
+import { NO_SESSION, type Stat } from '@vivarium/jute';
+import { type KindSource, type NodeKind, nodeKind } from '../znodes/node-kind.ts';
 import { parentOf } from '../znodes/znode-path.ts';
 
 /** If a node has more children than this, their names are not read. */
@@ -8,19 +8,26 @@ export const LISTED_CHILDREN_MAX = 1_000;
 
 /** Reads the tree for the overview; all functions reject with a ZooKeeperError. */
 export interface PlantSoil {
-  /** Returns null if the node does not exist. */
-  stat(path: string): Promise<Stat | null>;
+  /** Returns null if the node does not exist, and 'closed' if the server refuses its stat for lack of permission. */
+  stat(path: string): Promise<Stat | 'closed' | null>;
   readonly kindOf: KindSource;
   /** Returns null if the children may not be listed, or the node does not exist. */
   childNames(path: string): Promise<readonly string[] | null>;
 }
 
 export interface Known {
-  readonly stat: Stat;
+  readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
   readonly made: NodeKind;
   /** Names of the children; null if they may not be listed, empty if there are too many. */
   readonly names: ReadonlySet<string> | null;
 }
+
+/** A node whose stat may not be read. It counts as one empty, persistent znode. */
+const CLOSED: Known = {
+  stat: { numChildren: 0, dataLength: 0, ephemeralOwner: NO_SESSION },
+  made: nodeKind(NO_SESSION),
+  names: null,
+};
 
 /** Cache of znodes read over the client connection. Each is read again only after it changed. */
 export class KnownNodes {
@@ -37,6 +44,8 @@ export class KnownNodes {
     if (kept !== undefined) return kept;
     const stat = await this.#soil.stat(path);
     if (stat === null) return null;
+    // Do not cache it: no watch reports that its ACL has changed.
+    if (stat === 'closed') return CLOSED;
     const isListed = stat.numChildren > 0 && stat.numChildren <= LISTED_CHILDREN_MAX;
     const names = isListed ? await this.#soil.childNames(path) : [];
     const made = await this.#soil.kindOf(path, stat);

@@ -6,18 +6,19 @@ import type { PlantSoil } from './known-nodes.ts';
 export function soilOf(client: () => ZooKeeper, kindOf: KindSource): PlantSoil {
   return {
     kindOf,
-    stat: (path) => attempt(() => client().exists(path), null),
+    stat: (path) => attempt(() => client().exists(path), 'closed' as const),
     childNames: (path) => attempt(async () => (await client().getChildren(path)).children, null),
   };
 }
 
-/** Returns `otherwise` for unreadable or missing nodes; throws other errors. */
-async function attempt<T, U>(read: () => Promise<T>, otherwise: U): Promise<T | U> {
+/** Returns `closed` for unreadable nodes and null for missing ones; throws other errors. */
+async function attempt<T, U>(read: () => Promise<T>, closed: U): Promise<T | U | null> {
   try {
     return await read();
   } catch (error) {
     if (!(error instanceof ZooKeeperError)) throw error;
-    if (error.codeName === 'NOAUTH' || error.codeName === 'NONODE') return otherwise;
+    if (error.codeName === 'NOAUTH') return closed;
+    if (error.codeName === 'NONODE') return null;
     throw error;
   }
 }
