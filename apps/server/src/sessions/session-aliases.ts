@@ -4,6 +4,8 @@ import { replaceFile } from '../state/replace-file.ts';
 
 const KEY = /^[0-9a-f]{64}$/;
 const ALIAS_CHARS = 8;
+/** Number of cached aliases. Without the cache, each list of sessions computes one HMAC for every session. */
+const CACHED_MAX = 50_000;
 
 /**
  * Creates aliases to show in place of session ids. An id is a credential, because the session's password derives from
@@ -12,6 +14,7 @@ const ALIAS_CHARS = 8;
 export class SessionAliases {
   readonly #key: string;
   readonly #ids = new Map<string, bigint>();
+  readonly #cached = new Map<bigint, string>();
 
   private constructor(key: string) {
     this.#key = key;
@@ -28,9 +31,13 @@ export class SessionAliases {
 
   of(session: bigint): string {
     const id = BigInt.asUintN(64, session);
+    const cached = this.#cached.get(id);
+    if (cached !== undefined) return cached;
     const digest = createHmac('sha256', this.#key).update(id.toString(16)).digest('hex');
     const alias = `s-${digest.slice(0, ALIAS_CHARS)}`;
     this.#ids.set(alias, id);
+    if (this.#cached.size >= CACHED_MAX) this.#cached.clear();
+    this.#cached.set(id, alias);
     return alias;
   }
 

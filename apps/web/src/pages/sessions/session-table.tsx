@@ -46,10 +46,13 @@ export function SessionTable(props: SessionTableProps) {
   const members = useStore(live, (now) => now.ensemble?.members);
   const [box, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
+  // The members' figures change every second, but only their names affect the groups.
+  const names = members?.map(({ id, name }) => `${id} ${name}`).join('\n');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `names` stands for what is used of `members`.
   const groups = useMemo(() => {
     const memberName = ({ member }: SessionView) => members?.find(({ id }) => id === member)?.name ?? null;
     return by === 'none' ? [] : groupsOf(sessions, by, { roles, readAtMs, memberName });
-  }, [sessions, by, roles, readAtMs, members]);
+  }, [sessions, by, roles, readAtMs, names]);
   const isPhone = useIsPhone();
   const lines = isPhone ? PHONE_LINES * groups.length : Math.floor((height - HEAD_PX) / LINE_PX);
   const shown = shownOf(groups, lines);
