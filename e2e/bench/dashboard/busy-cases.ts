@@ -23,6 +23,8 @@ const LISTENERS = 4;
 const DEAF_RSS_MIB_MAX = 64;
 const LATENCY_MS_MAX = 250;
 const PROBE_PAUSE_MS = 40;
+const MEMORY_PER_SECOND = 500;
+const MEMORY_SAMPLES = 4;
 
 export interface BusySizes {
   readonly busyMs: number;
@@ -81,6 +83,28 @@ export async function measureBusy(stage: Stage, sizes: BusySizes, outcomes: Outc
     reach: '<= 30 % of a core',
     figure: `${Math.round(share * 100)} %`,
     isReached: share <= CORE_SHARE_MAX,
+  });
+}
+
+/** Measures the resident memory of the dashboard's process under steady writes, while the Overview is open. */
+export async function measureMemory(stage: Stage, durationMs: number, outcomes: Outcomes): Promise<void> {
+  await prepareHot(stage);
+  const page = await stage.page('/');
+  const residentMiB = () => Math.round(residentKiB(stage.vivarium.process.pid) / 1_024);
+  const samples = [residentMiB()];
+  const writer = await PacedWriter.start(portOf(stage), MEMORY_PER_SECOND, hotSets());
+  for (let at = 0; at < MEMORY_SAMPLES; at += 1) {
+    await delay(durationMs / MEMORY_SAMPLES);
+    samples.push(residentMiB());
+  }
+  const perSecond = Math.round((1_000 * writer.acknowledged) / durationMs);
+  await writer.stop();
+  await page.close();
+  outcomes.add({
+    name: `${durationMs / 60_000} min at ${perSecond} writes/s, the dashboard's RSS`,
+    reach: '',
+    figure: `${samples.at(-1)} MiB; at the start and after each quarter: ${samples.join(', ')}`,
+    isReached: null,
   });
 }
 

@@ -1,11 +1,12 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { fillSeen, measureActivity } from './activity-case.ts';
-import { measureBusy, measureCrowd, measureDeaf, prepareHot } from './busy-cases.ts';
+import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
 import { measurePast } from './past-case.ts';
 import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
+import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
 import { measureStart } from './start-cases.ts';
 import { measureTeam } from './team-case.ts';
@@ -22,6 +23,8 @@ const FULL = {
   restMs: 10_000,
   browsers: 200,
   teamMs: 600_000,
+  sessions: 10_000,
+  memoryMs: 2_400_000,
 };
 const QUICK = {
   children: 20_000,
@@ -34,6 +37,8 @@ const QUICK = {
   restMs: 5_000,
   browsers: 60,
   teamMs: 30_000,
+  sessions: 2_000,
+  memoryMs: 60_000,
 };
 const LIVE_CASES = [
   'children',
@@ -48,10 +53,14 @@ const LIVE_CASES = [
   'outage',
 ];
 
-/** Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit. */
+/**
+ * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
+ * @param named the values of `--cells`; `memory` takes 40 minutes, so it runs only if it is among them
+ */
 export async function measureDashboard(
   isQuick: boolean,
   wanted: (name: string) => boolean,
+  named: readonly string[],
 ): Promise<boolean> {
   const sizes = isQuick ? QUICK : FULL;
   const outcomes = new Outcomes();
@@ -61,7 +70,19 @@ export async function measureDashboard(
     if (wanted('start')) await measureStart(browser, sizes.repetitions, outcomes);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
-    if (LIVE_CASES.some(wanted)) await measureLive(await Stage.open(browser), sizes, wanted, outcomes);
+    const onStage = async (measure: (stage: Stage) => Promise<void>): Promise<void> => {
+      const stage = await Stage.open(browser);
+      try {
+        // Opening the first page creates the session that the sockets use.
+        await (await stage.page('/')).close();
+        await measure(stage);
+      } finally {
+        await stage.close();
+      }
+    };
+    if (LIVE_CASES.some(wanted)) await onStage((stage) => measureLive(stage, sizes, wanted, outcomes));
+    if (wanted('sessions')) await onStage((stage) => measureSessions(stage, sizes, outcomes));
+    if (named.includes('memory')) await onStage((stage) => measureMemory(stage, sizes.memoryMs, outcomes));
   } finally {
     await browser.close();
   }
@@ -81,26 +102,20 @@ async function measureLive(
   wanted: (name: string) => boolean,
   outcomes: Outcomes,
 ): Promise<void> {
-  try {
-    // Opening the first page creates the session that the sockets use.
-    await (await stage.page('/')).close();
-    if (wanted('pixel')) await measurePixels(stage, sizes, outcomes);
-    if (wanted('value')) await measureValue(stage, sizes, outcomes);
-    if (['busy', 'crowd', 'deaf'].some(wanted)) await prepareHot(stage);
-    if (wanted('busy')) await measureBusy(stage, sizes, outcomes);
-    if (wanted('crowd')) await measureCrowd(stage, sizes, outcomes);
-    if (wanted('deaf')) await measureDeaf(stage, sizes, outcomes);
-    if (wanted('past')) await measurePast(stage, sizes.transactions, sizes.repetitions, outcomes);
-    if (wanted('children')) await measureChildren(stage, sizes, outcomes);
-    if (['search', 'activity'].some(wanted)) {
-      await stage.create('/rest');
-      const made = wanted('children') ? sizes.children + sizes.manyChildren : 0;
-      await fillSeen(stage, '/rest', sizes.nodes - made);
-      if (wanted('search')) await measureSearch(stage, sizes.nodes, sizes.repetitions, outcomes);
-      if (wanted('activity')) await measureActivity(stage, sizes.nodes, sizes.repetitions, outcomes);
-    }
-    if (wanted('outage')) await measureOutages(stage, outcomes);
-  } finally {
-    await stage.close();
+  if (wanted('pixel')) await measurePixels(stage, sizes, outcomes);
+  if (wanted('value')) await measureValue(stage, sizes, outcomes);
+  if (['busy', 'crowd', 'deaf'].some(wanted)) await prepareHot(stage);
+  if (wanted('busy')) await measureBusy(stage, sizes, outcomes);
+  if (wanted('crowd')) await measureCrowd(stage, sizes, outcomes);
+  if (wanted('deaf')) await measureDeaf(stage, sizes, outcomes);
+  if (wanted('past')) await measurePast(stage, sizes.transactions, sizes.repetitions, outcomes);
+  if (wanted('children')) await measureChildren(stage, sizes, outcomes);
+  if (['search', 'activity'].some(wanted)) {
+    await stage.create('/rest');
+    const made = wanted('children') ? sizes.children + sizes.manyChildren : 0;
+    await fillSeen(stage, '/rest', sizes.nodes - made);
+    if (wanted('search')) await measureSearch(stage, sizes.nodes, sizes.repetitions, outcomes);
+    if (wanted('activity')) await measureActivity(stage, sizes.nodes, sizes.repetitions, outcomes);
   }
+  if (wanted('outage')) await measureOutages(stage, outcomes);
 }

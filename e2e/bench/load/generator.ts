@@ -129,7 +129,18 @@ async function sessions(job: SessionsJob): Promise<void> {
   const started = performance.now();
   held = await openAll(job.ports, job.sessions, 1, job.atOnce);
   failOnTrouble(held);
+  if (job.staysAlive === true) keepAlive();
   done(job.sessions, performance.now() - started);
+}
+
+/** Sends a read in a hundredth of the held sessions every 100 ms, until they are released. */
+function keepAlive(): void {
+  const frame = getFrame('/zookeeper');
+  let turn = 0;
+  const timer = setInterval(() => {
+    if (held.length === 0) clearInterval(timer);
+    for (let at = turn++ % 100; at < held.length; at += 100) held[at]?.send(1, () => frame);
+  }, 100);
 }
 
 async function watch(job: WatchJob): Promise<void> {

@@ -31,6 +31,8 @@ export interface SessionsJob {
   readonly ports: readonly number[];
   readonly sessions: number;
   readonly atOnce: number;
+  /** Whether each session sends a request every 10 s. Otherwise it expires after 40 s. */
+  readonly staysAlive?: boolean;
 }
 
 /** Sets a watch in every held session, reports `armed`, and reports `done` when the last event has arrived. */
