@@ -1,4 +1,11 @@
-export { because, type Caused, englishReason, type Reason, type StorageAction } from '@vivarium/timeline';
+export {
+  because,
+  type Caused,
+  englishReason,
+  type Reason,
+  readableReason,
+  type StorageAction,
+} from '@vivarium/timeline';
 export {
   logFiles,
   logName,

@@ -55,7 +55,9 @@ export {
   englishReason,
   textOf,
 } from './reason/english-reasons.ts';
+export { plainReason } from './reason/plain-reasons.ts';
 export { type ReleasedEvent, readDiskFault, readFault, readReason } from './reason/read-released.ts';
+export { readableReason } from './reason/readable-reason.ts';
 export type { Reason, ReasonCode, ReasonOf, ReasonTexts, StorageAction } from './reason/reason.ts';
 export { faultKey, type StandingFault } from './standing-fault.ts';
 export {

@@ -1,4 +1,11 @@
-import { because, type ClientOrder, type ConnectionId, type Outbox, type Reason } from '@vivarium/engine';
+import {
+  because,
+  type ClientOrder,
+  type ConnectionId,
+  type Outbox,
+  type Reason,
+  readableReason,
+} from '@vivarium/engine';
 import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
 import type { MemberStep } from '../server/member-port.ts';
@@ -134,7 +141,7 @@ export class ClientConnections {
       case 'close':
         // Do not log clients that end their session normally.
         if (order.reason.code !== 'sessionClosed')
-          this.options.logger.info(`closing ${describe(connection)}: ${order.cause}`);
+          this.options.logger.info(`closing ${describe(connection)}: ${readableReason(order.reason)}`);
         this.closing.add(connection);
         connection.close(now().monotonicMs);
         return;

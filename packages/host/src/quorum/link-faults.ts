@@ -1,4 +1,4 @@
-import { englishReason, type Reason } from '@vivarium/engine';
+import { type Reason, readableReason } from '@vivarium/engine';
 import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
 import type { MemberEnd } from './member-socket.ts';
@@ -32,7 +32,7 @@ export class LinkFaults {
 
   failed(end: MemberEnd, remote: string, error: Error): void {
     const why = reasonOfError(error);
-    const reason = englishReason(why);
+    const reason = readableReason(why);
     if (end.side === 'dialled') this.checked(remote, why);
     else if (this.members.has(end.host)) this.checked(end.host, why);
     const fault = `${placeOf(end, remote)}${reason}`;

@@ -1,6 +1,14 @@
 import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { because, type LinkId, type LinkOrder, type MemberPortName, type Outbox } from '@vivarium/engine';
+import {
+  because,
+  type LinkId,
+  type LinkOrder,
+  type MemberPortName,
+  type Outbox,
+  type Reason,
+  readableReason,
+} from '@vivarium/engine';
 import { plainAddress } from '../net/address.ts';
 import { now } from '../server/clock.ts';
 import type { Logger } from '../server/logger.ts';
@@ -91,7 +99,7 @@ export class MemberLinks {
         link.stream.destroy(new ReasonedError({ code: 'readsTooSlowly' }));
       if (isLarge) this.tellWhenDrained(link);
     }
-    for (const { link, cause } of closing) this.hangUp(link, cause);
+    for (const { link, reason } of closing) this.hangUp(link, reason);
   }
 
   /** Returns `host:port` at the other end of a link; null if it is closed. */
@@ -269,11 +277,11 @@ export class MemberLinks {
     this.options.step({ type: 'linkDrained', at: now(), link: link.id });
   }
 
-  private hangUp(id: LinkId, cause: string): void {
+  private hangUp(id: LinkId, reason: Reason): void {
     const link = this.links.get(id);
     if (link === undefined) return;
     this.links.delete(id);
-    this.options.logger.info(`closing the link to ${link.remote}: ${cause}`);
+    this.options.logger.info(`closing the link to ${link.remote}: ${readableReason(reason)}`);
     link.stream.end();
     link.stream.resume();
     link.socket.setTimeout(1000, () => link.socket.destroy());

@@ -6,6 +6,7 @@ import {
   type LinkId,
   type Outbox,
   type QuorumView,
+  readableReason,
 } from '@vivarium/engine';
 import type { EnsembleConfig } from '../config/ensemble-settings.ts';
 import { MemberLinks, type PortAddress } from '../quorum/member-links.ts';
@@ -116,7 +117,7 @@ export class EnsembleServer extends MemberServer {
 
   /** Logs each change of this member's role. */
   private logChanges(): void {
-    const { state, serving, epoch, leader, cause, faults } = this.quorum();
+    const { state, serving, epoch, leader, reason, faults } = this.quorum();
     for (const fault of faults) {
       // Skip faults logged elsewhere: `evenVoters` on reading the configuration, `memberRefused` on connecting.
       const isLogged = fault.kind === 'evenVoters' || fault.kind === 'memberRefused';
@@ -128,6 +129,6 @@ export class EnsembleServer extends MemberServer {
       : state;
     if (part === this.shown) return;
     this.shown = part;
-    this.parts.logger.info(cause === null || serving ? part : `${part}: ${cause}`);
+    this.parts.logger.info(reason === null || serving ? part : `${part}: ${readableReason(reason)}`);
   }
 }

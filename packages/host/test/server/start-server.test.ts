@@ -100,7 +100,7 @@ describe('a standalone server', () => {
     expect(await largest!.create('/x', Buffer.alloc(2048 - beside))).toBe(0);
     expect(await larger!.create('/y', Buffer.alloc(2049 - beside))).toBeNull();
     expect(await neighbour!.create('/z', 'fine')).toBe(0);
-    expect(log.join('')).toMatch(/closing the connection from 127\.0\.0\.1:\d+: a frame of 2049 bytes/);
+    expect(log.join('')).toMatch(/closing the connection from 127\.0\.0\.1:\d+: a request of 2049 bytes/);
     for (const client of [neighbour!, largest!]) client.close();
   });
 

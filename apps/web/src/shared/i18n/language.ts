@@ -1,8 +1,7 @@
 import type { Fault, FaultCode, FaultText } from '@vivarium/contract';
-import type { Reason, ReasonTexts } from '@vivarium/timeline';
+import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
-import { plainReason } from './en-reasons.ts';
 import type { Fill, Message } from './message.ts';
 
 export type Language = 'en' | 'zh';

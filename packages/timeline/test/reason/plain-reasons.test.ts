@@ -1,9 +1,8 @@
-import type { Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
-import { RELEASED_TEXTS } from '../../../../../packages/timeline/test/reason/released-texts.ts';
-import { plainReason } from '../../../src/shared/i18n/en-reasons.ts';
+import { plainReason, type Reason, readableReason } from '../../src/index.ts';
+import { RELEASED_TEXTS } from './released-texts.ts';
 
-describe('English texts of causes on the page', () => {
+describe('plain English texts of reasons', () => {
   it.each(Object.entries(RELEASED_TEXTS))('keep every number of %s', (code, texts) => {
     for (const [facts, cause] of texts) {
       const text = plainReason({ code, ...facts } as Reason) ?? cause;
@@ -18,7 +17,12 @@ describe('English texts of causes on the page', () => {
     );
   });
 
-  it('leave clear causes to the server', () => {
+  it('are used in logs, with the `cause` text as fallback', () => {
+    expect(readableReason({ code: 'notLeading' })).toBe('this member is not the leader');
+    expect(readableReason({ code: 'sessionExpired' })).toBe('session expired');
+  });
+
+  it('are null if the `cause` text is clear', () => {
     expect(plainReason({ code: 'sessionExpired' })).toBeNull();
     expect(plainReason({ code: 'leaderUnreachable', why: { code: 'tlsMissing' } })).toBeNull();
   });

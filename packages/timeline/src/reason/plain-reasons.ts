@@ -1,8 +1,8 @@
-import type { Reason, ReasonTexts } from '@vivarium/timeline';
+import type { Reason, ReasonTexts } from './reason.ts';
 
 /**
- * Replacements for unclear `cause` texts, which the server cannot reword because released versions parse them. For all
- * other reasons the page shows the server's text; not repeating those here keeps the initial bundle small.
+ * Replacements on the page and in logs for unclear `cause` texts, which cannot be reworded because released versions
+ * parse them. The page loads this file with its first screen, so it neither repeats nor imports the other texts.
  */
 const PLAIN: Partial<ReasonTexts> = {
   notServing: ({ at }) => `${at} is running but not serving requests yet`,
@@ -100,7 +100,7 @@ const PREFIXES = {
   quorumPortError: 'quorum port',
 };
 
-/** Returns the page's English text for a reason; null if the server's `cause` is to be shown. */
+/** Returns the plain English text of a reason; null if its `cause` is clear as it is. */
 export function plainReason(reason: Reason): string | null {
   if ('why' in reason && Object.hasOwn(PREFIXES, reason.code)) {
     const why = reason.why.code === 'quoted' ? reason.why.text : plainReason(reason.why);
