@@ -11,38 +11,38 @@ export interface FaultText {
 export const FAULT_TEXTS = {
   NONODE: {
     meaning: 'There is no node at this path.',
-    next: 'It may just have been deleted. Look at its parent, or create it.',
+    next: 'It may just have been deleted. Open its parent, or create the node.',
   },
   NODEEXISTS: {
-    meaning: 'A node with this path exists already.',
+    meaning: 'A node with this path already exists.',
     next: 'Open it, or choose another name.',
   },
   BADVERSION: {
     meaning: 'The node was changed after you read it. Nothing was written.',
-    next: 'Compare with the current data, then send yours against its version.',
+    next: 'Compare your changes with the current data, then save again.',
   },
   NOTEMPTY: {
-    meaning: 'The node still has children, and ZooKeeper deletes only nodes without.',
+    meaning: 'The node cannot be deleted because it still has children.',
     next: 'Open it and delete its children first.',
   },
   NOAUTH: {
-    meaning: 'The access list of this node does not allow this to the dashboard’s identity.',
-    next: 'Authenticate as somebody who has the permission, or ask the owner to grant it.',
+    meaning: 'The ACL of this node does not give the dashboard the required permission.',
+    next: 'Authenticate as a user who has the permission, or ask the owner to grant it.',
   },
   NOCHILDRENFOREPHEMERALS: {
     meaning: 'The parent is ephemeral, and ephemeral nodes cannot have children.',
     next: 'Create it under a persistent node.',
   },
   INVALIDACL: {
-    meaning: 'The access list is empty or names a scheme or id that the server does not accept.',
-    next: 'Use schemes the server knows: world, auth, digest, ip.',
+    meaning: 'The ACL is empty or contains a scheme or id that the server does not accept.',
+    next: 'Use a scheme that the server supports: world, auth, digest, ip.',
   },
   BADARGUMENTS: {
-    meaning: 'The server refuses the path or another argument as invalid.',
+    meaning: 'The server rejected the path or another argument as invalid.',
     next: 'Paths start with / and do not end with it; no empty, “.” or “..” parts, no control characters.',
   },
   UNIMPLEMENTED: {
-    meaning: 'The server does not know this operation.',
+    meaning: 'The server does not support this operation.',
     next: 'Containers need server 3.5.1; TTL nodes need 3.5.3 and extendedTypesEnabled=true.',
   },
   QUOTAEXCEEDED: {
@@ -50,24 +50,24 @@ export const FAULT_TEXTS = {
     next: 'Raise the quota, or remove something below it.',
   },
   NOTREADONLY: {
-    meaning: 'The member is read-only for now: it has lost its quorum.',
+    meaning: 'The member is read-only because it has lost its quorum.',
     next: 'Wait until the quorum is back, then try again.',
   },
   CONNECTIONLOSS: {
     meaning: 'The connection to the member broke before anything was sent.',
-    next: 'It is being re-established; try again when the member answers.',
+    next: 'Vivarium is reconnecting; try again when the member answers.',
   },
   SESSIONEXPIRED: {
-    meaning: 'The member has expired the dashboard’s session.',
+    meaning: 'The dashboard’s ZooKeeper session has expired.',
     next: 'A new session is being opened; try again in a moment.',
   },
   OPERATIONTIMEOUT: {
     meaning: 'The member did not answer in time.',
-    next: 'Look at its state on the right, then try again.',
+    next: 'Check the state of the member, then try again.',
   },
   AUTHFAILED: {
-    meaning: 'The member refuses the dashboard’s credentials.',
-    next: 'Check the scheme and the credentials that were given.',
+    meaning: 'The member rejected the dashboard’s credentials.',
+    next: 'Check the scheme and the credentials.',
   },
   MARSHALLINGERROR: {
     meaning: 'The member could not read the request.',
@@ -75,7 +75,7 @@ export const FAULT_TEXTS = {
   },
   SYSTEMERROR: {
     meaning: 'The member reports an internal error.',
-    next: 'Its log says more.',
+    next: 'See its log for details.',
   },
 
   NEWCONFIGNOQUORUM: {
@@ -83,29 +83,30 @@ export const FAULT_TEXTS = {
     next: 'Wait until the new servers have copied the data, then try again.',
   },
   RECONFIGINPROGRESS: {
-    meaning: 'Another change of the members is not finished.',
+    meaning: 'Another membership change is still in progress.',
     next: 'Wait until all members are in sync, then try again.',
   },
   RECONFIGDISABLED: {
-    meaning: 'The leader runs without reconfigEnabled=true, so it changes no members.',
-    next: 'Set the key in the zoo.cfg of every member, and restart them one after the other.',
+    meaning: 'The members cannot be changed because the leader runs without reconfigEnabled=true.',
+    next: 'Set it in the zoo.cfg of every member, and restart them one at a time.',
   },
   RECREATED: {
-    meaning: 'The node was deleted and made anew after you read it. Nothing was written.',
-    next: 'Compare with the current data, then send yours against its version.',
+    meaning: 'The node was deleted and created again after you read it. Nothing was written.',
+    next: 'Compare your changes with the current data, then save again.',
   },
   UNKNOWN_OUTCOME: {
-    meaning: 'The connection broke after the request had left: it may or may not have taken effect.',
-    next: 'Nothing was retried. Read the node again before you decide.',
+    meaning:
+      'The connection broke after the request was sent, so the request may or may not have taken effect.',
+    next: 'It was not retried. Check the node before you try again.',
   },
   TOO_LARGE: {
     meaning:
-      'It is larger than what is taken: 1 MiB for the data of a znode, as members take by default, and 256 MiB for an upload.',
-    next: 'Store large values elsewhere and keep a reference here; import a large tree in parts, one subtree after the other.',
+      'The data is too large. The limit is 1 MiB for a znode (the default of ZooKeeper) and 256 MiB for an upload.',
+    next: 'Store large values elsewhere and keep a reference here; import a large tree one subtree at a time.',
   },
   NO_SESSION: {
-    meaning: 'This browser holds no session with Vivarium.',
-    next: 'Open the address that `vivarium up` printed. It works once; open it again, and the terminal shows a new one.',
+    meaning: 'This browser is not signed in to Vivarium.',
+    next: 'Open the address that `vivarium up` printed. It works only once; if you open it again, the terminal prints a new one.',
   },
   SESSION_ENDED: {
     meaning: 'You are not signed in, or your session ended.',
@@ -113,43 +114,43 @@ export const FAULT_TEXTS = {
   },
   BAD_TOKEN: {
     meaning: 'The API token is unknown or has expired.',
-    next: 'Make another one with `vivarium token add`.',
+    next: 'Create a new one with `vivarium token add`.',
   },
   QUOTA_NESTED: {
-    meaning: 'There is a quota above or below this node, and ZooKeeper keeps only one on each way down.',
-    next: 'Take the other one away first.',
+    meaning: 'A node above or below this one already has a quota, and quotas cannot be nested.',
+    next: 'Remove the other quota first.',
   },
   BELOW_CHROOT: {
-    meaning: 'ZooKeeper keeps quotas at the top of its tree, which a connection with a chroot does not see.',
+    meaning: 'ZooKeeper stores quotas in /zookeeper/quota, which a connection with a chroot cannot reach.',
     next: 'Connect without the chroot to read and set them.',
   },
   NO_RIGHT: {
-    meaning: 'This session may look, but not do this.',
-    next: 'Ask whoever runs this Vivarium for the right that is named.',
+    meaning: 'You do not have the right to do this.',
+    next: 'Ask the administrator of this Vivarium for the missing right.',
   },
   BAD_HOST: {
-    meaning: 'The request names a host that this server does not answer for.',
+    meaning: 'This server does not accept the host name in the request.',
     next: 'Open the address exactly as `vivarium up` printed it.',
   },
   OTHER_HOST: {
-    meaning: 'This server is at {about}, and the request names another host.',
-    next: 'Open that address. If a proxy is in front, it must pass the host on: `proxy_set_header Host $http_host;` in nginx, `ProxyPreserveHost On` in Apache.',
+    meaning: 'This server is at {about}, but the request uses a different host name.',
+    next: 'Open that address. If you use a proxy, it must forward the Host header: `proxy_set_header Host $http_host;` in nginx, `ProxyPreserveHost On` in Apache.',
   },
   BAD_ORIGIN: {
-    meaning: 'The request comes from another page.',
-    next: 'Use the page that this server serves.',
+    meaning: 'The request came from another website.',
+    next: 'Open the dashboard at the address of this server.',
   },
   OTHER_ORIGIN: {
     meaning:
-      'The configuration file says that the page is at {about}, but the browser uses another protocol.',
-    next: 'Write the address that the browser shows as `publicUrl` in the section `server:`, and restart Vivarium.',
+      'The configuration file says that the page is at {about}, but the browser uses a different protocol.',
+    next: 'Set `publicUrl` in the `server:` section to the address that the browser shows, and restart Vivarium.',
   },
   BAD_REQUEST: {
-    meaning: 'The request is not one that this server knows.',
+    meaning: 'The server does not understand this request.',
     next: 'Reload the page; it may be older than the server.',
   },
   TOO_MANY: {
-    meaning: 'Too many of these at once.',
+    meaning: 'There are too many open pages, shells or requests at once.',
     next: 'Close other pages of this dashboard, then try again.',
   },
   NOT_FOUND: {
@@ -157,11 +158,11 @@ export const FAULT_TEXTS = {
     next: 'Go back to the tree.',
   },
   NOT_EMBEDDED: {
-    meaning: 'These members were not started by this Vivarium, so it cannot stop or cut them.',
+    meaning: 'These members were not started by this Vivarium, so it cannot stop them or cut their links.',
     next: 'Use the tools of the machine they run on.',
   },
   CANNOT_HAND_OVER: {
-    meaning: "The leader cannot hand over: only Vivarium's members can.",
+    meaning: 'Only a leader that runs Vivarium can hand over leadership.',
     next: 'Stop the leader instead. The others elect a new one, and its clients reconnect.',
   },
   NOT_HANDED_OVER: {
@@ -170,19 +171,19 @@ export const FAULT_TEXTS = {
   },
   NO_SUCH_MEMBER: {
     meaning: 'The ensemble has no member with this id.',
-    next: 'Reload the page; its list of members may be old.',
+    next: 'Reload the page; its list of members may be out of date.',
   },
   MEMBER_NOT_RUNNING: {
     meaning: 'The member is not running, so there is nothing to pause or resume.',
     next: 'Restart it first.',
   },
   MEMBER_CANNOT_START: {
-    meaning: 'The member could not be started again.',
-    next: 'Its line in vivarium.log of the data directory says why.',
+    meaning: 'The member could not be restarted.',
+    next: 'See vivarium.log in the data folder for the reason.',
   },
   AUDIT_FAILED: {
     meaning: 'The audit record could not be written, so the change was not sent.',
-    next: 'Check the disk of the data directory; then try again.',
+    next: 'Check the disk of the data folder, then try again.',
   },
   DATA_FOLDER_MISSING: {
     meaning: 'The data folder of Vivarium is missing. The change could not be recorded, so it was not sent.',
@@ -198,11 +199,11 @@ export const FAULT_TEXTS = {
     next: 'Free some space; then try again. No restart is needed.',
   },
   REVIEW_NEEDED: {
-    meaning: 'This connection is in review: a write goes only after its author has seen it as it leaves.',
-    next: 'Look at the exact operation, then send it.',
+    meaning: 'This connection is in "Confirm first" mode: you must review each write before it is sent.',
+    next: 'Review the operation, then confirm it.',
   },
   LOCKED: {
-    meaning: 'This connection is locked: it takes no writes.',
+    meaning: 'This connection is locked and does not accept writes.',
     next: 'Unlock it by typing its name; it locks itself again after 15 minutes.',
   },
   REASON_SHORT: {
@@ -219,26 +220,26 @@ export const FAULT_TEXTS = {
   },
   APPROVAL_LATE: {
     meaning: 'Nobody approved this within 30 minutes. Nothing was written.',
-    next: 'Start it again when a second person is there.',
+    next: 'Start it again when somebody is available to approve it.',
   },
   OWN_PLAN: {
     meaning: 'You started this, so somebody else has to approve it.',
     next: 'Ask somebody who may write here. In an emergency an admin can use "Skip approval…".',
   },
   SUBTREE_BY_JOB: {
-    meaning: 'Writing to a whole subtree of this ensemble needs a second person, whom the shell cannot ask.',
-    next: 'Use the page Tree: its plan waits until somebody approves it.',
+    meaning: 'Writing to a whole subtree of this ensemble needs approval, which the shell cannot request.',
+    next: 'Use the Tree page, where the job waits until somebody approves it.',
   },
   IDENTITY_SHARED: {
-    meaning: 'All users share the connection of this page, so nobody can add a login to it.',
+    meaning: 'All users share the connection of this page, so you cannot add credentials to it.',
     next: 'Use `addauth` in zkCli on the page: that session is yours alone.',
   },
   PROTECTED: {
     meaning: 'The path is at or below a protected prefix.',
-    next: 'Type the prefix to confirm that this write is meant for it.',
+    next: 'Type the prefix to confirm the write.',
   },
   SET_AT_START: {
-    meaning: 'Vivarium was started with {about}, and the page cannot choose less.',
+    meaning: 'Vivarium was started with {about}, so you cannot choose a less strict setting here.',
     next: 'Unlock the connection for 15 minutes, or restart Vivarium with another setting.',
   },
   OTHER_ENSEMBLE: {
@@ -246,40 +247,41 @@ export const FAULT_TEXTS = {
     next: 'Start Vivarium for that ensemble, and do it there.',
   },
   NEWER_FORMAT: {
-    meaning: 'This was written by a newer Vivarium, and this one cannot read it. Nothing was changed.',
-    next: 'Start the newer one to use it.',
+    meaning:
+      'This was written by a newer version of Vivarium, and this version cannot read it. Nothing was changed.',
+    next: 'Use the newer version of Vivarium.',
   },
   OTHER_TREE: {
     meaning: 'This is not the ensemble that Vivarium was connected to. Nothing was written.',
-    next: 'Compare both at the top of the page, then say which ensemble it is.',
+    next: 'Compare the two at the top of the page, then choose which ensemble this is.',
   },
   LOCKS_EVERYBODY: {
-    meaning: 'Nobody could change this ACL again: no entry that a client can match has the permission admin.',
-    next: 'Add such an entry, or confirm that the ACL is final. An id of the scheme digest is user:hash.',
+    meaning: 'Nobody could change this ACL again: it grants the admin permission to no usable identity.',
+    next: 'Add an entry with that permission, or confirm that the ACL is final. A digest id has the form user:hash.',
   },
   LOCKS_DASHBOARD: {
     meaning: 'This ACL locks the dashboard out: it could neither change the ACL again nor undo this.',
-    next: 'Add an entry for it, authenticate as somebody on the list first, or confirm.',
+    next: 'Add an entry for the dashboard, authenticate as a user in the ACL first, or confirm anyway.',
   },
   WRONG_NAME: {
-    meaning: 'The name that was typed is not the one asked for.',
+    meaning: 'The name you typed does not match.',
     next: 'Type it exactly as it is shown.',
   },
   EPHEMERALS_INSIDE: {
-    meaning: 'There are ephemeral nodes inside, which belong to live sessions.',
-    next: 'Confirm that they may go too. They cannot be brought back.',
+    meaning: 'The subtree contains ephemeral nodes, which belong to live sessions.',
+    next: 'Confirm that they should be deleted too. They cannot be restored.',
   },
   SUBTREE_CHANGED: {
-    meaning: 'The subtree is no longer the one that was counted. Nothing was changed.',
-    next: 'Look at it again, then decide.',
+    meaning: 'The subtree has changed since it was counted. Nothing was written.',
+    next: 'Review it again before you continue.',
   },
   PLAN_NOT_READY: {
-    meaning: 'The plan is not there, has not ended, or did not succeed.',
-    next: 'Make a new plan.',
+    meaning: 'The plan does not exist, is not finished, or has failed.',
+    next: 'Create a new plan.',
   },
   TOO_MANY_NODES: {
-    meaning: 'There are more znodes than one piece of work takes.',
-    next: 'Take a part of the subtree.',
+    meaning: 'The subtree has too many znodes for one job.',
+    next: 'Choose a smaller subtree.',
   },
   TARGET_INSIDE: {
     meaning: 'The target is the node itself or inside it.',
@@ -290,31 +292,31 @@ export const FAULT_TEXTS = {
     next: 'Choose a later moment, or go back to the live view.',
   },
   NOT_UNDOABLE: {
-    meaning: 'There is nothing kept to undo this: it was undone, is too old, or was too large.',
-    next: 'Use an export or the history, if there is one.',
+    meaning: 'This cannot be undone: it was already undone, is too old, or was too large.',
+    next: 'Restore the data from an export or from the history, if you have one.',
   },
   JOB_ENDED: {
-    meaning: 'The job has ended already, or cannot be started again.',
-    next: 'Look at its result.',
+    meaning: 'The job has already ended or cannot be resumed.',
+    next: 'Check its result.',
   },
   TOO_MANY_JOBS: {
-    meaning: 'As many jobs run as may run at once.',
+    meaning: 'The maximum number of jobs is already running.',
     next: 'Wait for one to end, or cancel one.',
   },
   BAD_UPLOAD: {
-    meaning: 'The file cannot be read as znodes.',
-    next: 'Use an export of Vivarium, zkui, ZooNavigator, zk-shell or zoocreeper, or a tree in JSON or YAML.',
+    meaning: 'The file is not in a format that Vivarium can import.',
+    next: 'Use an export from Vivarium, zkui, ZooNavigator, zk-shell or zoocreeper, or a tree in JSON or YAML.',
   },
   NO_SUCH_SESSION: {
-    meaning: 'There is no such session any more.',
-    next: 'Read the list of sessions again.',
+    meaning: 'This session no longer exists.',
+    next: 'Refresh the list of sessions.',
   },
   NOT_OUR_SESSION: {
-    meaning: 'ZooKeeper gives nobody a way to close somebody else’s session, and these members are not ours.',
-    next: 'Stop the client itself, or wait until its timeout has passed.',
+    meaning: 'Vivarium can close sessions only on members that it started; ZooKeeper has no command for it.',
+    next: 'Stop the client, or wait until its session times out.',
   },
   SLOW_DOWN: {
-    meaning: 'This page asks faster than the server answers anyone.',
+    meaning: 'This page has sent too many requests.',
     next: 'Wait a second, then try again.',
   },
   UNREACHABLE: {
@@ -322,8 +324,8 @@ export const FAULT_TEXTS = {
     next: 'Check that `vivarium up` is still running; this page reconnects by itself.',
   },
   INTERNAL: {
-    meaning: 'The Vivarium server failed at this request.',
-    next: 'Its output says more. Nothing is known to have been written.',
+    meaning: 'The Vivarium server had an internal error.',
+    next: 'See its output for details. No write was confirmed.',
   },
 } as const satisfies Record<string, FaultText>;
 

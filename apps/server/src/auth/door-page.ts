@@ -19,7 +19,7 @@ const CHINESE = new Map<string, Words>([
     'NO_SESSION',
     {
       title: '没有会话',
-      says: '此浏览器没有与 Vivarium 的会话。',
+      says: '此浏览器尚未登录 Vivarium。',
       next: '打开 <code>vivarium up</code> 打印的地址。地址只能使用一次，12 小时内有效。如果刚才打开的就是它，终端会显示新地址。',
     },
   ],
@@ -55,7 +55,7 @@ const ENGLISH = new Map<string, Words>([
     'NO_SESSION',
     {
       title: 'No session',
-      says: 'This browser holds no session with Vivarium.',
+      says: 'This browser is not signed in to Vivarium.',
       next: 'Open the address that <code>vivarium up</code> printed. It works once, within 12 hours. If you have just opened it, the terminal shows a new one.',
     },
   ],

@@ -6,11 +6,11 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   NODEEXISTS: { meaning: '此路径的节点已存在。', next: '打开它，或换一个名称。' },
   BADVERSION: {
     meaning: '你读取之后节点被修改了。没有写入任何内容。',
-    next: '与当前数据比较，再以其版本保存你的内容。',
+    next: '请将你的修改与当前数据比较，然后重新保存。',
   },
-  NOTEMPTY: { meaning: '节点仍有子节点，ZooKeeper 只删除没有子节点的节点。', next: '打开它，先删除子节点。' },
+  NOTEMPTY: { meaning: '该节点仍有子节点，无法删除。', next: '打开它，先删除子节点。' },
   NOAUTH: {
-    meaning: '此节点的 ACL 不允许仪表盘的身份这样做。',
+    meaning: '此节点的 ACL 没有授予仪表盘所需的权限。',
     next: '以有权限的身份认证，或请其所有者授予权限。',
   },
   NOCHILDRENFOREPHEMERALS: { meaning: '父节点是临时节点，不能有子节点。', next: '请在持久节点下创建。' },
@@ -29,9 +29,9 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   QUOTAEXCEEDED: { meaning: '将超过此节点上方的硬配额。', next: '提高配额，或删除其下的内容。' },
   NOTREADONLY: { meaning: '该成员暂时只读：它失去了多数派。', next: '等多数派恢复后再试。' },
   CONNECTIONLOSS: { meaning: '请求发出之前，与成员的连接已断开。', next: '正在重新连接；成员应答后再试。' },
-  SESSIONEXPIRED: { meaning: '成员已使仪表盘的会话过期。', next: '正在建立新的会话；请稍后再试。' },
-  OPERATIONTIMEOUT: { meaning: '成员没有及时应答。', next: '查看右侧的成员状态，再试一次。' },
-  AUTHFAILED: { meaning: '成员拒绝了页面的凭据。', next: '检查 scheme 和所填的凭据。' },
+  SESSIONEXPIRED: { meaning: '仪表盘的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
+  OPERATIONTIMEOUT: { meaning: '成员没有及时应答。', next: '请检查该成员的状态，然后重试。' },
+  AUTHFAILED: { meaning: '成员拒绝了仪表盘的凭据。', next: '检查 scheme 和所填的凭据。' },
   MARSHALLINGERROR: { meaning: '成员无法读取该请求。', next: '如果数据很大，请检查成员的 jute.maxbuffer。' },
   SYSTEMERROR: { meaning: '成员报告内部错误。', next: '详情见其日志。' },
   NEWCONFIGNOQUORUM: {
@@ -45,7 +45,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   RECREATED: {
     meaning: '你读取之后节点被删除并重新创建。没有写入任何内容。',
-    next: '与当前数据比较，再以其版本保存你的内容。',
+    next: '请将你的修改与当前数据比较，然后重新保存。',
   },
   UNKNOWN_OUTCOME: {
     meaning: '请求发出之后连接断开：可能已生效，也可能没有。',
@@ -56,20 +56,20 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '把大数据存到别处，这里只留引用；大的树请按子树分几次导入。',
   },
   NO_SESSION: {
-    meaning: '此浏览器没有与 Vivarium 的会话。',
+    meaning: '此浏览器尚未登录 Vivarium。',
     next: '打开 `vivarium up` 打印的地址。地址只能使用一次；再次打开时，终端会显示新地址。',
   },
   SESSION_ENDED: { meaning: '尚未登录，或会话已结束。', next: '请重新登录。已打开标签页中的草稿会保留。' },
   BAD_TOKEN: { meaning: 'API 令牌不存在或已过期。', next: '请用 `vivarium token add` 创建新令牌。' },
   QUOTA_NESTED: {
-    meaning: '该节点的上级或下级已有配额，ZooKeeper 在每条路径上只保留一个。',
-    next: '请先移除另一个。',
+    meaning: '该节点的上级或下级已有配额，而配额不能嵌套。',
+    next: '请先移除另一个配额。',
   },
   BELOW_CHROOT: {
-    meaning: 'ZooKeeper 把配额保存在树的顶层，带 chroot 的连接看不到那里。',
+    meaning: 'ZooKeeper 把配额保存在 /zookeeper/quota，带 chroot 的连接无法访问。',
     next: '请不带 chroot 连接，再查看和设置配额。',
   },
-  NO_RIGHT: { meaning: '此会话可以查看，但无权执行该操作。', next: '请向运行此 Vivarium 的人申请所示权限。' },
+  NO_RIGHT: { meaning: '你无权执行此操作。', next: '请向此 Vivarium 的管理员申请所缺的权限。' },
   BAD_HOST: { meaning: '请求中的主机名不属于此服务器。', next: '请使用 `vivarium up` 打印的地址。' },
   OTHER_HOST: {
     meaning: '此服务器的地址是 {about}，而请求中是另一个主机名。',
@@ -79,12 +79,15 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '配置文件中的页面地址是 {about}，而浏览器使用了另一种协议。',
     next: '请把浏览器地址栏中的地址写入 `server:` 下的 `publicUrl`，然后重新启动 Vivarium。',
   },
-  BAD_ORIGIN: { meaning: '请求来自其他页面。', next: '请使用此服务器提供的页面。' },
-  BAD_REQUEST: { meaning: '服务器不认识这个请求。', next: '重新加载页面；它可能比服务器旧。' },
-  TOO_MANY: { meaning: '同时进行的太多了。', next: '关闭此仪表盘的其他页面，再试一次。' },
+  BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开仪表盘。' },
+  BAD_REQUEST: { meaning: '服务器无法识别此请求。', next: '重新加载页面；它可能比服务器旧。' },
+  TOO_MANY: {
+    meaning: '同时打开的页面、命令行或发出的请求过多。',
+    next: '关闭此仪表盘的其他页面，再试一次。',
+  },
   NOT_FOUND: { meaning: '此地址没有内容。', next: '返回节点树。' },
   NOT_EMBEDDED: {
-    meaning: '这些成员不是由此 Vivarium 启动的，因此不能终止或切断它们。',
+    meaning: '这些成员不是由此 Vivarium 启动的，因此不能停止它们或切断其链路。',
     next: '请使用它们所在机器上的工具。',
   },
   CANNOT_HAND_OVER: {
@@ -112,8 +115,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '释放一些空间，然后重试；无须重启。',
   },
   REVIEW_NEEDED: {
-    meaning: '此连接须先确认再写入：写入前先查看将要发送的确切操作。',
-    next: '查看该操作，然后再发送。',
+    meaning: '此连接处于“先确认”模式：每次写入都须先确认再发送。',
+    next: '请核对该操作，然后确认。',
   },
   LOCKED: { meaning: '此连接已锁定，不接受写入。', next: '输入连接名称解锁；15 分钟后会自动重新锁定。' },
   REASON_SHORT: {
@@ -138,10 +141,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   SUBTREE_BY_JOB: {
     meaning: '写入此集群的整个子树须由另一人批准，而命令行无法征求批准。',
-    next: '请使用“节点树”页：其计划会等待他人批准。',
+    next: '请使用“节点树”页：任务会在那里等待他人批准。',
   },
   IDENTITY_SHARED: {
-    meaning: '所有用户共用此页面的连接，因此不能为它添加登录。',
+    meaning: '所有用户共用此页面的连接，因此不能为它添加凭据。',
     next: '请在页面的 zkCli 中使用 `addauth`：那个会话只属于你。',
   },
   PROTECTED: { meaning: '该路径位于受保护的前缀之下。', next: '输入该前缀，确认确实要写入。' },
@@ -159,7 +162,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   OTHER_TREE: {
     meaning: '这不是 Vivarium 之前连接的集群。没有写入任何内容。',
-    next: '在页面顶部比较两者，再说明这是哪个集群。',
+    next: '在页面顶部比较两者，再选择这是哪个集群。',
   },
   LOCKS_EVERYBODY: {
     meaning: '设置后再也没有人能修改此 ACL：没有任何客户端能匹配的条目带有 admin 权限。',
@@ -176,20 +179,20 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   SUBTREE_CHANGED: { meaning: '子树与清点时已不相同。没有更改任何节点。', next: '重新清点后再决定。' },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
-  PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新制定计划。' },
-  TOO_MANY_NODES: { meaning: '节点数超过一次操作的上限。', next: '请分部分处理子树。' },
+  PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
+  TOO_MANY_NODES: { meaning: '子树的节点数超过单个任务的上限。', next: '请选择更小的子树。' },
   TARGET_INSIDE: { meaning: '目标就是该节点本身或在其内部。', next: '请选择子树之外的路径。' },
   NOT_UNDOABLE: {
-    meaning: '没有可用于撤销的内容：已撤销、太旧或太大。',
-    next: '如有导出或历史记录，请使用它们。',
+    meaning: '无法撤销：该更改已撤销、时间太久或数据量太大。',
+    next: '如有导出文件或历史记录，可以从中恢复。',
   },
-  JOB_ENDED: { meaning: '该任务已结束，或不能再次启动。', next: '查看它的结果。' },
+  JOB_ENDED: { meaning: '该任务已结束，或无法继续。', next: '查看它的结果。' },
   TOO_MANY_JOBS: { meaning: '同时运行的任务已达上限。', next: '等待其中一个结束，或取消一个。' },
   BAD_UPLOAD: {
-    meaning: '无法从该文件中读出 znode。',
+    meaning: 'Vivarium 无法导入这种格式的文件。',
     next: '请使用 Vivarium、zkui、ZooNavigator、zk-shell 或 zoocreeper 的导出文件，或 JSON、YAML 格式的树。',
   },
-  NO_SUCH_SESSION: { meaning: '该会话已不存在。', next: '请重新读取会话列表。' },
+  NO_SUCH_SESSION: { meaning: '该会话已不存在。', next: '请刷新会话列表。' },
   NOT_OUR_SESSION: {
     meaning: 'ZooKeeper 不允许关闭他人的会话，而这些成员也不是由此 Vivarium 启动的。',
     next: '请停止该客户端，或等待其超时。',
@@ -199,5 +202,5 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: 'Vivarium 服务没有应答。',
     next: '检查 `vivarium up` 是否仍在运行；页面会自动重连。',
   },
-  INTERNAL: { meaning: 'Vivarium 服务处理此请求时失败。', next: '详情见其输出。没有已知的写入。' },
+  INTERNAL: { meaning: 'Vivarium 服务发生内部错误。', next: '详情见其输出。没有任何写入得到确认。' },
 };
