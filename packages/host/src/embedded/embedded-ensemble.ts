@@ -279,7 +279,8 @@ export class EmbeddedEnsemble {
       void thread.failed.then((cause) => this.fell(place, thread, cause));
       await thread.cutFrom(this.cutsOf(sid));
     } catch (error) {
-      this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason: reasonOfError(error) });
+      const reason = reasonOfError(error, 'startFailed');
+      this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason });
       throw error;
     }
     this.changeState(place, 'running', { untilMs: null, cause: 'asked', reason: { code: 'started' } });
@@ -297,7 +298,8 @@ export class EmbeddedEnsemble {
     if (place.thread !== thread) return;
     place.thread = null;
     this.options.logger.error(`member ${place.member.sid} has ended: ${cause.message}`);
-    this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason: reasonOfError(cause) });
+    const reason = reasonOfError(cause, 'memberFailed');
+    this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason });
     void thread.kill();
   }
 

@@ -14,10 +14,11 @@ export class ReasonedError extends Error {
   }
 }
 
-/** Returns the `Reason` of an error, or wraps its message in one if it has none. */
-export function reasonOfError(error: unknown): Reason {
+/** Returns the `Reason` of an error, or wraps its message in one if it has none: with `code`, or as quoted text. */
+export function reasonOfError(error: unknown, code?: 'startFailed' | 'memberFailed'): Reason {
   if (error instanceof ReasonedError || error instanceof DiskError) return error.reason;
   if (error instanceof StartError && error.reason !== undefined) return error.reason;
   if (error instanceof SaslError) return { code: 'loginFailed', error: error.message };
-  return { code: 'quoted', text: error instanceof Error ? error.message : String(error) };
+  const text = error instanceof Error ? error.message : String(error);
+  return code === undefined ? { code: 'quoted', text } : { code, error: text };
 }

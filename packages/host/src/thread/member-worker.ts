@@ -29,7 +29,7 @@ startServer(config, { logger, ...(watched ? { events: eventSender() } : {}) }).t
   const message = operatorMessage(error);
   const isOperators = message !== null;
   const text = message ?? error.stack ?? String(error);
-  const reason = error instanceof DiskError ? error.reason : ({ code: 'quoted', text } as const);
+  const reason = error instanceof DiskError ? error.reason : ({ code: 'startFailed', error: text } as const);
   send({ type: 'refused', message: text, isOperators, reason });
 });
 
@@ -103,7 +103,7 @@ function serve(server: RunningServer): void {
     if (name === 'pause') standStill(argument as Calls['pause']['argument']);
     if (name === 'stop') port.close();
   });
-  server.failed.then((cause) => send({ type: 'failed', reason: reasonOfError(cause) }));
+  server.failed.then((cause) => send({ type: 'failed', reason: reasonOfError(cause, 'memberFailed') }));
   const { clientPort, secureClientPort, metricsPort } = server;
   send({ type: 'started', ports: { clientPort, secureClientPort, metricsPort } });
 }

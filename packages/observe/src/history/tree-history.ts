@@ -255,7 +255,7 @@ export class TreeHistory {
       await run();
     });
     this.tail = this.tail.catch((error: unknown) =>
-      this.fail({ code: 'quoted', text: error instanceof Error ? error.message : String(error) }),
+      this.fail({ code: 'historyFailed', error: error instanceof Error ? error.message : String(error) }),
     );
   }
 

@@ -186,7 +186,8 @@ export class QuorumTap {
         try {
           tap.received(chunk, this.instant());
         } catch (error) {
-          why = { code: 'quoted', text: error instanceof Error ? error.message : String(error) };
+          const code = error instanceof JuteError ? 'malformedPacket' : 'tapFailed';
+          why = { code, error: error instanceof Error ? error.message : String(error) };
           // An invalid packet (JuteError) must not end this process. After any other error the tree may be
           // inconsistent, so clear the replica and the history.
           if (!(error instanceof JuteError)) this.begin();

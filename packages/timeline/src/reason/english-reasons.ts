@@ -41,6 +41,11 @@ const EXPECTED: Readonly<Record<ExpectedPacket, string>> = {
  */
 const ENGLISH: ReasonTexts = {
   quoted: ({ text }) => text,
+  malformedPacket: ({ error }) => error,
+  tapFailed: ({ error }) => error,
+  historyFailed: ({ error }) => error,
+  startFailed: ({ error }) => error,
+  memberFailed: ({ error }) => error,
 
   nothingListens: ({ at }) => `nothing listens at ${at}`,
   otherProgram: ({ at }) => `another program listens at ${at}`,

@@ -5,6 +5,13 @@ import type { Reason, ReasonTexts } from './reason.ts';
  * parse them. The page loads this file with its first screen, so it neither repeats nor imports the other texts.
  */
 const PLAIN: Partial<ReasonTexts> = {
+  malformedPacket: ({ error }) => `received an invalid packet: ${error}`,
+  tapFailed: ({ error }) => `the tap could not process data from the leader: ${error}`,
+  historyFailed: ({ error }) => `the history is no longer recorded because a write failed: ${error}`,
+  startFailed: ({ error }) => `the member could not start: ${error}`,
+  memberFailed: ({ error }) => `the member stopped after an error: ${error}`,
+  historySetAside: ({ error }) => `the damaged history was moved aside and a new one was started: ${error}`,
+
   notServing: ({ at }) => `${at} is running but not serving requests yet`,
   noConnection: ({ at, withinMs }) => `${at} did not accept a connection within ${withinMs} ms`,
   notAsked: ({ command }) => `${command} was not sent: the member does not answer srvr`,

@@ -12,6 +12,7 @@ export type Reason =
   | LinkReason
   | AdmissionReason
   | ClientReason
+  | ErrorReason
   /** A message passed on verbatim: from the operating system, or from a server whose text matches no known code. */
   | { readonly code: 'quoted'; readonly text: string };
 
@@ -26,6 +27,15 @@ export type ReasonOf<C extends ReasonCode, R extends Reason = Reason> = R extend
 
 /** Formatters for all reason codes in one language. A missing code is a compile error. */
 export type ReasonTexts = { readonly [C in ReasonCode]: (facts: ReasonOf<C>) => string };
+
+/**
+ * An error that Vivarium itself caught. The code says what failed, so that every language has a sentence for it; `error`
+ * is the English message, and is the whole `cause` text.
+ */
+type ErrorReason = {
+  readonly code: 'malformedPacket' | 'tapFailed' | 'historyFailed' | 'startFailed' | 'memberFailed';
+  readonly error: string;
+};
 
 /** Why a member gives no status, or does not answer a four-letter command. */
 type AnswerReason =

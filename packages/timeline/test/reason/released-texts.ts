@@ -7,6 +7,11 @@ type Samples = {
 /** Sample parameters for each reason code, with the exact English text that earlier Vivarium releases read. */
 export const RELEASED_TEXTS: Samples = {
   quoted: [[{ text: 'read ECONNRESET' }, 'read ECONNRESET']],
+  malformedPacket: [[{ error: 'vector count -2 at offset 16' }, 'vector count -2 at offset 16']],
+  tapFailed: [[{ error: 'transaction type 99' }, 'transaction type 99']],
+  historyFailed: [[{ error: 'EIO: i/o error, write' }, 'EIO: i/o error, write']],
+  startFailed: [[{ error: 'cannot open port 2181' }, 'cannot open port 2181']],
+  memberFailed: [[{ error: 'a reply is out of order' }, 'a reply is out of order']],
 
   nothingListens: [[{ at: 'zk1:2181' }, 'nothing listens at zk1:2181']],
   otherProgram: [[{ at: 'zk1:2181' }, 'another program listens at zk1:2181']],

@@ -35,6 +35,11 @@ const EXPECTED: Readonly<Record<string, string>> = {
 /** The Chinese text of each reason code. The server sends the English text as `cause`. */
 export const zhReasons: ReasonTexts = {
   quoted: ({ text }) => `“${text}”`,
+  malformedPacket: ({ error }) => `收到无效的数据包：“${error}”`,
+  tapFailed: ({ error }) => `订阅无法处理 leader 发来的数据：“${error}”`,
+  historyFailed: ({ error }) => `写入失败，已停止记录历史：“${error}”`,
+  startFailed: ({ error }) => `该成员无法启动：“${error}”`,
+  memberFailed: ({ error }) => `该成员因出错而停止：“${error}”`,
 
   nothingListens: ({ at }) => `${at} 没有服务在监听`,
   otherProgram: ({ at }) => `${at} 上监听的是其他程序`,

@@ -62,7 +62,7 @@ export class PacketLinks {
       while (this.streams.get(link) === stream && this.handOn(link, stream));
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      this.receiver.breach(link, { code: 'quoted', text: error.message });
+      this.receiver.breach(link, { code: 'malformedPacket', error: error.message });
     }
   }
 
