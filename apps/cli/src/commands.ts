@@ -39,17 +39,17 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     run: async (args) => (await import('./team/access-command.ts')).accessCommand(args),
   },
   schema: {
-    summary: 'print the JSON Schema of that file, for editors',
+    summary: 'print the JSON Schema of the configuration file, for editors',
     help: SCHEMA_HELP,
     run: async (args) => (await import('./team/schema-command.ts')).schemaCommand(args),
   },
   account: {
-    summary: 'make and remove local accounts of a server for a team',
+    summary: 'add and remove local accounts of a team server',
     help: ACCOUNT_HELP,
     run: async (args) => (await import('./login/account-command.ts')).accountCommand(args),
   },
   token: {
-    summary: 'make and remove API tokens of a server for a team',
+    summary: 'add and remove API tokens of a team server',
     help: TOKEN_HELP,
     run: async (args) => (await import('./login/token-command.ts')).tokenCommand(args),
   },

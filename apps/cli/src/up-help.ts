@@ -1,16 +1,16 @@
 /** Printed by `vivarium up --help`. Kept out of `up.ts`, so that printing it does not load the web server. */
 export const UP_HELP = `Usage: vivarium up [options]
 
-Starts an ensemble and its page on this machine, until Ctrl C. With --connect, only the page of running servers.
+Starts an ensemble and its page on this machine, until Ctrl C. With --connect, starts only the page.
 
 The page
   --port 8080                  port of the page; without it, 8080 or the next free one
   --open                       opens the page in your browser
   --data DIR                   data folder; without it, .vivarium in the working folder
   --safe-mode open|review|locked
-                               how freely the page writes; review for servers that run already
-  --protect /a,/b              paths whose writes must be confirmed, beside /zookeeper
-  --alerts FILE                sends messages about problems, as the section "alerts:" of a YAML file says
+                               what the page needs before it writes; with --connect the default is review
+  --protect /a,/b              paths whose writes must be confirmed, in addition to /zookeeper
+  --alerts FILE                sends alerts as configured in the "alerts:" section of a YAML file
 
 An ensemble on this machine
   --members 3                  voting members, 1 to 9
@@ -27,18 +27,18 @@ An ensemble on this machine
   --keep-snapshots 3|all       snapshots that each member keeps, with the logs after them; older ones are
                                deleted every hour
 
-Servers that run already
+Existing servers
   --connect HOST:PORT,…/CHROOT
   --connect-config FILE        the same, with TLS and logins from a YAML file (docs/connecting.md)
   --ensemble NAME              the ensemble to use if that file has several
   --name NAME                  keeps undo, jobs and protections under this name, whatever the hosts are;
                                without it the ensemble is recognised by its hosts and its tree
   --probe                      asks each server's election port for its vote, every 20 ms during an election:
-                               changes no vote, and each server remembers one more asker
+                               changes no vote, but each server keeps an entry for the probe
   --tap                        observes over the leader's quorum port: sees every transaction, and costs the
                                leader one copy of its tree, at most every 10 minutes
-  --admin-port 8080            the servers' AdminServer, asked for what their four-letter commands refuse;
-                               0 asks none
+  --admin-port 8080            port of the servers' AdminServer, used when a four-letter command is blocked;
+                               0 turns this off
   --zookeeper-audit FILE       a server's audit log, which names the addresses of clients for the Activity page;
                                once for each server
 `;

@@ -26,7 +26,7 @@ export async function upCommand(args: readonly string[]): Promise<number> {
   if (parsed(args).open === true)
     // The printed URL is single-use, so create another one for the browser.
     openPage(dashboard.newUrl(), (program) =>
-      print(`--open: ${program} opened no browser; use the address above`),
+      print(`--open: ${program} could not open a browser; use the address above`),
     );
   await told;
   // Exit even if something still keeps the process alive. The next start recovers the data as after a crash.
@@ -69,7 +69,9 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   if (isElsewhere && quorumPort !== undefined)
     throw new UsageError('--quorum-port cannot be combined with --connect, which starts no members');
   if (!isElsewhere && adminPort !== undefined)
-    throw new UsageError('--admin-port needs --connect; the embedded ensemble refuses no command');
+    throw new UsageError(
+      '--admin-port needs --connect; the embedded ensemble allows all four-letter commands',
+    );
   const zookeeperAudit = options['zookeeper-audit'];
   if (!isElsewhere && zookeeperAudit !== undefined)
     throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');

@@ -212,7 +212,7 @@ it('vivarium up runs the demo below /demo unless it is switched off', async () =
     text += chunk;
     if (STARTED.test(text)) break;
   }
-  expect(text).toMatch(/^A demo plays below \/demo.*--no-demo starts bare$/m);
+  expect(text).toMatch(/^A demo runs below \/demo.*--no-demo turns it off$/m);
   const client = new ZooKeeper(/clients connect to ([\d.:]+);/.exec(text)?.[1] ?? '');
   await client.connect();
   const changes = await client.addWatch('/demo', 'persistentRecursive');

@@ -116,7 +116,9 @@ function bodyOf({ schema, takes }: DeclaredRoute): object {
 
 function goodOf({ schema, gives, websocket }: DeclaredRoute): object {
   if (websocket)
-    return { 101: { description: 'A WebSocket: PageMessage goes in, ServerMessage comes out.' } };
+    return {
+      101: { description: 'A WebSocket: the client sends PageMessage, the server sends ServerMessage.' },
+    };
   const good = (schema?.response as Readonly<Record<number, unknown>> | undefined)?.[200];
   const content = gives === null ? json(good) : bytes(gives);
   return { 200: { description: 'As asked.', content } };

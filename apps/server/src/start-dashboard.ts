@@ -127,13 +127,13 @@ function remarks(elsewhere: ConnectedEnsemble | null, { demo = false }: Dashboar
     const { unused } = elsewhere;
     return unused.length === 0
       ? []
-      : [`Not applied here, where one person may do everything: ${unused.join(', ')}`];
+      : [`Ignored, because "vivarium up" has one user with all rights: ${unused.join(', ')}`];
   }
   if (demo === 'large')
-    return ['A demo plays below /demo, and simulates Kafka, ClickHouse, Solr and HBase with 40,000 znodes'];
+    return ['A demo runs below /demo, and simulates Kafka, ClickHouse, Solr and HBase with 40,000 znodes'];
   return demo === false
     ? []
-    : ['A demo plays below /demo, at most ten writes a second; --no-demo starts bare'];
+    : ['A demo runs below /demo, at most ten writes a second; --no-demo turns it off'];
 }
 
 function prepare(

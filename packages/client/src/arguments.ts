@@ -44,7 +44,7 @@ function nameFault(path: string, start: number, end: number): string | null {
   const length = end - start;
   if (length === 0) {
     return end === path.length
-      ? 'A path does not end with "/". Leave the last one out.'
+      ? 'A path does not end with "/". Remove the trailing slash.'
       : `There is an empty name at ${end}. Write one "/" between names.`;
   }
   if (length > 2 || path.charCodeAt(start) !== DOT) return null;
@@ -60,7 +60,7 @@ export function rootFault(path: string): string | null {
 /** Explains why `version` is not a valid version; null when it is valid. */
 export function versionFault(version: number): string | null {
   const fits = Number.isInteger(version) && version >= LEAST_INT && version <= GREATEST_INT;
-  return fits ? null : `${version} is no version. Give a whole number, or -1 for any.`;
+  return fits ? null : `${version} is not a version. Use a whole number, or -1 for any.`;
 }
 
 /** Creates the error for a request with invalid arguments, which is rejected before it is sent. */

@@ -59,7 +59,7 @@ function split(text: string): { readonly servers: string; readonly chroot: strin
   if (scheme !== null) {
     const name = (scheme[1] as string).toLowerCase();
     if (!SCHEMES.includes(name))
-      throw new TypeError(`${name}:// is no address of ZooKeeper: write host:port, or zk://host:port`);
+      throw new TypeError(`${name}:// is not a ZooKeeper address: write host:port, or zk://host:port`);
     rest = withBackups(rest.slice(scheme[0].length));
   }
   const chroots = new Set<string>();
@@ -72,7 +72,7 @@ function split(text: string): { readonly servers: string; readonly chroot: strin
   const chroot = slash < 0 ? '' : chrootOf(rest.slice(slash));
   chroots.delete(chroot);
   if (chroots.size > 0)
-    throw new TypeError(`"${text.trim()}" has two chroots: write one, behind the last server`);
+    throw new TypeError(`"${text.trim()}" has two chroots: write only one, after the last server`);
   return { servers: asciiIn(servers), chroot };
 }
 
@@ -94,13 +94,13 @@ function asciiIn(servers: string): string {
 function chrootOf(text: string): string {
   const chroot = text.trim().replace(/^／/, '/').replace(/\/$/, '');
   const fault = chroot === '' ? null : pathFault(chroot);
-  if (fault !== null) throw new TypeError(`the chroot "${chroot}" is no path: ${fault}`);
+  if (fault !== null) throw new TypeError(`the chroot "${chroot}" is not a valid path: ${fault}`);
   return chroot;
 }
 
 function parseHost(part: string): Endpoint {
   if (part.includes('@'))
-    throw new TypeError('credentials do not belong into the connect string: give them by --connect-config');
+    throw new TypeError('credentials do not belong in the connect string: use --connect-config');
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(part);
   if (bracketed !== null && isIPv6(bracketed[1] as string))
     return endpoint(bracketed[1] as string, bracketed[2], part);

@@ -119,7 +119,7 @@ function wordsOf({ code, about, asked }: ConnectionFault, isTls: boolean): strin
     case 'no-answer':
       return `does not answer (${about})`;
     case 'no-route':
-      return `cannot be reached: there is no way to its ${about === 'EHOSTUNREACH' ? 'host' : 'network'} (${about})`;
+      return `cannot be reached: there is no route to its ${about === 'EHOSTUNREACH' ? 'host' : 'network'} (${about})`;
     case 'not-tls':
       return about === null
         ? 'closed the connection instead of speaking TLS; it may be the port without TLS'
@@ -129,17 +129,17 @@ function wordsOf({ code, about, asked }: ConnectionFault, isTls: boolean): strin
     case 'not-yet-valid':
       return 'has a certificate that is not valid yet; compare the clocks';
     case 'self-signed':
-      return 'has a certificate that it signed itself; give this certificate as CA';
+      return 'has a self-signed certificate; configure it as the CA';
     case 'unknown-ca':
-      return 'has a certificate of a CA that is not trusted here; give the certificate of that CA';
+      return 'has a certificate of a CA that is not trusted here; configure the certificate of that CA';
     case 'wrong-name':
-      return `has a certificate for ${about}, not for ${asked}; connect by a name that it has`;
+      return `has a certificate for ${about}, not for ${asked}; connect with a name from the certificate`;
     case 'client-certificate':
       return `wants a client certificate that it trusts (${about})`;
     case 'handshake':
       return `refused the TLS handshake (${about}); it may want a client certificate`;
     case 'own-key':
-      return 'was not dialled: the key store or private key has another password';
+      return 'was not contacted: the password of the key store or private key is wrong';
     case 'unanswered': {
       const why = isTls
         ? 'it may have too many connections'

@@ -38,7 +38,7 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.operationTimeout]: [
     'OPERATIONTIMEOUT',
     'OperationTimeout',
-    'The server did not finish in time. Read whether it happened, then try again.',
+    'The server did not finish in time. Check whether it took effect, then try again.',
   ],
   [ErrorCode.badArguments]: [
     'BADARGUMENTS',
@@ -90,7 +90,7 @@ const EXPLANATIONS: Readonly<Record<number, readonly [string, string, string]>> 
   [ErrorCode.invalidCallback]: [
     'INVALIDCALLBACK',
     'InvalidCallback',
-    'The callback is not valid. Hand over a function, or leave it out.',
+    'The callback is not valid. Pass a function, or omit it.',
   ],
   [ErrorCode.invalidACL]: [
     'INVALIDACL',

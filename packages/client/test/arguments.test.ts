@@ -40,7 +40,7 @@ describe('version validation', () => {
   it('accepts only whole numbers of 32 bits', () => {
     for (const version of [-1, 0, 7, 2 ** 31 - 1, -(2 ** 31)]) expect(versionFault(version)).toBeNull();
     for (const version of [0.5, Number.NaN, 2 ** 31, Number.POSITIVE_INFINITY]) {
-      expect(versionFault(version)).toContain('is no version');
+      expect(versionFault(version)).toContain('is not a version');
     }
   });
 });

@@ -114,9 +114,9 @@ describe('TLS', () => {
     ]);
     const expected = [
       `${at} has a certificate for localhost, 127.0.0.1, not for zk1.example.com`,
-      `${at} has a certificate that it signed itself`,
+      `${at} has a self-signed certificate`,
       `${at} wants a client certificate that it trusts`,
-      'the key store or private key has another password',
+      'the password of the key store or private key is wrong',
       'missing.pem',
       `${at} closed the connection without an answer; the port may want TLS`,
       `127.0.0.1:${plain} closed the connection instead of speaking TLS`,

@@ -11,7 +11,7 @@ const scratch = new DataView(new ArrayBuffer(8));
 /** Converts an integer beyond +-2^53 to a 64-bit bigint. 2^63 is clamped to 2^63-1, which reads back as 2^63. */
 function wide(value: number): bigint {
   if (!Number.isInteger(value) || value < LEAST_64 || value > BEYOND_64) {
-    throw new RangeError(`${value} is no 64-bit integer`);
+    throw new RangeError(`${value} is not a 64-bit integer`);
   }
   return value === BEYOND_64 ? 2n ** 63n - 1n : BigInt(value);
 }

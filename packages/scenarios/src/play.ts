@@ -70,7 +70,7 @@ export class Play {
       name,
       leave: async () => {
         this.players.delete(player);
-        leaving.abort(new Error('The part is over.'));
+        leaving.abort(new Error('The role has ended.'));
         await over;
         await performer.leave();
       },

@@ -6,8 +6,8 @@ import { missingFor, STAGES } from './steps/release-stages.mjs';
 import { begin, currentCommit, forget, resume, save } from './steps/release-state.mjs';
 import { node } from './steps/run.mjs';
 
-const HELP = `Runs what is longer than CI: planted bugs by fresh seeds, seed ranges of the simulator, storms of hostile frames,
-faults on real processes. It can be stopped at any time and goes on where it was, as long as the commit is the same.
+const HELP = `Runs the checks that are too long for CI: planted bugs with fresh seeds, seed ranges of the simulator, storms of hostile frames,
+faults on real processes. It can be stopped at any time and resumes where it stopped, as long as the commit is the same.
   --for 60m      stop after so many minutes (m) or hours (h); the unit that runs is finished first
   --only TEXT    only stages whose name contains this; may be given more than once
   --restart      forget what an earlier call did

@@ -12,10 +12,10 @@ describe('the check of commit subjects', () => {
   });
 
   it.each([
-    ['A member that does not run is not called up', 'begins no instruction'],
-    ['Who wrote is a page, whichever entered first', 'begins no instruction'],
-    ['Added a page', 'begins no instruction'],
-    ['test: fixing the tap', 'begins no instruction'],
+    ['A member that does not run is not called up', 'is not an imperative verb'],
+    ['Who wrote is a page, whichever entered first', 'is not an imperative verb'],
+    ['Added a page', 'is not an imperative verb'],
+    ['test: fixing the tap', 'is not an imperative verb'],
     ['Hide the page.', 'full stop'],
     ['Hide '.padEnd(73, 'x'), '72 is the limit'],
   ])('refuses "%s"', (subject, fault) => {

@@ -23,8 +23,8 @@ export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROO
                     [--connect-config FILE [--ensemble NAME]]
                     [-client-configuration FILE] [--json] [command …]
 
-As zkCli.sh: the same commands with the same output and exit codes. Without a command they are read from
-standard input, at a terminal with completion (Tab) and history. "help" lists them.
+Runs the commands of zkCli.sh, with the same output and exit codes. Without a command, it reads commands from
+standard input; in a terminal there is completion (Tab) and history. "help" lists them.
 
 --connect-config takes servers, login and TLS from a YAML file, instead of -server:
 
@@ -34,7 +34,7 @@ standard input, at a terminal with completion (Tab) and history. "help" lists th
   # auth: [{ scheme: sasl, username: bob, secret: { file: /run/secrets/bob } }]
   tls: { ca: ca.pem, cert: client.p12, password: { env: STORE_PASSWORD } }
 
-The file of -client-configuration holds keys of Apache's clients, and CLIENT_JVMFLAGS may hold them as -Dkey=value:
+-client-configuration reads the settings of Apache's client, which CLIENT_JVMFLAGS may also set as -Dkey=value:
 for TLS zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location.
 Certificates and keys are PEM, PKCS#12 or JKS everywhere.
 `;
@@ -74,9 +74,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   if (connectConfig !== null && server !== null)
     throw new UsageError('-server cannot be combined with --connect-config');
   if (connectConfig !== null && clientConfiguration !== null)
-    throw new UsageError(
-      '-client-configuration needs -server; a file of --connect-config has its own keys for TLS',
-    );
+    throw new UsageError('-client-configuration needs -server; with --connect-config, set TLS in that file');
   if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
   const command = at < args.length ? args.slice(at) : null;
   if (connectConfig === null) server ??= 'localhost:2181';

@@ -100,7 +100,7 @@ class CliSession {
   async #checkChroot(): Promise<void> {
     const { chroot } = parseConnectString(this.#connectString);
     if (chroot === '' || (await this.#exists('/'))) return;
-    process.stderr.write(`The chroot ${chroot} does not exist there. "create /" makes it.\n`);
+    process.stderr.write(`The chroot ${chroot} does not exist. Run "create /" to create it.\n`);
   }
 
   /** Whether a znode exists. NOAUTH counts as existing, because a later `addauth` may grant access. */

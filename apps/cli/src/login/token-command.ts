@@ -40,7 +40,9 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
   if (verb === 'add') {
     const token = await tokens.add(name, Number(days) * DAY_MS);
     // Only the token itself is written to standard output, so that a script can store it.
-    process.stderr.write(`For ${days} days, with the rights of token:${name}. It is not shown again:\n`);
+    process.stderr.write(
+      `Valid for ${days} days, with the rights of token:${name}. It is not shown again:\n`,
+    );
     print(token);
   } else if (await tokens.remove(name)) print(`${name} is removed`);
   else throw new UsageError(`there is no token ${name}; "vivarium token list" lists them`);

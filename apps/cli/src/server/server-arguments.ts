@@ -28,13 +28,13 @@ export const SERVER_HELP = `${USAGE}
 The verbs, environment variables and exit codes of zkServer.sh:
 
   start-foreground  run a server until it gets SIGTERM
-  start, stop       run it in the background, and end it
+  start, stop       start it in the background, or stop it
   restart           stop, then start
   status            print its mode
   version           print its version
   print-cmd         print the command that "start" runs
 
-Without zoo.cfg, the file is conf/zoo.cfg, or as ZOOCFGDIR and ZOOCFG say.`;
+Without zoo.cfg, it uses conf/zoo.cfg, or the file named by ZOOCFGDIR and ZOOCFG.`;
 
 /** @throws UsageError */
 export function parseServerArguments(args: readonly string[]): ServerArguments {

@@ -13,7 +13,7 @@ export async function accessCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(EXPLAIN);
   const known = RIGHTS.find((each) => each === right);
   if (right !== undefined && known === undefined)
-    throw new UsageError(`${right} is no right; write one of ${RIGHTS.join(', ')}`);
+    throw new UsageError(`${right} is not a right; use one of ${RIGHTS.join(', ')}`);
   if (path !== undefined && !path.startsWith('/')) throw new UsageError(`${path}: a path begins with /`);
   const { lines, isAllowed } = await explainAccess({
     file: config,

@@ -8,7 +8,7 @@ export async function checkCommand(args: readonly string[]): Promise<number> {
   const { team, missing } = await checkTeam(file);
   const names = team.ensembles.map(({ name }) => name).join(', ');
   const lines = [
-    `${file} has no mistakes. Ensembles: ${names}. Lines of access: ${team.access.length}.`,
+    `${file} has no mistakes. Ensembles: ${names}. Access lines: ${team.access.length}.`,
     ...missing.map((reason) => `Missing on this machine: ${reason}`),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);

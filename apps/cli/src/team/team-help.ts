@@ -18,15 +18,15 @@ The smallest file:
 export const CHECK_HELP = `Usage: vivarium check FILE
 
 Reads FILE as "vivarium serve" does, without connecting to anything. Prints a mistake with its line, its column and
-how to fix it. Also names secrets and certificates that this machine does not have, which is no mistake of the file.
+how to fix it. Also names secrets and certificates that this machine does not have, which do not count as mistakes.
 Exit code: 0 without mistakes, 1 otherwise.
 `;
 
 /** Printed by `vivarium access --help`. */
 export const ACCESS_HELP = `Usage: vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config FILE
 
-Says why somebody may do something or may not, step by step: the name or group that FILE means, the line, the role and
-the path. Without RIGHT it lists what they may do. The page Access gives the same answer.
+Explains step by step why a user is allowed or denied an action: the matching name or group, the line, the role and
+the path. Without RIGHT it lists what they may do. The Access page gives the same answer.
 
   USER            as FILE names them, such as local:ada, or only ada
   RIGHT           view, export, edit, operate, unlock, reveal, audit or admin

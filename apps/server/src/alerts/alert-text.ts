@@ -6,7 +6,7 @@ export function alertText({ rule, about, value }: AlertView): string {
     case 'no-leader':
       return 'No leader can be reached';
     case 'two-leaders':
-      return `${value} members say that they lead`;
+      return `${value} members claim to be the leader`;
     case 'member-silent':
       return `${about} does not answer`;
     case 'leader-changes':
@@ -24,7 +24,7 @@ export function alertText({ rule, about, value }: AlertView): string {
     case 'certificate':
       return (value ?? 0) < 0
         ? `The certificate of ${about} has expired`
-        : `The certificate of ${about} ends in ${value} ${value === 1 ? 'day' : 'days'}`;
+        : `The certificate of ${about} expires in ${value} ${value === 1 ? 'day' : 'days'}`;
     case 'audit':
       return 'The audit log cannot be written, so Vivarium refuses all writes';
     case 'no-approval':

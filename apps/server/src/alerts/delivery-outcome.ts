@@ -18,7 +18,7 @@ function englishText(reason: DeliveryReason): string {
     case 'noConnection':
       return 'no connection';
     case 'queueFull':
-      return 'too many messages wait';
+      return 'too many messages are waiting';
     case 'destinationRemoved':
       return 'the destination was removed';
     case 'badAddress':

@@ -98,7 +98,7 @@ export class AppendFile {
 }
 
 function missing(): NodeJS.ErrnoException {
-  return Object.assign(new Error('the file is not at its path any more'), { code: 'ENOENT' });
+  return Object.assign(new Error('the file was moved or deleted'), { code: 'ENOENT' });
 }
 
 async function inodeOf(handle: FileHandle): Promise<string> {

@@ -62,8 +62,8 @@ const ENGLISH = new Map<string, Words>([
   [
     'BAD_HOST',
     {
-      title: 'Not a name of this server',
-      says: 'The host name of the request is not one of this server’s, so nothing is shown.',
+      title: 'Unknown host name',
+      says: 'This server does not accept the host name in the request.',
       next: 'Use the address that <code>vivarium up</code> printed: 127.0.0.1 or localhost, with the port.',
     },
   ],
@@ -72,7 +72,7 @@ const ENGLISH = new Map<string, Words>([
     {
       title: 'Use another address',
       says: 'This server is at <a href="{about}">{about}</a>, and the request names another host.',
-      next: 'If that is what you opened, a proxy in front does not pass the host on. In nginx it needs <code>proxy_set_header Host $http_host;</code>, in Apache <code>ProxyPreserveHost On</code>.',
+      next: 'If that is what you opened, a proxy is not forwarding the Host header. In nginx it needs <code>proxy_set_header Host $http_host;</code>, in Apache <code>ProxyPreserveHost On</code>.',
     },
   ],
   [

@@ -46,8 +46,10 @@ export async function openConnected(
     return () =>
       void server.replace(name, pageOf(next)).then(
         () =>
-          print(`The ensemble is another one now, and is kept as "${next.state.name}"; use that for --name`),
-        (error: Error) => print(`The page has ended: ${error.message}. Start Vivarium again`),
+          print(
+            `This is a different ensemble, and its state is stored as "${next.state.name}"; use that for --name`,
+          ),
+        (error: Error) => print(`The dashboard has stopped: ${error.message}. Start Vivarium again`),
       );
   };
   return server.add(pageOf(opened));

@@ -52,7 +52,7 @@ export class FoldedLines {
       this.#folds.delete(key);
       if (count === 1) this.#write(last);
       else if (count > 1)
-        this.#write(`${last.trimEnd()} (and ${count - 1} more like it within a minute before)\n`);
+        this.#write(`${last.trimEnd()} (and ${count - 1} similar lines in the previous minute)\n`);
     }
   }
 }

@@ -32,13 +32,13 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
     gauge('up', 'Whether the member answers.', ({ state }) =>
       state === 'unknown' ? null : Number(state === 'up'),
     ),
-    gauge('leader', 'Whether the member leads.', ({ state, mode }) =>
+    gauge('leader', 'Whether the member is the leader.', ({ state, mode }) =>
       mode === null || state !== 'up' ? null : Number(mode === 'leader'),
     ),
     gauge('epoch', 'The epoch that the member is in.', ({ state, epoch }) => (state === 'up' ? epoch : null)),
     gauge(
       'lag_txns',
-      'Committed transactions that the leader has and the member has not.',
+      'Committed transactions by which the member is behind the leader.',
       fresh(({ lagTxns }) => lagTxns),
     ),
     gauge(
@@ -48,7 +48,7 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
     ),
     gauge(
       'outstanding_requests',
-      'Requests that wait for their answer.',
+      'Requests that the member has not answered yet.',
       fresh(({ outstanding }) => outstanding),
     ),
     gauge(
@@ -66,23 +66,27 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
       'Longest latency that the member reports.',
       fresh(({ latencyMs }) => latencyMs?.max ?? null),
     ),
-    single('quorum', 'Whether a leader serves.', kind === 'unknown' ? null : Number(isServing)),
+    single(
+      'quorum',
+      'Whether the ensemble has a leader that serves requests.',
+      kind === 'unknown' ? null : Number(isServing),
+    ),
     single('ensemble_epoch', 'The highest epoch that was established.', standing.epoch),
     single(
       'writes_blocked',
-      'Whether no write can be acknowledged now.',
+      'Whether the ensemble is currently unable to acknowledge writes.',
       standing.gapSinceMs === null && !isServing ? null : Number(standing.gapSinceMs !== null),
     ),
     single(
       'canary_latency_ms',
-      'The last acknowledged write of our own session.',
+      'Latency of the last acknowledged canary write.',
       standing.canary?.latencyMs ?? null,
     ),
     single('client_connected', 'Whether the dashboard has a session.', Number(client.state === 'connected')),
     {
       name: 'vivarium_elections_total',
       type: 'counter',
-      text: 'Elections recorded since the dashboard began.',
+      text: 'Elections recorded since the dashboard started.',
       samples: [{ value: failovers.at(-1)?.id ?? 0 }],
     },
   ];

@@ -5,9 +5,9 @@ import type { Family } from './prometheus.ts';
 export function processFamilies(): Family[] {
   const { rss, heapUsed } = process.memoryUsage();
   return [
-    gauge('uptime_seconds', 'Since the process began.', process.uptime()),
-    gauge('resident_memory_bytes', 'Memory of the process.', rss),
-    gauge('heap_used_bytes', 'Memory that objects use.', heapUsed),
+    gauge('uptime_seconds', 'Time since the process started.', process.uptime()),
+    gauge('resident_memory_bytes', 'Resident memory of the process.', rss),
+    gauge('heap_used_bytes', 'JavaScript heap in use.', heapUsed),
   ];
 }
 
@@ -20,12 +20,12 @@ export function dashboardFamilies({
   const byState = new Map<string, number>();
   for (const { state } of jobs.list()) byState.set(state, (byState.get(state) ?? 0) + 1);
   return [
-    gauge('pages', 'Pages that are connected.', hub.size),
-    gauge('stream_changes', 'Changes that were told to pages.', hub.seq),
+    gauge('pages', 'Browser pages connected to the event stream.', hub.size),
+    gauge('stream_changes', 'Changes published on the event stream.', hub.seq),
     {
       name: 'vivarium_jobs',
       type: 'gauge',
-      text: 'Jobs that are kept, by state.',
+      text: 'Stored jobs, by state.',
       samples: [...byState].map(([state, value]) => ({ labels: { state }, value })),
     },
     ...requests.families(),

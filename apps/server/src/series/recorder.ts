@@ -89,7 +89,7 @@ export class Recorder {
     const { dir, wallMs, log } = this.#options;
     try {
       return await RingFile.open(join(dir, fileName(name)), wallMs(), (file) =>
-        log(`The metrics of ${name} could not be read. They are kept as ${file}, and recording begins anew`),
+        log(`The metrics of ${name} could not be read. They are kept as ${file}, and recording starts again`),
       );
     } catch (error) {
       this.#complain(error);

@@ -180,7 +180,7 @@ async function readRecords(file: string, log: (text: string) => void): Promise<r
   }
   const aside = `${file}.unreadable`;
   await rename(file, aside);
-  log(`The sizes of subtrees could not be read. They are kept as ${aside}, and recording begins anew`);
+  log(`The sizes of subtrees could not be read. They are kept as ${aside}, and recording starts again`);
   return [];
 }
 

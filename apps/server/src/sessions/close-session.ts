@@ -36,13 +36,15 @@ export function closeSession(port: number, id: bigint): Promise<boolean> {
     const timer = setTimeout(() => fail('the member did not answer in time'), TIMEOUT_MS);
     socket.on('connect', () => socket.write(greeting(session)));
     socket.on('error', (error) => fail(error.message));
-    socket.on('close', () => end(() => (isOpen ? resolve(true) : reject(new Error('the member hung up')))));
+    socket.on('close', () =>
+      end(() => (isOpen ? resolve(true) : reject(new Error('the member closed the connection')))),
+    );
     socket.on('data', (chunk) => {
       received = Buffer.concat([received, chunk]);
       for (;;) {
         if (received.length < 4) return;
         const length = received.readInt32BE(0);
-        if (length < 0 || length > FRAME_BYTES_MAX) return fail('the member answered nonsense');
+        if (length < 0 || length > FRAME_BYTES_MAX) return fail('the member sent an invalid reply');
         if (received.length < 4 + length) return;
         const reader = new ByteReader(new Uint8Array(received.subarray(4, 4 + length)));
         received = received.subarray(4 + length);

@@ -119,7 +119,7 @@ export class ShellSession {
       const late = setTimeout(
         () => {
           this.#cut ??= 'time';
-          abort.abort(new Error('the command runs too long'));
+          abort.abort(new Error('the command took too long'));
         },
         writes ? this.#limits.writeMs : this.#limits.readMs,
       );
@@ -206,7 +206,7 @@ export class ShellSession {
     const text = parts.reduce((sum, part) => sum + (typeof part === 'string' ? part : part.text).length, 0);
     if (this.#lines.length >= SHELL_LINES_MAX || this.#text + text > TEXT_MAX) {
       this.#cut ??= 'lines';
-      this.#running?.abort(new Error('that is enough'));
+      this.#running?.abort(new Error('the output is too long'));
       return;
     }
     this.#text += text;

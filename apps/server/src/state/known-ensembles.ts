@@ -223,7 +223,7 @@ function fitOf({ trees }: Known, tree: TreeSight | null): { fit: Fit; isSameSetU
 function noteOf(name: string, like: Known, fit: Fit): string {
   const why =
     fit === 'other'
-      ? `The servers of "${like.name}" hold another tree now`
+      ? `The servers of "${like.name}" now hold a different tree`
       : `The tree is that of "${like.name}", but on other servers`;
   return `${why}: this ensemble is kept as "${name}", with the same protections. If it is the same one, start with --name ${like.name}`;
 }

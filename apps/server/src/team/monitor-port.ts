@@ -59,7 +59,7 @@ export class MonitorPort {
       ...processFamilies(),
       gauge(
         'config_ok',
-        'Whether the last content of the configuration file had no mistake.',
+        'Whether the configuration file was valid when it was last read.',
         Number(isConfigOk()),
       ),
       ...joined(new Map(each)),

@@ -61,7 +61,7 @@ describe('folded log lines', () => {
     lines.close();
     expect(written).toHaveLength(2);
     expect(written[1]).toMatch(
-      /^2026-12-23T00:00:29.667Z INFO member 2: closing .*:50899: no quorum \(and 898 more like it .*\)\n$/,
+      /^2026-12-23T00:00:29.667Z INFO member 2: closing .*:50899: no quorum \(and 898 similar lines .*\)\n$/,
     );
   });
 

@@ -80,8 +80,8 @@ describe('signing in at an OpenID provider', () => {
   });
 
   it.each([
-    ['state', 'began in another browser, or more than 10 minutes ago. Begin again'],
-    ['nonce', 'belongs to another sign-in. Begin again'],
+    ['state', 'began in another browser, or more than 10 minutes ago. Sign in again'],
+    ['nonce', 'belongs to another sign-in. Sign in again'],
     ['expired', 'has expired. Compare the clocks'],
     ['key', 'signed with a key that it does not publish. Try again'],
     ['denied', 'Example SSO refused: access_denied. Ask the people who run it'],

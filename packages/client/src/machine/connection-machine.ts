@@ -372,7 +372,7 @@ export class ConnectionMachine<R extends Request> {
     if (ending === 'closed') this.finish('closed', 'the session is closed');
     else if (ending === 'auth-refused') this.finish('auth-failed', `${serverName} refused the credentials`);
     else if (ending === 'too-old') this.drop(`${serverName} is too old for a request`, true);
-    else this.drop(`${serverName} takes no requests without a login of a scheme that it enforces`, true);
+    else this.drop(`${serverName} requires a login with one of its enforced schemes`, true);
   }
 
   private get serverName(): string {

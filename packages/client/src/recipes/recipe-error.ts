@@ -4,7 +4,7 @@ export class SessionLostError extends Error {
   override readonly cause: 'expired' | 'auth-failed' | 'closed';
 
   constructor(cause: 'expired' | 'auth-failed' | 'closed') {
-    super(`The session is over (${cause}): what it held is gone. Open a new client and take part again.`);
+    super(`The session is over (${cause}): its nodes are gone. Open a new client and join again.`);
     this.cause = cause;
   }
 }
@@ -16,7 +16,7 @@ export class PlaceLostError extends Error {
   readonly path: string;
 
   constructor(path: string) {
-    super(`${path} was deleted by somebody else: its place is lost. Take part again.`);
+    super(`${path} was deleted by another client, so its place in line is lost. Join again.`);
     this.path = path;
   }
 }

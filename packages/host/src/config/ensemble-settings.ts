@@ -49,7 +49,9 @@ export function readEnsembleConfig(
     );
   const own = list.servers.find((server) => server.sid === sid);
   if (peerType !== null && peerType !== own?.role)
-    settings.warnings.push(`peerType=${peerType} differs from server.${sid}, which counts: ${own?.role}`);
+    settings.warnings.push(
+      `peerType=${peerType} differs from server.${sid}, which takes precedence: ${own?.role}`,
+    );
   if (settings.text('oraclePath') !== null)
     throw settings.wrong('oraclePath', 'an oracle for two members is not available');
   const sasl = readQuorumSaslConfig(settings);

@@ -33,7 +33,7 @@ export function destinationAddress(
 ): URL {
   const text = 'text' in url ? url.text : readSecret(url, place, env).trim();
   if (!isWebAddress(text))
-    throw new ConfigError(`${place}: the secret is no address that begins with http:// or https://`);
+    throw new ConfigError(`${place}: the secret is not an address that begins with http:// or https://`);
   const address = new URL(text);
   if (kind === 'alertmanager' && address.pathname === '/') address.pathname = ALERTMANAGER_PATH;
   return address;

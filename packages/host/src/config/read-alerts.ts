@@ -59,7 +59,7 @@ function destinationIn(file: YamlFile, node: Node, place: string, folder: string
     const isText = isScalar(value) && kind !== 'slack';
     const text = isText ? (entry.text(kind) as string) : null;
     if (text !== null && !isWebAddress(text))
-      throw entry.wrong(kind, `"${text}" is no address that begins with http:// or https://`);
+      throw entry.wrong(kind, `"${text}" is not an address that begins with http:// or https://`);
     const url = text === null ? entry.secret(kind, folder) : { text };
     return url === null ? [] : [{ kind, url, place: `${place}.${kind}` }];
   });
@@ -95,10 +95,10 @@ function rulesIn(
     };
     entry.end();
     if (rule.limit !== null && known.get(rule.when) === false)
-      throw entry.wrong('limit', `${rule.when} compares no figure: leave it out`);
+      throw entry.wrong('limit', `${rule.when} has no threshold: remove it`);
     const stranger = rule.on.find((name) => ensembles?.includes(name) === false);
     if (stranger !== undefined)
-      throw entry.wrong('on', `no ensemble is ${stranger}: there are ${ensembles?.join(', ')}, or '*'`);
+      throw entry.wrong('on', `no ensemble matches ${stranger}: there are ${ensembles?.join(', ')}, or '*'`);
     return rule;
   });
 }

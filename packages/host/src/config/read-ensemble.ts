@@ -27,10 +27,10 @@ export function readEnsemble(
   );
   const [first] = entries;
   if (first === undefined)
-    throw file.wrong(file.root, '', 'no ensemble stands here: write name: and connect:');
+    throw file.wrong(file.root, '', 'no ensemble is defined here: write name: and connect:');
   const names = entries.map(({ name }) => name);
   const double = names.find((name, at) => names.indexOf(name) !== at);
-  if (double !== undefined) throw file.wrong(file.root, 'ensembles', `the name ${double} stands there twice`);
+  if (double !== undefined) throw file.wrong(file.root, 'ensembles', `the name ${double} is used twice`);
   if (wanted === null && entries.length > 1)
     throw file.wrong(file.root, 'ensembles', `choose one of ${names.join(', ')}`);
   const found = wanted === null ? first : entries.find(({ name }) => name === wanted);
@@ -76,7 +76,7 @@ class EntryReader {
     const entry = new YamlFields(this.file, node, place);
     const name = entry.required('name', 'a short one that never changes, as in name: prod');
     if (!NAME.test(name))
-      throw entry.wrong('name', `"${name}" stands in addresses: write letters, digits, dots and hyphens`);
+      throw entry.wrong('name', `"${name}" is used in URLs: write letters, digits, dots and hyphens`);
     const found: DeclaredEnsemble = {
       name,
       title: entry.text('title'),

@@ -91,7 +91,7 @@ function addressIn(fields: YamlFields, key: string): DeclaredServer['listen'] | 
   if (host === undefined || Number(port) > PORT_MAX || (six !== undefined && isIP(six) !== 6))
     throw fields.wrong(
       key,
-      `"${text}" is no address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all`,
+      `"${text}" is not an address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all`,
     );
   return { host, port: Number(port) };
 }
@@ -116,7 +116,7 @@ function networksIn(section: YamlFields, key: string): string[] {
   const networks = section.texts(key);
   const wrong = networks.find((each) => !isNetwork(each));
   if (wrong !== undefined)
-    throw section.wrong(key, `"${wrong}" is no address or network: write 10.0.3.7 or 10.0.3.0/28`);
+    throw section.wrong(key, `"${wrong}" is not an address or network: write 10.0.3.7 or 10.0.3.0/28`);
   return networks;
 }
 

@@ -97,11 +97,17 @@ function accessIn(
   if (found.to.length === 0) throw line.wrong('to', 'is missing: who gets the role, as [group:sre]');
   const stranger = found.to.find((each) => !SUBJECT.test(each));
   if (stranger !== undefined)
-    throw line.wrong('to', `"${stranger}" is nobody: write user:, group:, local: or token: before the name`);
+    throw line.wrong(
+      'to',
+      `"${stranger}" has no prefix: write user:, group:, local: or token: before the name`,
+    );
   if (found.on.length === 0) throw line.wrong('on', "is missing: names of ensembles, tag:PROD, or '*'");
   const unknown = found.on.find((each) => !isEnsemble(each, ensembles));
   if (unknown !== undefined)
-    throw line.wrong('on', `no ensemble is ${unknown}: there are ${namesOf(ensembles).join(', ')}, or '*'`);
+    throw line.wrong(
+      'on',
+      `no ensemble matches ${unknown}: there are ${namesOf(ensembles).join(', ')}, or '*'`,
+    );
   return found;
 }
 

@@ -44,7 +44,7 @@ export function readZooConfig(
     const plain = withoutPrefix(key);
     const flag = settings.get(plain);
     if (flag !== undefined && FLAG_WINS.has(plain))
-      warnings.push(`${setting.place}: ${plain} is set by ${flag.place} too, which counts`);
+      warnings.push(`${setting.place}: ${plain} is set by ${flag.place} too, which takes precedence`);
     else settings.set(plain, setting);
   }
   const reader = new Settings(settings);
@@ -85,7 +85,7 @@ export function readPropertiesFile(path: string, warnings: string[]): Map<string
     const key = `${file.hasByteOrderMark && line === 1 ? HIDDEN : ''}${written.trim()}`;
     const earlier = settings.get(key);
     if (earlier !== undefined)
-      warnings.push(`${place}: ${key} stands at ${earlier.place} too; this line counts`);
+      warnings.push(`${place}: ${key} is also set at ${earlier.place}; this line takes precedence`);
     if (/[\u0080-\u00ff]/.test(written + value))
       warnings.push(
         `${place}: bytes outside ASCII are read as ISO 8859-1, as Java reads them; write \\uXXXX`,

@@ -45,7 +45,7 @@ const ensemble = keys(
   'An ensemble that runs elsewhere.',
   {
     name: {
-      ...text('Stands in addresses and names the folder. Never change it.'),
+      ...text('Used in URLs and as the folder name. Never change it.'),
       pattern: '^[a-z0-9][a-z0-9._-]{0,62}$',
     },
     title: text('Name to show.'),
@@ -53,7 +53,7 @@ const ensemble = keys(
     connect: text('host:port of its servers, with commas between them.'),
     chroot: text('Root of all paths.'),
     auth: list(
-      'Logins that are shown on every connection.',
+      'Credentials that are sent on every connection.',
       keys(
         'A login.',
         {
@@ -76,7 +76,7 @@ const ensemble = keys(
       maxReadsPerSecond: count('Budget for pages, jobs and shells.'),
       zookeeperAudit: list('Audit logs of the servers.', text('Path of a file.')),
     }),
-    writes: keys('What writes need.', {
+    writes: keys('Safeguards for writes.', {
       mode: choice('The least strict mode that the page may select.', 'open', 'review', 'locked'),
       protect: list('Paths whose writes must be confirmed.', text('A path.')),
       reason: choice('Whether each write needs a reason.', 'required', 'optional'),
@@ -102,7 +102,10 @@ export const TEAM_SCHEMA: Schema = {
         listen: address,
         publicUrl: text('Address that people open, with its path.'),
         tls: keys('PEM files.', { cert: text('Certificate.'), key: text('Private key.') }, 'cert', 'key'),
-        trustedProxies: list('Proxies whose headers count.', text('Address or network, as 10.0.3.0/28.')),
+        trustedProxies: list(
+          'Proxies whose headers are trusted.',
+          text('Address or network, as 10.0.3.0/28.'),
+        ),
         metrics: keys('Port for Prometheus and probes, without a login.', { listen: address }, 'listen'),
         reach: list('Networks that "Test a server" may contact. Default: all.', text('Address or network.')),
         dataDir: text('The data folder.'),
@@ -112,8 +115,8 @@ export const TEAM_SCHEMA: Schema = {
           'A provider of OpenID Connect.',
           {
             issuer: text('Address of the provider.'),
-            clientId: text('Name of Vivarium there.'),
-            clientSecret: secret('Secret of Vivarium there.'),
+            clientId: text('Client id of Vivarium at the provider.'),
+            clientSecret: secret('Client secret of Vivarium at the provider.'),
             groupsClaim: text('Claim with the groups. Default: groups.'),
             title: text('Name on the button.'),
           },
@@ -138,7 +141,7 @@ export const TEAM_SCHEMA: Schema = {
       }),
       ensembles: list('The ensembles.', ensemble),
       access: list(
-        'Nobody gets anything that does not stand here.',
+        'Who has which role. Anything not listed here is denied.',
         keys(
           'A role for people on ensembles.',
           {
@@ -177,7 +180,7 @@ export const TEAM_SCHEMA: Schema = {
                 'A rule.',
                 {
                   when: text('Name of the rule.'),
-                  for: duration('How long it must hold.'),
+                  for: duration('How long the problem must last before it is reported.'),
                   limit: count('Its limit.'),
                   on: list('Ensembles.', text('Name or tag:.')),
                 },

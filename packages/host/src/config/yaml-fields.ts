@@ -109,7 +109,7 @@ export class YamlFields {
   count(key: string): number | null {
     const text = this.text(key);
     if (text === null) return null;
-    if (!/^[1-9]\d{0,8}$/.test(text)) throw this.wrong(key, `${text} is no whole number of 1 or more`);
+    if (!/^[1-9]\d{0,8}$/.test(text)) throw this.wrong(key, `${text} is not a whole number of 1 or more`);
     return Number(text);
   }
 
@@ -119,7 +119,7 @@ export class YamlFields {
     if (text === null) return null;
     const [, digits, unit] = DURATION.exec(text) ?? [];
     if (digits === undefined)
-      throw this.wrong(key, `${text} is no time: write a number with ms, s, m, h or d, as 5s`);
+      throw this.wrong(key, `${text} is not a duration: write a number with ms, s, m, h or d, as 5s`);
     return Number(digits) * (UNIT_MS[unit as string] as number);
   }
 
@@ -134,7 +134,7 @@ export class YamlFields {
     const node = this.node(key);
     if (node === null) return null;
     if (!isMap(node))
-      throw this.wrong(key, 'secrets do not stand in this file: write { file: /path } or { env: NAME }');
+      throw this.wrong(key, 'secrets do not belong in this file: write { file: /path } or { env: NAME }');
     const source = new YamlFields(this.file, node, this.pathOf(key));
     const file = source.filePath('file', folder);
     const env = source.text('env');
@@ -166,7 +166,7 @@ export class YamlFields {
     const paths = this.texts(key);
     const wrong = paths.find((path) => !/^\/(?:.*[^/])?$/s.test(path));
     if (wrong !== undefined)
-      throw this.wrong(key, `${wrong} is no path: it begins with / and does not end with it`);
+      throw this.wrong(key, `${wrong} is not a path: it must begin with / and not end with it`);
     return paths;
   }
 

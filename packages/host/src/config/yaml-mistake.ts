@@ -16,7 +16,7 @@ const BY_MESSAGE: readonly (readonly [RegExp, string])[] = [
 const FIXES: Readonly<Record<string, string>> = {
   TAB_AS_INDENT: 'a tab indents this line: write spaces',
   BAD_ALIAS: "a star begins a reference in YAML: write '*' in quotes",
-  DUPLICATE_KEY: 'this key stands twice in the same mapping: delete one',
+  DUPLICATE_KEY: 'this key appears twice in the same mapping: delete one',
   MULTIPLE_DOCS: 'a second document begins here: delete the line ---',
   BAD_INDENT: 'the indentation differs from that of the lines above: use as many spaces as they do',
   UNEXPECTED_TOKEN: 'this does not fit here: check the indentation, and that brackets and quotes are closed',
@@ -27,13 +27,13 @@ const FIXES: Readonly<Record<string, string>> = {
 
 /** Characters that look like ordinary ones but break or change YAML parsing, each with its error message. */
 const LOOKALIKES: readonly (readonly [RegExp, string])[] = [
-  [/\0/, 'the file is UTF-16 text without a mark: save it as UTF-8'],
+  [/\0/, 'the file is UTF-16 text without a byte-order mark: save it as UTF-8'],
   [/\ufffd/, 'this character is not UTF-8: save the file as UTF-8'],
   [
     /[\u00a0\u2000-\u200b\u202f\u3000]/,
-    'this is a space of another kind, as web pages have it: write a usual one',
+    'this is a special space character, as copied from web pages: use a normal space',
   ],
-  [/[“”„‘’](?=[^"'\n]*$)/m, 'these quotes are from a text program: write " or \''],
+  [/[“”„‘’](?=[^"'\n]*$)/m, 'these are typographic quotes: write " or \''],
 ];
 
 /** A mistake and where it begins in the text. */

@@ -297,7 +297,7 @@ export class EmbeddedEnsemble {
   private fell(place: Place, thread: MemberThread, cause: Error): void {
     if (place.thread !== thread) return;
     place.thread = null;
-    this.options.logger.error(`member ${place.member.sid} has ended: ${cause.message}`);
+    this.options.logger.error(`member ${place.member.sid} has stopped: ${cause.message}`);
     const reason = reasonOfError(cause, 'memberFailed');
     this.changeState(place, 'killed', { untilMs: null, cause: 'failed', reason });
     void thread.kill();
@@ -324,5 +324,5 @@ export class EmbeddedEnsemble {
 }
 
 function notRunning(sid: number): ControlError {
-  return new ControlError('MEMBER_NOT_RUNNING', `member ${sid} does not run`);
+  return new ControlError('MEMBER_NOT_RUNNING', `member ${sid} is not running`);
 }

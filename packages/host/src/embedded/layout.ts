@@ -122,7 +122,7 @@ function readLayout(dataDir: string): LaidOutMember[] | null {
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
   }
-  throw new StartError(`${file} cannot be read as a list of members; put it right, or choose another --data`);
+  throw new StartError(`${file} cannot be read as a list of members; correct it, or choose another --data`);
 }
 
 function isMember(value: unknown): value is LaidOutMember {

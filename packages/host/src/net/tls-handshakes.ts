@@ -23,7 +23,7 @@ export class TlsHandshakes {
     this.server = createServer({ ...files.read(), ...handshakeOptions(tls) });
     this.server.on('secureConnection', (socket) => this.done(socket));
     this.server.on('tlsClientError', (error: Error, socket: TLSSocket) => {
-      this.refuse(socket, plainAddress(socket.remoteAddress ?? 'a client that has gone'), error.message);
+      this.refuse(socket, plainAddress(socket.remoteAddress ?? 'a disconnected client'), error.message);
     });
   }
 

@@ -98,7 +98,7 @@ export abstract class MemberServer {
         this.clients.tick(atMs);
         this.ticked(atMs);
       },
-      failed: (cause) => this.fail(cause, `the member ended by a fault of the program: ${cause.stack}`),
+      failed: (cause) => this.fail(cause, `the member stopped because of an internal error: ${cause.stack}`),
     });
     this.feed = new EventFeed(this.driver.outbox, config.member.sid);
     const context = {
@@ -260,7 +260,7 @@ export abstract class MemberServer {
   private leave(reason: Reason, cause: string): void {
     if (this.diskFull !== null || this.stopping !== null) return;
     this.diskFull = reason;
-    this.parts.logger.error(`${cause}; nobody is served until there is space`);
+    this.parts.logger.error(`${cause}; no clients are served until there is free space`);
     this.closeLinks();
     this.closeStorage().then(() => this.resolveFailed(new DiskFullError(cause)));
   }

@@ -15,7 +15,7 @@ export function restrainedLogger(logger: Logger, nowMs: () => number): Logger {
     const atMs = nowMs();
     if (atMs - windowStartMs >= WINDOW_MS) {
       if (lines > LINES_PER_WINDOW)
-        logger.warn(`${lines - LINES_PER_WINDOW} more messages about connections were left out`);
+        logger.warn(`${lines - LINES_PER_WINDOW} more messages about connections were suppressed`);
       windowStartMs = atMs;
       lines = 0;
     }

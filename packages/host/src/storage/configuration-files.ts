@@ -70,7 +70,7 @@ export class ConfigurationFiles {
       const { message } = error as Error;
       this.logger.error(
         `the members of the ensemble have changed and cannot be written beside ${file}: ${message}; ` +
-          'until they are, a restart begins with the old ones',
+          'until then, a restart uses the old members',
       );
     }
   }

@@ -156,7 +156,7 @@ function notPassedThrough({ file, reason }: Unread, reached: Zxid): string {
 }
 
 function notesOn(unread: readonly Unread[], logs: readonly RecoveredLog[]): string[] {
-  const notes = unread.map(({ file, reason }) => `${file.name} was passed over: ${reason}`);
+  const notes = unread.map(({ file, reason }) => `${file.name} was skipped: ${reason}`);
   for (const { name, lostWrite, validBytes } of logs) {
     if (lostWrite !== null) notes.push(`${name} ends at offset ${validBytes}: ${lostWrite}`);
   }

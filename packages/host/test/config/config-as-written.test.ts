@@ -164,7 +164,9 @@ describe('addresses and server lines in zoo.cfg', () => {
   it('take the last value of a repeated key', () => {
     const { servers: list, warnings } = read(`dataDir=${data}\n${ensemble}server.1=127.0.0.1:30991:30992\n`);
     expect(list.servers.map(({ addresses }) => addresses[0]!.quorum).sort()).toEqual([30021, 30031, 30991]);
-    expect(warnings).toEqual(['zoo.cfg line 9: server.1 stands at zoo.cfg line 6 too; this line counts']);
+    expect(warnings).toEqual([
+      'zoo.cfg line 9: server.1 is also set at zoo.cfg line 6; this line takes precedence',
+    ]);
   });
 
   it.each([
@@ -218,7 +220,9 @@ describe('JVM flags', () => {
       SERVER_JVMFLAGS: '-Djute.maxbuffer=0x9fffff -Dznode.container.checkIntervalMs=5000',
     });
     expect(member).toMatchObject({ maxBufferBytes: 0x9fffff, containerCheckIntervalMs: 5000 });
-    expect(warnings).toEqual(['zoo.cfg line 3: jute.maxbuffer is set by SERVER_JVMFLAGS too, which counts']);
+    expect(warnings).toEqual([
+      'zoo.cfg line 3: jute.maxbuffer is set by SERVER_JVMFLAGS too, which takes precedence',
+    ]);
   });
 });
 

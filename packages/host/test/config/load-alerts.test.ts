@@ -60,14 +60,17 @@ alerts:
     ['version: 1', /^1:1: there is no section "alerts:"/],
     ['alerts: { to: [{ mail: a@b.c }] }', /^1:18: alerts\.to\[0\]: there is no key "mail"/],
     ['alerts: { to: [{}] }', /^1:16: alerts\.to\[0\]: write one of webhook, slack, alertmanager/],
-    ['alerts: { to: [{ webhook: ftp://x }] }', /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" is no address/],
-    ['alerts: { to: [{ slack: https://hooks }] }', /^1:25: alerts\.to\[0\]\.slack: secrets do not stand/],
+    [
+      'alerts: { to: [{ webhook: ftp://x }] }',
+      /^1:27: alerts\.to\[0\]\.webhook: "ftp:\/\/x" is not an address/,
+    ],
+    ['alerts: { to: [{ slack: https://hooks }] }', /^1:25: alerts\.to\[0\]\.slack: secrets do not belong/],
     [
       'alerts:\n  rules: [{ when: no-leadr }]',
       /^2:19: alerts\.rules\[0\]\.when: no-leadr is none of no-leader/,
     ],
     ['alerts:\n  rules: [{ when: fsync, for: 5 }]', /^2:31: alerts\.rules\[0\]\.for: 5 is no time/],
-    ['alerts:\n  rules: [{ when: no-leader, limit: 5 }]', /^2:37: .*no-leader compares no figure/],
+    ['alerts:\n  rules: [{ when: no-leader, limit: 5 }]', /^2:37: .*no-leader has no threshold/],
     ['alerts: { to: [{ webhook: { env: NO_SUCH } }] }', /^alerts\.to\[0\]\.webhook: the environment has no/],
   ])('%j is refused with line and column', async (text, message) => {
     expect(await mistakeIn(text)).toMatch(message);
@@ -76,6 +79,8 @@ alerts:
   it('does not repeat a secret in an error', async () => {
     writeFileSync(secret, 'not-an-address');
     const message = await mistakeIn('alerts: { to: { slack: { file: slack-url } } }');
-    expect(message).toBe('alerts.to.slack: the secret is no address that begins with http:// or https://');
+    expect(message).toBe(
+      'alerts.to.slack: the secret is not an address that begins with http:// or https://',
+    );
   });
 });

@@ -102,7 +102,7 @@ describe('an ensemble in a configuration file', () => {
     ['name: a\nconnect: zk1\nwatch: { pol: 1s }\n', '3:10: watch: there is no key "pol": write poll'],
     ['name: a\nconnect: zk1\ncolour: red\n', /^3:1: there is no key "colour": there are name, /],
     ['name: a\nconnect: zk1!\n', '2:10: connect: "zk1!" is not host:port'],
-    ['name: a b\nconnect: zk1\n', /^1:7: name: "a b" stands in addresses/],
+    ['name: a b\nconnect: zk1\n', /^1:7: name: "a b" is used in URLs/],
     ['name: a\nconnect: zk1/x\nchroot: /y\n', '3:9: chroot: connect names /x already: write one of them'],
     ['name: a\nconnect: zk1\nwatch: { poll: 1 }\n', /^3:16: watch.poll: 1 is no time/],
     [
@@ -112,12 +112,12 @@ describe('an ensemble in a configuration file', () => {
     ['name: a\nconnect: zk1\nmask: [secrets]\n', /^3:7: mask: secrets is no path/],
     [
       'name: a\nconnect: zk1\nauth:\n  - scheme: digest\n    secret: u:p\n',
-      '5:13: auth[0].secret: secrets do not stand in this file: write { file: /path } or { env: NAME }',
+      '5:13: auth[0].secret: secrets do not belong in this file: write { file: /path } or { env: NAME }',
     ],
     ['name: a\nconnect: zk1\ntls: { key: k.pem }\n', /^3:13: tls.key: cert is missing/],
-    ['name: a\nname: b\n', /^2:1: this key stands twice/],
+    ['name: a\nname: b\n', /^2:1: this key appears twice/],
     ['name: [a\n', /^\d+:\d+: a bracket or quote/],
-    ['', '1:1: no ensemble stands here: write name: and connect:'],
+    ['', '1:1: no ensemble is defined here: write name: and connect:'],
     ['just text', '1:1: must be keys with values, as in "name: prod"'],
   ])('is refused with the position of the error: %j', async (text, expected) => {
     const mistake = await mistakeIn(text);

@@ -126,12 +126,12 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'a non-breaking space',
       changed('  listen:', '\u00a0 listen:'),
-      '3:1: this is a space of another kind, as web pages have it: write a usual one',
+      '3:1: this is a special space character, as copied from web pages: use a normal space',
     ],
     [
       'a secret in the file',
       changed('{ file: oidc }', 'hunter2'),
-      '12:19: login.oidc.clientSecret: secrets do not stand in this file: write { file: /path } or { env: NAME }',
+      '12:19: login.oidc.clientSecret: secrets do not belong in this file: write { file: /path } or { env: NAME }',
     ],
     ['a bare star', changed("['*']", '*'), `23:49: a star begins a reference in YAML: write '*' in quotes`],
     [
@@ -147,7 +147,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'no port',
       changed('0.0.0.0:8443', '0.0.0.0'),
-      '3:11: server.listen: "0.0.0.0" is no address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all',
+      '3:11: server.listen: "0.0.0.0" is not an address with a port: write 127.0.0.1:8080, or 0.0.0.0:8080 for all',
     ],
     [
       'no protocol',
@@ -172,7 +172,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'no unit',
       changed('20m', '20'),
-      '14:20: login.session.idle: 20 is no time: write a number with ms, s, m, h or d, as 5s',
+      '14:20: login.session.idle: 20 is not a duration: write a number with ms, s, m, h or d, as 5s',
     ],
     [
       'an unknown role',
@@ -182,12 +182,12 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'a bare name in access',
       changed('[group:developers]', '[developers]'),
-      '23:25: access[0].to: "developers" is nobody: write user:, group:, local: or token: before the name',
+      '23:25: access[0].to: "developers" has no prefix: write user:, group:, local: or token: before the name',
     ],
     [
       'an unknown ensemble',
       changed("['tag:PROD']", '[production]'),
-      `24:45: access[1].on: no ensemble is production: there are prod, staging, tag:PROD, or '*'`,
+      `24:45: access[1].on: no ensemble matches production: there are prod, staging, tag:PROD, or '*'`,
     ],
     [
       'an ensemble twice',
@@ -217,7 +217,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'a key twice',
       changed('  dataDir: data\n', '  dataDir: data\n  dataDir: other\n'),
-      '8:3: this key stands twice in the same mapping: delete one',
+      '8:3: this key appears twice in the same mapping: delete one',
     ],
     [
       'a wrong indentation',
@@ -232,7 +232,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'curly quotes',
       changed("['tag:PROD']", '[“tag:PROD”]'),
-      `24:46: these quotes are from a text program: write " or '`,
+      `24:46: these are typographic quotes: write " or '`,
     ],
     [
       'text in another encoding',
@@ -242,7 +242,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'UTF-16 without a mark',
       Buffer.from(WHOLE, 'utf16le'),
-      '1:2: the file is UTF-16 text without a mark: save it as UTF-8',
+      '1:2: the file is UTF-16 text without a byte-order mark: save it as UTF-8',
     ],
     ['an empty file', '', '1:1: the file is empty: begin with "version: 1" and "ensembles:"'],
     [
@@ -258,7 +258,7 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
     [
       'a rule for an unknown ensemble',
       changed('rules: default', 'rules: [{ when: no-leader, on: [production] }]'),
-      "27:34: alerts.rules[0].on: no ensemble is production: there are prod, staging, tag:PROD, or '*'",
+      "27:34: alerts.rules[0].on: no ensemble matches production: there are prod, staging, tag:PROD, or '*'",
     ],
   ])('%s', async (_, text, mistake) => {
     expect(await mistakeIn(text)).toBe(mistake);

@@ -117,7 +117,7 @@ it('pauses a member with its sockets open, and resumes it', async () => {
   const resumed = await watched.next('threadChanged', ({ state }) => state === 'running');
   expect(await answer).toBe('x');
   expect(resumed.atMs).toBeGreaterThan(paused.atMs);
-  expect(() => watched.ensemble.resume(follower)).toThrow('does not run');
+  expect(() => watched.ensemble.resume(follower)).toThrow('is not running');
   client.close();
 });
 
@@ -135,7 +135,7 @@ it('can stop a paused member', async () => {
   await watched.ensemble.pause(1, null);
   await watched.ensemble.kill(1);
   expect(watched.ensemble.stateOf(1)).toBe('killed');
-  await expect(watched.ensemble.kill(1)).rejects.toThrow('does not run');
+  await expect(watched.ensemble.kill(1)).rejects.toThrow('is not running');
   await watched.ensemble.restart(1);
   (await watched.client(1)).close();
 });

@@ -46,7 +46,9 @@ describe('a standalone server whose disk is full', () => {
     expect(server.view().serving).toBe(false);
     const refused = await RawClient.dial(port);
     await expect(refused.open()).rejects.toThrow('closed instead of a session');
-    expect(fixture.log.join('')).toMatch(/ERROR .*no space is left.*; nobody is served until there is space/);
+    expect(fixture.log.join('')).toMatch(
+      /ERROR .*no space is left.*; no clients are served until there is free space/,
+    );
     expect(events).toContain('diskFailed');
 
     disk.space();

@@ -13,7 +13,7 @@ it('forwards up to fifty log lines a second and counts the others', () => {
   expect(lines).toHaveLength(50);
   ms = 1000;
   logger.error('the next');
-  expect(lines.slice(50)).toEqual(['951 more messages about connections were left out', 'the next']);
+  expect(lines.slice(50)).toEqual(['951 more messages about connections were suppressed', 'the next']);
 });
 
 it('drops no log lines below the limit', () => {

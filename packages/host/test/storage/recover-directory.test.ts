@@ -219,7 +219,7 @@ describe('recovery from snapshots', () => {
     fs.writeFileSync(file(directory, 'snapshot.5'), bytes.subarray(0, bytes.length - 30));
     expect(await reopened(directory)).toMatchObject({
       zxid: 7,
-      notes: [expect.stringMatching(/^snapshot.5 was passed over/)],
+      notes: [expect.stringMatching(/^snapshot.5 was skipped/)],
     });
   });
 
@@ -252,7 +252,7 @@ describe('recovery from snapshots', () => {
     fs.writeFileSync(file(directory, 'snapshot.0'), '');
     expect(await reopened(directory)).toMatchObject({
       zxid: 4,
-      notes: [expect.stringMatching(/^snapshot.0 was passed over/)],
+      notes: [expect.stringMatching(/^snapshot.0 was skipped/)],
     });
     expect(dataFiles(directory)).toEqual(['log.1', 'snapshot.0', 'snapshot.4']);
   });

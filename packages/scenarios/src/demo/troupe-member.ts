@@ -117,7 +117,7 @@ export class TroupeMember {
       }
     } finally {
       lifetime.abort();
-      ending.abort(new Error('The part is over.'));
+      ending.abort(new Error('The role has ended.'));
       await Promise.race([acted.catch(() => undefined), stage.wait(WITHDRAW_MS, this.closed.signal)]);
       standing.isHeard = false;
       await performer.leave();

@@ -14,7 +14,7 @@ export async function competingLock(play: Play, root: string): Promise<void> {
   const work = lockWorker({ path, holdMs: 60, restMs: 20, rounds: ROUNDS });
   // This worker keeps the lock until it crashes.
   const doomed = await play.start('worker-0', lockWorker({ path, holdMs: 3_600_000, restMs: 0, rounds: 1 }));
-  await play.until('the first worker holds', ({ what }) => what === 'holds');
+  await play.until('the first worker holds the lock', ({ what }) => what === 'holds');
   for (const name of WORKERS) {
     await play.start(name, work);
     await play.until(`${name} waits`, ({ client, what }) => client === name && what === 'waits');
@@ -40,7 +40,7 @@ function checkHolders(play: Play): void {
   let token = 0;
   for (const { client, what, zxid } of play.facts) {
     if (what === 'holds') {
-      play.must(holder === null, `${client} holds beside ${holder}`);
+      play.must(holder === null, `${client} holds the lock at the same time as ${holder}`);
       play.must((zxid ?? 0) > token, `the token of ${client} is not greater than the one before`);
       holder = client;
       token = zxid ?? 0;

@@ -24,13 +24,13 @@ export async function configurationBroadcast(play: Play, root: string): Promise<
   const last = published().at(-1)?.about;
   for (const name of SUBSCRIBERS) {
     await play.until(
-      `${name} is told the last version`,
+      `${name} receives the last version`,
       ({ client, what, about }) => client === name && what === 'told' && about === last,
     );
     const versions = play.facts.filter(({ client, what }) => client === name && what === 'told');
     const isRising = versions.every(
       ({ zxid }, at) => at === 0 || (zxid ?? 0) > (versions[at - 1]?.zxid ?? 0),
     );
-    play.must(isRising, `${name} was told an older version after a newer one`);
+    play.must(isRising, `${name} received an older version after a newer one`);
   }
 }

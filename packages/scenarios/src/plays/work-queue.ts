@@ -19,7 +19,7 @@ export async function workQueue(play: Play, root: string): Promise<void> {
   await play.disturb();
   await doomed.die();
   const put = () => play.facts.filter(({ what }) => what === 'put');
-  await play.until('all items are put', () => put().length === ITEMS);
+  await play.until('all items are queued', () => put().length === ITEMS);
   for (let count = 1; count <= ITEMS; count += 1) {
     await play.until(
       `${text(count)} is finished`,
@@ -29,5 +29,5 @@ export async function workQueue(play: Play, root: string): Promise<void> {
   const done = play.facts.filter(({ what }) => what === 'finished');
   play.must(new Set(done.map(({ path }) => path)).size === done.length, 'an item was finished twice');
   const again = play.facts.find((fact) => fact.what === 'finished' && fact.path === held.path);
-  play.must((again?.zxid ?? 0) > (held.zxid ?? 0), 'the item of the dead was not claimed anew');
+  play.must((again?.zxid ?? 0) > (held.zxid ?? 0), 'the item of the crashed consumer was not claimed again');
 }

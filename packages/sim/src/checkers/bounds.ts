@@ -61,6 +61,6 @@ export function checkQuiet(
 
 function reportAbove(sid: number, held: readonly [string, number, number][], judge: Judge): void {
   for (const [what, count, most] of held) {
-    if (count > most) judge.report('I32', `member ${sid} holds ${count} ${what} where ${most} are the most`);
+    if (count > most) judge.report('I32', `member ${sid} holds ${count} ${what}, but the limit is ${most}`);
   }
 }

@@ -25,7 +25,7 @@ export function flipAndLook(host: MemberHost, prng: Prng, report: (message: stri
     file.flip(bit);
     const after = attempt(directory);
     file.flip(bit);
-    const damage = `bit ${bit & 7} of byte ${bit >>> 3} in ${name} of member ${host.sid} turned`;
+    const damage = `bit ${bit & 7} of byte ${bit >>> 3} in ${name} of member ${host.sid} flipped`;
     checkDamaged(before, after, host.flushedZxid, damage, judge);
   }
 }

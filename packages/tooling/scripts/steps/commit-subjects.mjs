@@ -16,7 +16,7 @@ export function subjectFault(subject) {
   if (subject.length > LENGTH_MAX) return `has ${subject.length} characters, ${LENGTH_MAX} is the limit`;
   const text = subject.replace(PREFIX, '');
   const [first] = text.split(/[\s,]/, 1);
-  if (STATEMENT.test(first) || NOT_IMPERATIVE.test(first)) return `"${first}" begins no instruction`;
+  if (STATEMENT.test(first) || NOT_IMPERATIVE.test(first)) return `"${first}" is not an imperative verb`;
   if (text.endsWith('.')) return 'ends with a full stop';
   return null;
 }

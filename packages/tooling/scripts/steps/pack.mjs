@@ -23,7 +23,8 @@ const neighboursFrom = (folder) => ({
   transform(code, id) {
     if (!OURS.some((each) => id.startsWith(each)) || !code.includes('import.meta')) return null;
     const others = code.replaceAll(NEIGHBOUR, '');
-    if (others.includes('import.meta')) throw new Error(`${id}: what it names beside itself would be lost`);
+    if (others.includes('import.meta'))
+      throw new Error(`${id}: files that it refers to by relative path would be missing from the bundle`);
     return code.replaceAll(NEIGHBOUR, (_, name) => {
       const file = resolve(dirname(id), name);
       const entry = Object.keys(ENTRIES).find((each) => ENTRIES[each] === file);

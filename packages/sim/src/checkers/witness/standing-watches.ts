@@ -47,7 +47,7 @@ export class StandingWatches {
     if (late !== undefined) {
       const { path, type } = late;
       this.report(
-        `a reply showed ${hex64(zxid)} before event ${type} on ${path} at ${hex64(late.zxid)} was told`,
+        `a reply showed ${hex64(zxid)} before event ${type} on ${path} at ${hex64(late.zxid)} was reported`,
       );
     }
   }
@@ -59,7 +59,7 @@ export class StandingWatches {
     if (at === -1) return false;
     const before = this.due.find((each) => each.zxid < zxid);
     if (before !== undefined) {
-      this.report(`${path} at ${hex64(zxid)} was told before ${before.path} at ${hex64(before.zxid)}`);
+      this.report(`${path} at ${hex64(zxid)} was reported before ${before.path} at ${hex64(before.zxid)}`);
     }
     this.due.splice(at, 1);
     this.due = this.due.filter((each) => each.zxid >= zxid);

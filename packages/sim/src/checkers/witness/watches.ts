@@ -109,9 +109,9 @@ class WatchChecker {
       if (armed.isVague || this.isHidden(armed)) continue;
       if (armed.isCurrent && zxid !== armed.due?.zxid) {
         const due = armed.due === null ? 'nothing' : hex64(armed.due.zxid);
-        this.report(`the watch on ${path} told of ${hex64(zxid)} instead of ${due}`);
+        this.report(`the watch on ${path} reported ${hex64(zxid)} instead of ${due}`);
       }
-      if (!armed.isCurrent && armed.due === null) this.report(`a restored watch on ${path} told of nothing`);
+      if (!armed.isCurrent && armed.due === null) this.report(`a restored watch on ${path} reported nothing`);
     }
     if (!isAwaited) this.report(`event ${type} on ${path} at ${hex64(zxid)}, for which no watch waits`);
   }
@@ -130,7 +130,7 @@ class WatchChecker {
       }
       this.armed.delete(key);
       this.report(
-        `a reply showed ${hex64(zxid)} before the watch on ${armed.path} told of ${hex64(armed.due.zxid)}`,
+        `a reply showed ${hex64(zxid)} before the watch on ${armed.path} reported ${hex64(armed.due.zxid)}`,
       );
     }
   }
@@ -147,7 +147,7 @@ class WatchChecker {
       if (missed && !(armed.isExists && this.isAbsentAt(armed.path, zxid))) {
         this.armed.delete(key);
         this.report(
-          `the watch on ${armed.path} was restored without telling of ${hex64(armed.due?.zxid ?? 0)}`,
+          `the watch on ${armed.path} was restored without reporting ${hex64(armed.due?.zxid ?? 0)}`,
         );
         continue;
       }

@@ -186,7 +186,11 @@ class Witness {
     this.looked('I17');
     const { isContainer = false, isTtl = false, made = 0, children } = node ?? {};
     if (children?.size === 0 && (isTtl || (isContainer && made > 0))) this.tree.remove(path, zxid);
-    else this.report('I17', `${path} is swept away at ${hex64(zxid)}, and is nothing to be swept`);
+    else
+      this.report(
+        'I17',
+        `${path} is deleted as a container or TTL node at ${hex64(zxid)}, but is not due for deletion`,
+      );
   }
 
   private closeSession(session: SessionId, zxid: Zxid, paths: readonly string[] | null): void {
@@ -200,7 +204,7 @@ class Witness {
     if (paths !== null && [...paths].sort().join() !== expected) {
       this.report(
         'I23',
-        `session ${hex64(session)} takes along ${[...paths].sort().join()} instead of ${expected}`,
+        `session ${hex64(session)} deletes ${[...paths].sort().join()} instead of ${expected}`,
       );
     }
     for (const path of [...owned]) this.tree.remove(path, zxid);
