@@ -58,7 +58,7 @@ test('says after a restart what changed between two minutes, and who did it', as
   }
 });
 
-test('opens a moment of the timeline, and lists only what a filter fits', async ({
+test('opens a moment of the timeline, and lists only what matches a filter', async ({
   page,
   vivarium,
   other,

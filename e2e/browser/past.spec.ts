@@ -55,7 +55,7 @@ test('a changed znode and a deleted subtree are found in the past and restored',
   expect(Buffer.from((await other.getData('/shop/release')).data ?? []).toString()).toBe('forty-one');
 });
 
-test('the band steps through the changes of a subtree, and Esc goes live with the same znode', async ({
+test('the time bar steps through the changes of a subtree, and Esc returns to the live znode', async ({
   page,
   vivarium,
   other,

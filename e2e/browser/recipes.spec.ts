@@ -133,7 +133,7 @@ test('the demo is hidden if there is none', async ({ page, vivarium }) => {
   await expect(page.getByText('Try an example')).toHaveCount(0);
 });
 
-test('recipes have no accessibility problems and fit', async ({ page, vivarium, other }) => {
+test('recipes have no accessibility problems and fit the screen', async ({ page, vivarium, other }) => {
   test.slow();
   const base = '/axe';
   for (const path of [base, `${base}/locks`, `${base}/elections`, `${base}/queue`, `${base}/members`])

@@ -82,7 +82,7 @@ it('keeps every kind of znode', async () => {
   await expect(node('/kinds/ephemeral')).rejects.toThrow('404');
 });
 
-it('keeps access lists and quotas', async () => {
+it('keeps ACLs and quotas', async () => {
   expect((await node('/acl/two')).acl).toMatchObject([
     { scheme: 'world', id: 'anyone', perms: 1 },
     { scheme: 'digest', id: expect.stringMatching(/^ann:/) },

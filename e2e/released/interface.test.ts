@@ -84,17 +84,17 @@ describe('of the first release, a running dashboard', () => {
 });
 
 describe('of the first release', () => {
-  it('all codes of refusals are there', () => {
+  it('all error codes still exist', () => {
     expect(missing(released.faultCodes, Object.keys(FAULT_TEXTS))).toEqual([]);
   });
 
-  it('all messages and changes of the stream are there', () => {
+  it('all messages and changes of the stream still exist', () => {
     expect(missing(released.pageMessages, literals(pageMessage.anyOf, 'type'))).toEqual([]);
     expect(missing(released.serverMessages, literals(serverMessage.anyOf, 'type'))).toEqual([]);
     expect(missing(released.changes, literals(change.anyOf, 'kind'))).toEqual([]);
   });
 
-  it('all commands of the shell are there with their options', () => {
+  it('all commands of the shell still exist with their options', () => {
     const words = (usage: string): string[] => usage.split(/[\s[\]|]+/);
     const now = new Map(COMMAND_LIST.map(({ name, usage }) => [name, words(usage)]));
     const changed = released.shellCommands.filter((line) => {
@@ -104,7 +104,7 @@ describe('of the first release', () => {
     expect(changed).toEqual([]);
   });
 
-  it('all environment variables and all that is kept in the browser are still read', () => {
+  it('all environment variables and browser storage keys are still read', () => {
     const cwd = fileURLToPath(new URL('../..', import.meta.url));
     const names = [...released.environment, ...released.browserStorage];
     const options = names.flatMap((name) => ['-e', name]);

@@ -56,7 +56,7 @@ describe('the safety of stopping a member', () => {
     expect(stopSafetyOf(ensemble('lff'), 9)).toBeNull();
   });
 
-  it('is never given for a standalone server', () => {
+  it('is never "safe" for a standalone server', () => {
     const alone: StoppableMember = {
       id: 1,
       role: null,

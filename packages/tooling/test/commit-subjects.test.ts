@@ -7,7 +7,7 @@ describe('the check of commit subjects', () => {
     'test: wait for the session before writing under a new leader',
     'Feed the tap from one connection',
     'Bring back the last page',
-  ])('accepts an instruction: %s', (subject) => {
+  ])('accepts an imperative subject: %s', (subject) => {
     expect(subjectFault(subject)).toBeNull();
   });
 

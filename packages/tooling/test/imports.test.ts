@@ -174,7 +174,7 @@ describe('pure packages', () => {
     expect(broken).toEqual([]);
   });
 
-  it('touch no clock, chance, timer or console', () => {
+  it('use no clock, randomness, timer or console', () => {
     const broken = pure.filter((file) => IMPURE.test(code(file)));
     expect(broken).toEqual([]);
   });

@@ -61,7 +61,7 @@ describe('access lines', () => {
     expect(rightsOf(developer, 'pay')).toEqual(['view']);
   });
 
-  it('do not concern sessions of a printed address', () => {
+  it('do not apply to sessions opened with the printed URL', () => {
     const printed = { who: 'page-1', rights: ['view', 'edit', 'operate', 'connections'] as const };
     expect(RIGHTS.filter((each) => may(printed, each, 'pay'))).toEqual(RIGHTS);
     expect(RIGHTS.filter((each) => may({ who: 'page-2', rights: ['view'] }, each, 'pay'))).toEqual([

@@ -108,7 +108,7 @@ async function until(who: Asker, id: string, isSo: (job: JobView) => boolean): P
 const isWaiting = ({ fault }: JobView) => fault?.code === 'APPROVAL_NEEDED';
 const isOver = ({ endedAtMs }: JobView) => endedAtMs !== null;
 
-it('a write to a subtree waits for a second person, and is void after a change', async () => {
+it('a write to a subtree waits for approval, which is void once the subtree changes', async () => {
   const approve = (who: Asker, id: string, more: object = {}) =>
     who.post('/api/c/strict/jobs/approve', { id, ...more });
   const { id } = await planned(olga);
@@ -134,7 +134,7 @@ it('a write to a subtree waits for a second person, and is void after a change',
   expect(codeOf(await ada.post('/api/c/strict/shell', shell))).toBe('SUBTREE_BY_JOB');
 });
 
-it('masked values are hidden, and each look at one is recorded', async () => {
+it('masked values are hidden, and each reveal is recorded', async () => {
   await create(ada, 'hidden', '/secrets');
   await create(ada, 'hidden', '/secrets/key');
   const at = '/api/c/hidden/tree/node?path=/secrets/key';
@@ -184,7 +184,7 @@ it('everybody reads their own audit records, and only those of the ensemble', as
   expect(codeOf(await olga.get('/api/c/hidden/audit?who=ada'))).toBe('NO_RIGHT');
 });
 
-it('nobody adds a login to the shared connection, but to their own shell', async () => {
+it('users can add a login to their own shell, but not to the shared connection', async () => {
   const body = { scheme: 'digest', auth: 'ada:secret' };
   expect(codeOf(await ada.post('/api/c/hidden/identity', body))).toBe('IDENTITY_SHARED');
   const shell = { session: null, line: 'addauth digest ada:secret' };

@@ -127,7 +127,7 @@ describe('the activity of a time range', () => {
     ]);
   });
 
-  it('has one entry for an outage, and none beside the action that caused it', async () => {
+  it('has one entry for an outage, and no extra one if a listed action caused it', async () => {
     const { log, write, story } = await opened();
     const down = (name: string, atMs: number) =>
       log.add({ kind: 'notice', facts: { what: 'memberDown', name, cause: null, reason: null } }, atMs);
@@ -178,7 +178,7 @@ describe('the activity of a time range', () => {
     expect((await story()).lines).toEqual(['2 writes of 2', 'setData /a/x first']);
   });
 
-  it('unfolds what a path, a session or an address matches', async () => {
+  it('expands the entries that match a path, a session or an address', async () => {
     const { aliases, clients, write, story } = await opened();
     clients.note(1n, '10.0.0.1:1000');
     clients.note(2n, '10.0.0.12:1000');

@@ -33,7 +33,7 @@ it('names members that stop together in one entry, with the longest outage', () 
   expect(joinOutages(events).map(textOf)).toEqual(['1000 memberDown zk-1, zk-2 4000']);
 });
 
-it('keeps a member that stays away apart from one that returns', () => {
+it('lists a member that stays down separately from one that returns', () => {
   const events = [
     down(1_000, 'zk-1'),
     down(1_400, 'zk-2'),
@@ -47,7 +47,7 @@ it('keeps a member that stays away apart from one that returns', () => {
   ]);
 });
 
-it('shows a problem that is over once', () => {
+it('shows a resolved problem only once', () => {
   const events = [alert(60_000, 'zk-1', null), alert(61_000, 'zk-2', null), alert(90_000, 'zk-1', 89_000)];
   expect(joinOutages(events).map(textOf)).toEqual([
     '60000 alert zk-1 until 89000',

@@ -125,7 +125,7 @@ describe('a message', () => {
     );
   });
 
-  it('is a list of alerts for Alertmanager, with the same labels at its begin and end', () => {
+  it('is a list of alerts for Alertmanager, with the same labels when it fires and resolves', () => {
     const [begin] = messageFor('alertmanager', SILENT, SENDER, SINCE) as Record<string, unknown>[];
     const [end] = messageFor('alertmanager', ended, SENDER, SINCE) as Record<string, unknown>[];
     const labels = { alertname: 'vivarium-member-silent', ensemble: 'prod', member: 'zk-2' };

@@ -133,7 +133,7 @@ it('repeats a lasting problem after four hours, also over a restart', () => {
   expect(run(MIN, () => ({ isLed: false }), new AlertBook(DEFAULT_RULES, book.firing))).toEqual([]);
 });
 
-it('neither begins nor ends anything while facts are unknown', () => {
+it('neither raises nor resolves alerts while facts are unknown', () => {
   const book = new AlertBook(DEFAULT_RULES);
   const silent: Moment = { isLed: null, second: { isSilent: null } };
   expect(run(HOUR, () => silent, book)).toEqual([]);

@@ -29,7 +29,7 @@ it('distinguishes a missing controller from one that may not be read', async () 
   expect(await applicationsIn(hidden)).toMatchObject([{ facts: { controller: { is: 'unknown' } } }]);
 });
 
-it('calls a registry without epoch a guess, and other nodes named brokers nothing', async () => {
+it('marks a registry without an epoch as a guess, and ignores other nodes named brokers', async () => {
   const guess = RecordedTree.read('kafka').delete('/controller_epoch');
   expect(await applicationsIn(guess)).toMatchObject([{ certainty: 'probable' }]);
   expect(await applicationsIn(new RecordedTree({ '/brokers/anna': {} }))).toEqual([]);

@@ -53,7 +53,7 @@ describe('a queue', () => {
     ]);
   });
 
-  it('needs none while it falls now and then, or stays as long as it is', async () => {
+  it('needs no attention if it shrinks now and then, or keeps its length', async () => {
     expect((await queue((nowMs) => (nowMs / 1_000) % 200)).isEverFound).toBe(false);
     expect((await queue((nowMs) => Math.min(60, nowMs / 1_000))).last).toEqual([]);
   });
@@ -100,7 +100,7 @@ describe('a member that is behind', () => {
     ]);
   });
 
-  it('needs none within 500 transactions or 10 seconds of writes, or if it catches up in between', async () => {
+  it('needs no attention within 500 transactions or 10 seconds of writes, or if it catches up in between', async () => {
     expect((await lagging(2, 0, () => 500)).isEverFound).toBe(false);
     expect((await lagging(2, 1_000, () => 10_000)).isEverFound).toBe(false);
     expect((await lagging(2, 0, (nowMs) => nowMs % 20_000)).isEverFound).toBe(false);
@@ -130,7 +130,7 @@ describe('a lock', () => {
     expect((await lock(2, () => 0)).last).toEqual([held]);
   });
 
-  it('needs none if nobody waits, or if it is always held for long', async () => {
+  it('needs no attention if nobody waits, or if it is always held for long', async () => {
     expect((await lock(0, () => 0)).isEverFound).toBe(false);
     expect((await lock(1, (nowMs) => nowMs - (nowMs % (4 * MINUTE_MS)))).isEverFound).toBe(false);
   });

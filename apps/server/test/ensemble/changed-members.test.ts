@@ -22,7 +22,7 @@ afterAll(() => ensemble.end());
 
 const ids = () => page.ensemble?.members.map(({ id }) => id);
 
-it('changes the members for those who may, and observes only those that are left', async () => {
+it('lets authorized users change the members, and stops observing removed members', async () => {
   await page.until(() => page.ensemble?.standing.verdict.kind === 'led');
   const view = (await page.get('/api/ensemble/members')).json<MembersView>();
   const version = /^version=(.+)$/m.exec(view.config)?.[1];

@@ -50,7 +50,7 @@ function cardOf(
 }
 
 describe('the state of an ensemble in the list of all', () => {
-  it('is well since its youngest member started', () => {
+  it('is healthy since the most recent start of a member', () => {
     const members = [...three.slice(0, 2), member('c', { uptimeMs: 5 * MIN })];
     expect(cardOf(led, members)).toMatchObject({
       state: 'well',
@@ -93,7 +93,7 @@ describe('the state of an ensemble in the list of all', () => {
     expect(cardOf(led, three, { alerts: [alert('certificate', NOW - MIN)] }).state).toBe('soon');
   });
 
-  it('names the voter that lacks most, and not an observer', () => {
+  it('names the voter that is furthest behind, and not an observer', () => {
     const members = [...three, member('d', { lagTxns: 40 }), member('o', { role: 'observer', lagTxns: 900 })];
     expect(cardOf(led, members).lag).toEqual({ member: 'd', txns: 40 });
   });

@@ -85,13 +85,13 @@ describe('a server with two ensembles', () => {
     expect([await modeOf('red'), await modeOf('blue')]).toEqual(['open', 'locked']);
   });
 
-  it('knows no others, except that earlier releases call the first one local', async () => {
+  it('refuses other names, except "local", which earlier releases use for the first one', async () => {
     const headers = { cookie: await signIn() };
     const status = async (name: string) => (await send(`${base()}/api/c/${name}/guard`, { headers })).status;
     expect([await status('local'), await status('green'), await status('')]).toEqual([200, 404, 404]);
   });
 
-  it('lists both with their state, and leads from / to the only one that is left', async () => {
+  it('lists both with their state, and redirects / once only one is left', async () => {
     const headers = { cookie: await signIn() };
     const read = async () =>
       (await send(`${base()}/api/server/ensembles`, { headers })).json<EnsembleList>().ensembles;
@@ -103,7 +103,7 @@ describe('a server with two ensembles', () => {
     expect((await send(`${base()}/`, { headers })).status).toBe(200);
   });
 
-  it('ends the page of one and goes on with the other', async () => {
+  it('stops the dashboard of one and keeps serving the other', async () => {
     const headers = { cookie: await signIn() };
     await server.remove('red');
     expect((await send(`${base()}/api/c/red/guard`, { headers })).status).toBe(404);

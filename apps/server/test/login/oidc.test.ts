@@ -92,7 +92,7 @@ describe('signing in at an OpenID provider', () => {
     expect(cookiesOf(refused).filter((each) => /^vivarium-\d+=./.test(each))).toEqual([]);
   });
 
-  it('does not take an unverified address for a name', async () => {
+  it('does not use an unverified email address as the user name', async () => {
     const { claims } = provider;
     provider.claims = { ...claims, sub: 'x-17', email_verified: false };
     const entered = await signIn();
@@ -102,7 +102,7 @@ describe('signing in at an OpenID provider', () => {
     expect((await send(`${page.base}/api/server/me`, { headers })).json<Me>().id).toBe('user:x-17');
   });
 
-  it('is what a browser returns to by itself after a restart', async () => {
+  it('is repeated automatically by a browser after a restart', async () => {
     const entered = await signIn();
     const cookie = cookiesOf(entered).find((each) => each.includes('-by=')) ?? '';
     const visit = await send(`${page.base}/c/prod`, { headers: { accept: 'text/html', cookie } });

@@ -33,7 +33,7 @@ describe('important events', () => {
   });
 });
 
-it('reports a new leader, a member of a group and a changed configuration, but nothing at the first look', () => {
+it('reports a new leader, a member of a group and a changed configuration, but nothing on the first read', () => {
   const notices = new RecipeNotices();
   const views = (token: string, moves: object[], version: number) =>
     [

@@ -26,7 +26,7 @@ const rolesAt = (epoch: number, timeMs: number) => {
   return [leader, ...members.map(({ role }) => role)];
 };
 
-it('knows who led at a moment, and who did not answer', () => {
+it('knows which member was the leader at a moment, and which did not answer', () => {
   expect(rolesAt(4, 2_000)).toEqual(['zk-1', 'leader', 'follower', 'observer']);
   expect(rolesAt(5, 7_000)).toEqual(['zk-2', 'down', 'leader', 'observer']);
   expect(rolesAt(5, 9_500)).toEqual(['zk-2', 'follower', 'leader', 'observer']);

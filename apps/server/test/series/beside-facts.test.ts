@@ -48,7 +48,7 @@ it('knows the busiest host of members that run here, and asks them once a minute
   expect(facts.asked()).toBe(2);
 });
 
-it('asks members that run elsewhere for nothing, and has the sizes of the tree from the tap', async () => {
+it('sends no requests to members that run elsewhere, and gets the tree sizes from the tap', async () => {
   const facts = factsOf(null, true);
   expect(await facts.of(1, true)).toEqual({ dataBytes: 700, ephemerals: 2, largestZnodeBytes: 400 });
   expect(await facts.of(1, false)).toEqual({});

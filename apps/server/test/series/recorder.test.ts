@@ -88,7 +88,7 @@ describe('Recorder', () => {
     expect(old.members[0]?.averages).toEqual({});
   });
 
-  it('leaves gaps where nothing was recorded, and tells silence from gaps', async () => {
+  it('leaves gaps where nothing was recorded, and distinguishes a silent member from a gap', async () => {
     await record(START_MS + 5 * MINUTE_MS, 10_000);
     for (; nowMs < START_MS + 6 * MINUTE_MS; nowMs += 10_000) await recorder.write('zk-1', nowMs, {});
     await recorder.close();
@@ -108,7 +108,7 @@ describe('Recorder', () => {
     expect((restartMs - fromMs) / stepMs).toBe(16);
   });
 
-  it('shows no value of an earlier lap of a ring', async () => {
+  it('shows no stale value after a ring file wraps around', async () => {
     await record(START_MS + HOUR_MS, 10_000);
     nowMs = START_MS + 6 * HOUR_MS;
     await record(nowMs + MINUTE_MS, 10_000);
@@ -119,7 +119,7 @@ describe('Recorder', () => {
   it.each([
     ['a file of another program', async (file: string) => writeFile(file, 'no metrics')],
     ['an empty file', async (file: string) => truncate(file)],
-  ])('sets %s aside and begins anew', async (_, damage) => {
+  ])('moves %s aside and starts a new recording', async (_, damage) => {
     await record(START_MS + MINUTE_MS, 10_000);
     await recorder.close();
     await damage(join(dir, 'zk-1.ring'));

@@ -62,7 +62,7 @@ class Rig {
 }
 
 describe('Sampler', () => {
-  it('takes one sample of each member whenever another ten seconds begin', () => {
+  it('takes one sample of each member every ten seconds', () => {
     const rig = new Rig();
     rig.answers(1, status(5, { mode: 'leader' }));
     rig.answers(2, status(5));
@@ -146,7 +146,7 @@ describe('Sampler', () => {
     expect(rig.samples.map(({ values }) => Object.keys(values).length > 0)).toEqual([true, false]);
   });
 
-  it('does not take the time between two polls for a lag', () => {
+  it('does not mistake the time between two polls for lag', () => {
     const rig = new Rig();
     for (let second = 0; second < 20; second += 1) {
       // The leader commits 50 transactions a second; member 3 has been behind by 1000 all the time.

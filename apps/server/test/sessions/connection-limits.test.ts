@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ListReader, MemberWords, Told } from '../../src/sessions/ask-members.ts';
 import { ConnectionLimits } from '../../src/sessions/connection-limits.ts';
 
-it('keeps the limit of a member that stops answering, and seldom asks', async () => {
+it('keeps the connection limit of a member that stops answering, and rarely requests it', async () => {
   let asked = 0;
   let answers: readonly (string | null)[] = ['maxClientCnxns=20\n', 'maxClientCnxns=0\n'];
   const words = {

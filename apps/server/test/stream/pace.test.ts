@@ -20,7 +20,7 @@ describe('pace of a page that gets figures once a second', () => {
     return pace.isDue(10_500);
   };
 
-  it('lets figures, bars of the timeline and writes of others wait', () => {
+  it('delays figures, timeline bars and writes of other clients', () => {
     expect(after(member({ mode: 'leader', sent: 2 }), stratum, event('/a'), standing('led'))).toBe(false);
   });
 

@@ -34,7 +34,7 @@ describe('search for sessions', () => {
     expect(search(text)).toEqual(['s-0a1b2c3d']);
   });
 
-  it('lists all sessions without a text, and none if nothing fits', () => {
+  it('lists all sessions for an empty search, and none if nothing matches', () => {
     expect(search(' ')).toHaveLength(3);
     expect(search('10.0.0.7: zk-2')).toEqual([]);
     expect(search('nobody')).toEqual([]);

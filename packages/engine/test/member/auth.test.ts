@@ -179,7 +179,7 @@ describe('SE11 SASL', () => {
   const tokenIn = ({ body }: Reply): string =>
     new TextDecoder().decode(saslToken.read(body).token ?? utf8('null'));
 
-  test('SE11 a login goes on until the server knows the user, who can then use ACLs of sasl', () => {
+  test('SE11 a login continues until the server knows the user, who can then use ACLs of sasl', () => {
     const dialogue = new Dialogue({ sasl: logins(), saslAclsEnabled: true });
     const client = dialogue.client(1);
     expect(tokenIn(sasl(client, ''))).toBe('who?');
@@ -212,7 +212,7 @@ describe('SE11 SASL', () => {
     }
   });
 
-  test('SE11 with allowSaslFailedClients, a client whose login failed goes on as nobody', () => {
+  test('SE11 with allowSaslFailedClients, a client whose login failed continues unauthenticated', () => {
     const client = new Dialogue({ sasl: logins(true) }).client(1);
     expect(sasl(client, 'nobody').err).toBe(0);
     expect(whoAmI(client)).toEqual(['ip:127.0.0.1']);

@@ -22,7 +22,7 @@ function congested(): { dialogue: Dialogue; client: Client } {
 }
 
 describe('SE14 replies that are larger than the requests', () => {
-  test('SE14 large replies are sent in parts: after one request beyond the limit, the member waits until they have left', () => {
+  test('SE14 large replies are sent in parts: after one request beyond the limit, the member waits until they are sent', () => {
     const { dialogue, client } = congested();
     client.send(reads(client, 20));
     const atOnce = Math.ceil(STEP_REPLY_BYTES / VALUE_BYTES);

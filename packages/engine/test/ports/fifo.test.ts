@@ -42,7 +42,7 @@ describe('Fifo', () => {
     );
   });
 
-  it('continues after it held more items than it keeps room for', () => {
+  it('keeps working after it has grown beyond its retained capacity', () => {
     const fifo = new Fifo<number>();
     for (let round = 0; round < 3; round++) {
       for (let i = 0; i < 10_000; i++) fifo.push(i);

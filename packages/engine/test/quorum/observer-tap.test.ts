@@ -90,7 +90,7 @@ describe('ObserverTap', () => {
     expect(tap.endReason?.code).toBe('leaderSilent');
   });
 
-  it('disconnects before it receives a whole copy that it may not take', () => {
+  it('disconnects before a full sync that is not allowed yet', () => {
     const { tap, hear, told } = tapped({ code: 'onlyWholeCopy' });
     hear(PacketType.leaderInfo, EPOCH, Uint8Array.of(0, 1, 0, 0));
     hear(PacketType.snap, makeZxid(7, 5));

@@ -80,13 +80,13 @@ describe('RC5 after the commit of a configuration', () => {
     return Object.assign(handler, { sid, ackedZxid, phase: 'active' });
   };
 
-  it('the leader stays if it votes, otherwise the voter follows that has acknowledged most', () => {
+  it('the leader stays if it votes, otherwise the voter that has acknowledged most takes over', () => {
     const handlers = [follower(1, 7), follower(2, 8)];
     expect(successorIn(without(1), 3, handlers)).toBe(3);
     expect(successorIn(without(3), 3, handlers)).toBe(2);
   });
 
-  it('the next one needs a quorum without members that this one left without a vote', () => {
+  it('the quorum for the next one does not count members that have lost their vote', () => {
     const handlers = [follower(1), follower(2)];
     expect(isInSync(current, 3, handlers)).toBe(true);
     noteLeaving(handlers, new Set([1, 2, 3]), without(1));

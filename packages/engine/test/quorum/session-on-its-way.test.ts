@@ -15,7 +15,7 @@ const SESSION = 0x0200_0000_0000_0001n as SessionId;
  * leader can still commit it, and the session then exists on all members. If this member had forgotten it and became
  * leader, it would never delete the session's ephemeral nodes.
  */
-it('SE2 a session that is committed only after its leader lost the lead is alive', () => {
+it('SE2 a session stays alive if it is committed only after its leader lost leadership', () => {
   const outbox = new Outbox();
   const recovered = { tree: new DataTree(), sessions: new Map(), lastZxid: makeZxid(1, 0) };
   const service = new Service({ ...CONFIG, sid: 1 }, recovered, 1, 'looking');

@@ -7,7 +7,7 @@ import type { RolePorts, SnapshotStream } from '../../src/quorum/zab/role-ports.
 const LINK = 2;
 const INIT_LIMIT_MS = 10_000;
 
-it('keeps a learner whose snapshot takes longer than initLimit, until it takes no more of it', () => {
+it('keeps a learner whose snapshot takes longer than initLimit, until it stops reading', () => {
   const times = { tickTimeMs: 1_000, initLimitTicks: INIT_LIMIT_MS / 1_000, syncLimitTicks: 5 };
   const ports = { identity: { times }, send: () => undefined, sendRaw: () => undefined };
   const handler = new LearnerHandler(LINK, { monotonicMs: 0, wallMs: 0 }, ports as unknown as RolePorts);

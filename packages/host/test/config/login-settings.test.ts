@@ -141,7 +141,7 @@ describe('SASL keys', () => {
     expect(sasl?.keepsFailed).toBe(true);
   });
 
-  it('are refused if they lead nowhere', () => {
+  it('are refused if they cannot take effect', () => {
     expect(() => read({ ...keys, 'sasl.serverconfig': 'Mine' })).toThrow('has no such section');
     expect(() => read({ 'sasl.serverconfig': 'Mine' })).toThrow('it needs -Djava.security.auth.login.config');
     expect(() => read({ sessionRequireClientSASLAuth: 'true' })).toThrow('it needs authProvider.sasl=');

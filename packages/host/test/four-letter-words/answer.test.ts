@@ -236,7 +236,7 @@ describe('answers to four-letter commands equal those recorded from Apache ZooKe
     );
   });
 
-  it('dump, but for the dates and the order within a set', () => {
+  it('dump, except for the dates and the order within a set', () => {
     const undated = (text: string) =>
       text
         .replaceAll(/expire at \w{3} \w{3} \d\d \d\d:\d\d:\d\d \S+ 2026:/g, 'expire at (date):')

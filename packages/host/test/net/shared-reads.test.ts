@@ -63,7 +63,7 @@ describe('a socket with shared reads', () => {
     await expect.poll(() => socket.closed).toBe(true);
   });
 
-  it('is the given socket if that has no connection to take over', () => {
+  it('falls back to the given socket if it has no handle to take over', () => {
     const socket = new Socket();
     expect(withSharedReads(socket)).toBe(socket);
   });

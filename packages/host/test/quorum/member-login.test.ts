@@ -50,7 +50,7 @@ async function meet(
   return [one, two];
 }
 
-describe('members that log in at each other', () => {
+describe('members that authenticate with each other', () => {
   it.each([
     ['both require it', required, required],
     ['only the one that dials logs in', optional, silent],
@@ -77,17 +77,20 @@ describe('members that log in at each other', () => {
   it.each([
     ['with a login', required, required],
     ['without one', silent, silent],
-  ])('hear one that greets and leaves at once, %s', async (_, dialler, acceptor) => {
-    const [one, two] = [await open(dialler), await open(acceptor)];
-    one.dial(-1, two);
-    await vi.waitFor(() => expect(one.types()).toEqual(['linkOpened']), UNTIL);
-    one.sendBytes(-1, greeting);
-    one.hangUp(-1);
-    await vi.waitFor(() => expect(two.types()).toEqual(['linkAccepted', 'linkBytes', 'linkClosed']), UNTIL);
-    expect(two.received(1)).toBe(greetingText);
-  });
+  ])(
+    'accept the message of one that sends its handshake and disconnects at once, %s',
+    async (_, dialler, acceptor) => {
+      const [one, two] = [await open(dialler), await open(acceptor)];
+      one.dial(-1, two);
+      await vi.waitFor(() => expect(one.types()).toEqual(['linkOpened']), UNTIL);
+      one.sendBytes(-1, greeting);
+      one.hangUp(-1);
+      await vi.waitFor(() => expect(two.types()).toEqual(['linkAccepted', 'linkBytes', 'linkClosed']), UNTIL);
+      expect(two.received(1)).toBe(greetingText);
+    },
+  );
 
-  it('tell one whose login fails, even if they would let it in without a login', async () => {
+  it('report a failed login to the other member, even if a login is optional', async () => {
     const [one] = await meet(wrong, silent);
     await vi.waitFor(() => expect(one.types().at(-1)).toBe('linkClosed'), UNTIL);
     expect(one.inputs.at(-1)).toMatchObject({ cause: 'the login of zk was refused' });

@@ -85,7 +85,7 @@ describe('three members and an observer', () => {
     expect(await read(3, '/d')).toBe('/d');
   });
 
-  it('serve nobody without a quorum, report it, and stop at once', async () => {
+  it('serve no clients without a quorum, report it, and stop at once', async () => {
     ensemble = await EnsembleFixture.of('participant', 'participant', 'participant');
     await ensemble.startAll(1, 2);
     const leader = await ensemble.leader();

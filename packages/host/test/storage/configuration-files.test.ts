@@ -90,7 +90,7 @@ it('writes nothing unless reconfigEnabled is set, but knows the configuration un
   expect(files.known.membership.version).toBe(5);
 });
 
-it('logs that a configuration cannot be written, and goes on', async () => {
+it('logs that a configuration cannot be written, and continues', async () => {
   const files = await opened();
   rmSync(join(folder, 'conf'), { recursive: true });
   const text = `${own}\n${other}\nversion=5`;

@@ -79,7 +79,7 @@ describe('appending to the log', () => {
     expect(fs.readdirSync(folderOf(directory))).not.toContain(NEXT_LOG_NAME);
   });
 
-  test('never overwrites fast records with zeros', async () => {
+  test('never overwrites records with preallocated zeros, however fast they arrive', async () => {
     const directory = temporaryDirectory();
     const session = await Session.open(directory, { preAllocBytes: 16 * 1024 * 1024 });
     for (let i = 0; i < 40; i++) session.append(1, 900_000).execute();

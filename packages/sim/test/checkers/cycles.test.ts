@@ -16,7 +16,7 @@ function operation(id: number, zxid: Zxid, call: Call, result: Result): Operatio
   return { id, client: 1, session: 1n as SessionId, xid: id, call, member: 1, ...times, reply };
 }
 
-it('takes a version for a new one if its znode was created again within one multi', () => {
+it('treats a version as new if its znode was created again within one multi', () => {
   const fields = { type: 'create', path, ephemeral: false, sequential: false, access: 'open' } as const;
   const ops: OneCall[] = [
     { ...fields, value: 'first' },

@@ -25,7 +25,7 @@ const all = [
 ];
 
 describe('the list of all ensembles', () => {
-  it('begins with the worst, the longest trouble first, then sorts by tag', () => {
+  it('sorts by worst state, then by longest-lasting problem, then by tag', () => {
     expect(names(worstFirst(all))).toBe('early late soon prod dev bare');
   });
 

@@ -57,7 +57,7 @@ describe('the plan of a change of the members', () => {
     expect(doneIn(9, ...THREE, `${NEW}:observer;2181`)).toEqual(['start', 'join', 'leave']);
   });
 
-  it('continues where the configuration is', () => {
+  it('resumes at the step that matches the current configuration', () => {
     expect(doneIn(3, ...THREE)).toEqual([]);
     expect(doneIn(3, ...THREE, `${NEW}:observer;2181`)).toEqual(['start', 'join']);
     expect(doneIn(3, ...THREE.slice(0, 2), `${NEW}:participant;2181`)).toEqual(['start', 'join', 'vote']);

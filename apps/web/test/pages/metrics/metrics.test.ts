@@ -26,7 +26,7 @@ const failover = (id: number, startedAtMs: number, gapMs: number | null): Failov
   ({ id, startedAtMs, gapMs }) as FailoverSummary;
 
 describe('answers', () => {
-  it('are calm while nothing happens', () => {
+  it('report no problem while nothing happens', () => {
     const calm = page(member(1, { znodes: same(50) }), member(2, {}), member(3, {}));
     expect(answersOf(calm, [], null)).toEqual({
       pace: { is: 'fine', gap: null },
@@ -62,7 +62,7 @@ describe('answers', () => {
     });
   });
 
-  it('tell a slow disk from slow requests, and until when a member was slow', () => {
+  it('distinguish a slow disk from slow requests, and say until when a member was slow', () => {
     const disk = member(2, { fsyncMs: [5, 5, 5, 5, 5, 5, 90, 100, 110, 120], latencyMs: same(30) });
     const others = [member(1, { fsyncMs: same(5) }), member(3, { fsyncMs: same(5) })];
     expect(answersOf(page(...others, disk), [], null).slow).toEqual({
@@ -194,7 +194,7 @@ describe('marks', () => {
 });
 
 describe('time ranges', () => {
-  it('are offered if they hold more than the shorter ones', () => {
+  it('are offered only if they contain more data than the shorter ones', () => {
     const after = (hours: number) => rangesWithData(0, hours * HOUR_MS);
     expect(rangesWithData(null, 5)).toEqual(['1h']);
     expect(after(0.5)).toEqual(['1h']);

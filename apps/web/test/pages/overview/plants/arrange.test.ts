@@ -103,7 +103,7 @@ describe('the plants of a small tree', () => {
     expect(named.get('/locks/orders/lock-0000000012')).toBe('lock-0012');
   });
 
-  it('keep their place when a leaf goes', () => {
+  it('keep their place when a leaf is deleted', () => {
     const widest = new Map();
     const before = draw(DEMO, { widest }).columns;
     const nodes = (DEMO.nodes ?? []).filter(({ path }) => path !== '/group/search/search-4');
