@@ -104,7 +104,7 @@ describe('a leader that hands over', () => {
     expect(led.applied.at(-1)).toBe(2);
   });
 
-  it('HO4 never names an Apache member as successor, and supports the one with the highest id', () => {
+  it('HO4 never names an Apache member, but votes for the one with the highest id', () => {
     const led = new Led();
     expect(led.leader.handOver.begin(2, turn(0))).toBe(ErrorCode.newConfigNoQuorum);
     expect(led.leader.handOver.begin(null, turn(0))).toBe(ErrorCode.ok);

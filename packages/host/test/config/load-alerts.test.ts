@@ -69,7 +69,7 @@ alerts:
       'alerts:\n  rules: [{ when: no-leadr }]',
       /^2:19: alerts\.rules\[0\]\.when: no-leadr is none of no-leader/,
     ],
-    ['alerts:\n  rules: [{ when: fsync, for: 5 }]', /^2:31: alerts\.rules\[0\]\.for: 5 is no time/],
+    ['alerts:\n  rules: [{ when: fsync, for: 5 }]', /^2:31: alerts\.rules\[0\]\.for: 5 is not a duration/],
     ['alerts:\n  rules: [{ when: no-leader, limit: 5 }]', /^2:37: .*no-leader has no threshold/],
     ['alerts: { to: [{ webhook: { env: NO_SUCH } }] }', /^alerts\.to\[0\]\.webhook: the environment has no/],
   ])('%j is refused with line and column', async (text, message) => {

@@ -104,12 +104,12 @@ describe('an ensemble in a configuration file', () => {
     ['name: a\nconnect: zk1!\n', '2:10: connect: "zk1!" is not host:port'],
     ['name: a b\nconnect: zk1\n', /^1:7: name: "a b" is used in URLs/],
     ['name: a\nconnect: zk1/x\nchroot: /y\n', '3:9: chroot: connect names /x already: write one of them'],
-    ['name: a\nconnect: zk1\nwatch: { poll: 1 }\n', /^3:16: watch.poll: 1 is no time/],
+    ['name: a\nconnect: zk1\nwatch: { poll: 1 }\n', /^3:16: watch.poll: 1 is not a duration/],
     [
       'name: a\nconnect: zk1\nwrites: { mode: shut }\n',
       '3:17: writes.mode: shut is none of open, review, locked',
     ],
-    ['name: a\nconnect: zk1\nmask: [secrets]\n', /^3:7: mask: secrets is no path/],
+    ['name: a\nconnect: zk1\nmask: [secrets]\n', /^3:7: mask: secrets is not a path/],
     [
       'name: a\nconnect: zk1\nauth:\n  - scheme: digest\n    secret: u:p\n',
       '5:13: auth[0].secret: secrets do not belong in this file: write { file: /path } or { env: NAME }',

@@ -285,7 +285,9 @@ describe('warnings about zoo.cfg', () => {
   });
 
   it('are given for a repeated key and for bytes that Java reads in another encoding than editors', () => {
-    expect(warnings('snapCount=5\nsnapCount=6')[0]).toMatch(/line 4: snapCount stands at zoo\.cfg line 3/);
+    expect(warnings('snapCount=5\nsnapCount=6')[0]).toMatch(
+      /line 4: snapCount is also set at zoo\.cfg line 3/,
+    );
     expect(warnings('metricsProvider.x=\u00c3\u00a9')[0]).toMatch(/line 3: bytes outside ASCII/);
   });
 
