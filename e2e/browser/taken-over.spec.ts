@@ -45,8 +45,7 @@ test('if another ensemble answers at the known address, the page stops writing a
     const doubt = page.getByTestId('doubt');
     await expect(doubt).toContainText('This is not the ensemble you were connected to. Writing is off.');
     await expect(doubt.locator('dd').nth(0)).toContainText(/\/app created .* by transaction 0x/);
-    await expect(doubt.locator('dd').nth(1)).toContainText('no /app');
-    await page.screenshot({ path: test.info().outputPath('doubt.png') });
+    await expect(doubt.locator('dd').nth(1)).toContainText('/app does not exist');
     await doubt.getByRole('button', { name: 'Accept as a new ensemble' }).click();
     await expect(doubt).toHaveCount(0);
     await expect(page.getByTestId('guard')).toBeVisible();

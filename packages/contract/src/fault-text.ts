@@ -109,7 +109,7 @@ export const FAULT_TEXTS = {
     next: 'Open the address that `vivarium up` printed. It works only once; if you open it again, the terminal prints a new one.',
   },
   SESSION_ENDED: {
-    meaning: 'You are not signed in, or your session ended.',
+    meaning: 'You are not signed in, or your sign-in has ended.',
     next: 'Sign in again. Drafts in open tabs are kept.',
   },
   BAD_TOKEN: {

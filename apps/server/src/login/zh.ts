@@ -24,7 +24,7 @@ export const zh: Record<SignInText, string> = {
   oidcOther: '{title} 的响应无效：{reason}。详情见此服务器的日志。',
   proxy: '以 {name} 的身份继续',
   proxyOnly: '此服务器由前面的代理负责登录，但代理没有提供用户名。请通过代理打开 {host}。',
-  ended: '会话已结束。草稿保留在此标签页中。',
+  ended: '登录已失效。草稿保留在此标签页中。',
   left: '已退出登录。',
   choose: '设置密码',
   chooseFor: '账号 {name}，密码至少 {least} 个字符。',
