@@ -1,0 +1,42 @@
+import { ZooKeeper } from '@vivarium/client';
+import { startEnsemble } from '../harness/index.ts';
+import { editor, expect, test, treeUrl, Vivarium } from './vivarium.ts';
+
+test('the first change of a znode that is older than the history shows the old data', async ({ page }) => {
+  const ensemble = await startEnsemble({ members: ['vivarium', 'vivarium', 'vivarium'], label: 'older' });
+  let vivarium: Vivarium | undefined;
+  try {
+    const client = new ZooKeeper(ensemble.address);
+    await client.connect();
+    await client.create('/older', 'first');
+    await client.close();
+    vivarium = await Vivarium.connectedTo(ensemble.address, '--tap');
+    await vivarium.open(page, '/c/local/connections');
+    await expect(page.getByTestId('means-observer-tap')).toHaveAttribute('data-state', 'on');
+    await vivarium.open(page, treeUrl('/older'));
+    await editor(page).fill('second');
+    await page.getByRole('button', { name: 'Review' }).click();
+    await page.getByRole('button', { name: 'Save' }).click();
+    await expect(page.getByTestId('node-version')).toHaveText('version 1');
+
+    await page.getByRole('button', { name: 'History' }).click();
+    const history = page.getByTestId('history');
+    await history.getByRole('button', { name: /^data set/ }).click();
+    await expect(history.locator('li[data-change]')).toHaveCount(1);
+    await expect(history).toContainText('− first');
+
+    await vivarium.open(page, '/c/local/audit?path=/older');
+    await page.getByTestId('audit').getByRole('button', { name: 'setData' }).click();
+    await expect(page.getByTestId('audit-diff')).toContainText('− first');
+
+    await vivarium.open(page, '/c/local/activity?path=/older');
+    await page
+      .getByTestId('story')
+      .getByRole('button', { name: /\/older/ })
+      .click();
+    await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('− first');
+  } finally {
+    await vivarium?.discard();
+    await ensemble.end();
+  }
+});
