@@ -5,18 +5,18 @@ import { DataLoss, Gate, type RunningServer, type ServerKind, startServer } from
 import type { Suite, SuiteReport } from '../report.ts';
 import { reference, subject } from '../subject.ts';
 
-const RESTARTS = 100;
+const RESTARTS = process.argv.includes('--release') ? 100 : 20;
 const WATCHED = 8;
 const TREE_NODES = 12;
 const IN_FLIGHT = 20;
 const SESSION_TIMEOUT_MS = 30_000;
 /** Timeout of each test step; normally the awaited event ends the step sooner. */
 const STEP_DEADLINE_MS = 30_000;
-/** Shortens the start of the JVMs: each of the hundred restarts needs one, and none runs for long. */
+/** Shortens the start of the JVMs: each restart needs one, and none runs for long. */
 const QUICK_JAVA = { JDK_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto' };
 
 /**
- * Checks that a client survives a hundred restarts of its server: it keeps its session, ephemeral nodes, watches and
+ * Checks that a client survives many restarts of its server: it keeps its session, ephemeral nodes, watches and
  * cache, and sends no write twice.
  */
 export const clientRestartsSuite: Suite = {

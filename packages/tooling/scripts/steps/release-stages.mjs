@@ -156,6 +156,13 @@ export const STAGES = [
     arguments: interop('kill -9'),
   },
   {
+    name: 'our client over restarts of its server',
+    units: 1,
+    seeds: 0,
+    counts: { 'restarts of each server': 100 },
+    arguments: interop('client restarts'),
+  },
+  {
     name: 'kill -9 of a dashboard that writes',
     units: 1,
     seeds: 0,
