@@ -205,8 +205,8 @@ export interface ServeOptions extends EnsembleOptions, Pick<SharedOptions, 'prin
   /** Port to listen on; 0 for any free port. */
   readonly port: number;
   /**
-   * Listens on 0.0.0.0 instead of 127.0.0.1. The operator must make sure that the port is reachable only through a
-   * loopback address.
+   * Listens on 0.0.0.0 instead of 127.0.0.1. Use it only in a container whose port is published on the host's loopback
+   * address.
    */
   readonly isPublishedOnLoopback: boolean;
 }

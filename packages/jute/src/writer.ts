@@ -109,7 +109,9 @@ export class ByteWriter {
     this.length += value.length;
   }
 
-  /** Writes bytes[0, length) without a length; avoids creating a view for a few bytes. */
+  /**
+   * Writes the first `length` bytes with no length prefix. Copies short runs in a loop, to avoid allocating a subarray.
+   */
   rawFirst(bytes: Uint8Array, length: number): void {
     if (length > LOOP_BYTES_MAX) {
       this.raw(bytes.subarray(0, length));

@@ -2,8 +2,8 @@ import { readdir } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 
 /**
- * Returns the files of the log, oldest first. The first one is `audit.jsonl`; since then each month has its
- * own file beside it, such as `audit-2026-12.jsonl`.
+ * Returns the audit log's files, oldest first: `audit.jsonl` if it exists, then one file per month, such as
+ * `audit-2026-12.jsonl`.
  */
 export async function auditFiles(base: string): Promise<string[]> {
   const { dir, name, ext } = parse(base);

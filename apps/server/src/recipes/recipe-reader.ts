@@ -70,8 +70,8 @@ export class RecipeReader {
   }
 
   /**
-   * Returns the children of a node and the recognized recipe; null if the node does not exist. A search examines many
-   * leaves, so without a replica a leaf is read with a single request.
+   * Returns a node's children and the recipe recognized there; null if the node does not exist. Uses the local copy of
+   * the tree if there is one. Otherwise a leaf costs only one request, because a search visits many leaves.
    */
   async look(path: string): Promise<Seen | null> {
     const replica = this.#replica();

@@ -7,7 +7,7 @@ import { MemberWords } from './ask-members.ts';
 import { NamedHosts } from './named-hosts.ts';
 import { SessionSources } from './session-sources.ts';
 
-/** Creates the sources of facts about sessions: the members, their AdminServers and the tap. */
+/** Creates the data sources for sessions: the members, their AdminServers, and the observer tap. */
 export function openSources(
   watched: WatchedEnsemble,
   wallMs: () => number,

@@ -94,8 +94,8 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
 }
 
 /**
- * Compares a tree with its recent fingerprint. Returns the mismatch, with a differing znode as an example, or null if
- * there is none. It is also a mismatch if all known znodes are gone.
+ * Checks whether this is still the tree that `earlier` describes. If it was replaced or rolled back, or all znodes in
+ * `earlier` are gone, returns the mismatch with an example znode; otherwise null.
  */
 export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
   const fit = compareTrees(earlier, now);

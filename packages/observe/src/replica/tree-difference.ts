@@ -100,7 +100,7 @@ export class TreeDifference {
     }
   }
 
-  /** Returns the number of nodes in a subtree that may be listed. */
+  /** Counts the nodes of a subtree. A node whose ACL denies reading is counted, but its descendants are not. */
   #sizeOf(tree: DataTree, top: NodeId): number {
     let nodes = 0;
     for (let node = top; node !== NO_NODE; ) {

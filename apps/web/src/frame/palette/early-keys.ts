@@ -9,7 +9,10 @@ declare global {
   var takeEarlyKeys: (() => EarlyKeys) | undefined;
 }
 
-/** Returns the text typed into the palette before the page had loaded; null without a Ctrl K. */
+/**
+ * Returns the text typed into the palette while the page was loading; null if the user did not press Ctrl+K in that
+ * time.
+ */
 export function takeEarlyText(): string | null {
   const early = globalThis.takeEarlyKeys?.();
   globalThis.takeEarlyKeys = undefined;
