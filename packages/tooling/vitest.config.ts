@@ -59,7 +59,7 @@ export default defineConfig({
           exclude: [...configDefaults.exclude, ...FUZZ],
         },
       },
-      // These measure memory and need a process of their own.
+      // The fuzz tests measure memory, so they need a process of their own.
       ...(isQuick ? [] : [{ extends: true as const, test: { name: 'fuzz', include: FUZZ, isolate: true } }]),
     ],
   },

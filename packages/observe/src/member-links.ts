@@ -5,11 +5,11 @@ import type { Where } from './four-letter-word.ts';
 import { between, type Since } from './since.ts';
 
 /**
- * Interval of reads from the leader. An outage begins between its last answer and the end of the connection, so a short
- * interval makes the start more precise.
+ * Interval between reads sent to the leader. An outage begins between the leader's last answer and the end of the
+ * connection, so a short interval makes the measured start more precise.
  */
 export const LEADER_READ_MS = 100;
-/** On every Nth read from the leader, all members are read at the same moment, so that their zxids can be compared. */
+/** With every Nth read sent to the leader, all other members get a read too, so that zxids can be compared. */
 const READS_PER_ROUND = 10;
 /** A member that leaves a read unanswered this long is paused or hard to reach. */
 const PATIENCE_MS = 1_000;
@@ -31,7 +31,7 @@ export interface MemberLinksOptions {
   /** Creates an unconnected client for this member only. */
   readonly open: (member: LinkedMember) => LinkClient;
   readonly clock: Clock;
-  /** Called when a member answers a read. `zxid` is its last zxid; null unless all members were read at once. */
+  /** Called when a member answers a read. `zxid` is its last zxid, or null if the read went only to this member. */
   readonly onAnswer: (id: number, zxid: number | null) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
   readonly onSilent: (id: number, since: Since) => void;
@@ -171,7 +171,7 @@ export class MemberLinks {
     const nowMs = clock.nowMs();
     if (askedAtMs !== null) {
       if (nowMs - askedAtMs < PATIENCE_MS) return;
-      // If this process was paused, the answer may have arrived without being read yet.
+      // Check again on the next event loop turn: if this process was paused, the answer may be waiting in the socket.
       clock.after(0, () => {
         if (link.client === client && link.askedAtMs === askedAtMs) this.tellSilent(link);
       });
@@ -202,8 +202,8 @@ export class MemberLinks {
     link.isSilent = true;
     const { askedAtMs, answeredAtMs } = link;
     const nowMs = this.options.clock.nowMs();
-    // If a read has been pending for more than LEADER_READ_MS, the member had stopped before that read was sent. A read
-    // sent just before the connection closed proves nothing.
+    // If a read has been pending for more than LEADER_READ_MS, assume that the member stopped before it was sent. A
+    // newer read is no such evidence, because its answer may not have been due yet.
     const stoodStill = askedAtMs !== null && nowMs - askedAtMs > LEADER_READ_MS;
     this.options.onSilent(link.member.id, between(answeredAtMs, stoodStill ? askedAtMs : nowMs));
   }

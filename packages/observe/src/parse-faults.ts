@@ -12,7 +12,7 @@ export function parseFaults(text: string): StandingFault[] {
   return reportedFaults(text).filter((fault) => fault.kind !== 'diskFull');
 }
 
-/** Returns why a full disk keeps one of Vivarium's members from serving; null for every other answer. */
+/** Returns the reason if a Vivarium member's answer says that its disk is full; null for any other answer. */
 export function parseFullDisk(text: string): Reason | null {
   return reportedFaults(text).find((fault) => fault.kind === 'diskFull')?.reason ?? null;
 }
@@ -20,7 +20,7 @@ export function parseFullDisk(text: string): Reason | null {
 function reportedFaults(text: string): ReportedFault[] {
   const data = [...text.matchAll(DATA)];
   if (data.length > 0) return data.flatMap(([, json = '']) => readFaultData(json) ?? []);
-  // Servers of earlier releases send only sentences.
+  // Earlier Vivarium releases send each fault only as an English sentence, without a JSON line.
   return [...text.matchAll(SENTENCE)].flatMap<ReportedFault>(([, sentence = '']) => {
     const reason = readDiskFault(sentence);
     return reason === null ? (readFault(sentence) ?? []) : { kind: 'diskFull', reason };

@@ -20,7 +20,7 @@ export function parseConf(text: string): ReadonlyMap<string, string> {
   return parseLines(text.split(/^membership: *$/m, 1)[0] ?? '', '=');
 }
 
-/** Integers and doubles as Java prints them: `5`, `5.0`, `1.2345678E7`. Longer texts are not numbers. */
+/** Matches numbers as Java prints them: `5`, `5.0`, `1.2345678E7`. Allows up to 20 digits on each side of the dot. */
 const NUMBER = /^[+-]?\d{1,20}(?:\.\d{1,20})?(?:[eE][+-]?\d{1,3})?$/;
 
 /** Parses a finite number; null for anything else, such as `NaN` or an empty value. */

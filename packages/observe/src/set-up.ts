@@ -21,8 +21,8 @@ const WEIGHED = /^(?:group|weight)\.\d+=/m;
 const LISTED = /^server\.\d+=/m;
 
 /**
- * Returns the configuration problems of an ensemble whose members do not report them: an even number of
- * voters, and members whose server lists differ from the most common one.
+ * Detects configuration problems for members that do not report problems themselves. It finds an even number of voters,
+ * and members whose server list differs from the most common list.
  *
  * @param config the text of /zookeeper/config; null if it is not available
  */

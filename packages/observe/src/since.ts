@@ -1,8 +1,8 @@
 import type { EventStamp } from '@vivarium/timeline';
 
 /**
- * When a change happened that was observed from outside: at `sinceAtMs` on the monotonic clock, ±
- * `resolutionMs`.
+ * Estimated time of a change that was observed from outside a member: `sinceAtMs` on the monotonic clock, with an
+ * uncertainty of ± `resolutionMs`.
  */
 export type Since = Required<Pick<EventStamp, 'sinceAtMs' | 'resolutionMs'>>;
 

@@ -26,8 +26,8 @@ export interface StatusPollerOptions {
   readonly members: readonly PolledMember[];
   readonly intervalMs: number;
   /**
-   * Interval during an election. If set, each member gets only one command per interval: `srvr`, `mntr` or
-   * one from `inTurn`. If missing, both `srvr` and `mntr` are sent at every interval.
+   * Poll interval during an election. Setting it also limits each member to one command per poll: `srvr`, `mntr` or a
+   * command queued by `inTurn`. If it is not set, every poll sends both `srvr` and `mntr`.
    */
   readonly busyIntervalMs?: number;
   readonly clock: Clock;
@@ -42,10 +42,10 @@ export interface StatusPollerOptions {
 
 /** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
 const ROUNDS_BETWEEN_REFUSED_ASKS = 60;
-/** With one command per interval, every Nth command is `mntr`. It is sent less often after a refusal. */
+/** If `busyIntervalMs` is set, every Nth poll sends `mntr` instead of `srvr`; less often if `mntr` was refused. */
 const TURNS_BETWEEN_MNTR = 4;
 const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
-/** A member that answered a read this recently serves clients, even if a four-letter command failed. */
+/** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
 /** Servers of 3.4 log three lines per command (connection, command, end); later ones log one. */
 const LINES_OF_3_4 = 3;
@@ -69,7 +69,7 @@ interface Watched {
   last: Answer['outcome'] | null;
   mntr: Answer | null;
   beside: Beside;
-  /** When `beside` was read. */
+  /** When the values in `beside` were read from `mntr`. */
   besideAtMs: number;
   /** Configuration problems that the member reported last, as text. */
   faults: string;
@@ -152,7 +152,7 @@ export class StatusPoller {
   }
 
   /**
-   * Sends a member another command in place of its next `srvr`, so that it costs the member nothing extra.
+   * Queues a four-letter command to be sent instead of the member's next `srvr`, so the member gets no extra request.
    */
   inTurn(id: number, word: string): Promise<Answer> {
     const each = this.watched.find(({ member }) => member.id === id);
@@ -203,7 +203,7 @@ export class StatusPoller {
 
   private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
     if (isMissed(answer) && each.silence === null && answeredAtMs - each.heardAtMs < HEARD_MS) return;
-    // Any change happened between the previous request and this answer.
+    // If the member's status has changed, it did so between the previous request and this answer.
     const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
     each.askedAtMs = askedAtMs;
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);
@@ -271,7 +271,7 @@ export class StatusPoller {
     return { ...beside, uptimeMs: Math.floor(uptimeMs + this.options.clock.nowMs() - besideAtMs) };
   }
 
-  /** Reports configuration problems if they have changed. Without an answer the last reported ones still hold. */
+  /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
   private tellFaults(each: Watched, answer: Answer): void {
     const text = answer.outcome === 'text' ? answer.text : answer.rest;
     if (this.options.tellsFaults === false || text === undefined) return;
@@ -348,7 +348,7 @@ function hasAnswered(answer: Answer | null): boolean {
   return answer?.outcome === 'text' || answer?.outcome === 'not-whitelisted';
 }
 
-/** Whether there was no answer at all, as when a member accepts no more connections from this address. */
+/** Whether the command got no answer at all, for example because the member's connection limit is reached. */
 function isMissed({ outcome }: Answer): boolean {
   return outcome === 'unreachable' || outcome === 'timeout';
 }

@@ -86,7 +86,9 @@ export class Play {
     return player;
   }
 
-  /** Resolves with the first fact that satisfies `isIt`, whether already reported or later. */
+  /**
+   * Resolves with the first reported event (fact) that satisfies `isIt`. Events reported before this call count too.
+   */
   until(what: string, isIt: (fact: Fact) => boolean): Promise<Fact> {
     return new Promise((resolve, reject) => {
       const found = this.log.facts.find(isIt);

@@ -17,7 +17,7 @@ export interface Command {
   readonly usage: string;
   readonly right: CommandRight;
   readonly syntax: OptionSet;
-  /** Smallest number of words, including the name; with fewer, the usage is printed. */
+  /** Minimum number of words on the line, including the command's name. With fewer, the usage is printed. */
   readonly leastWords: number;
   /** True for a command that zkCli.sh does not have. `help` omits it, to match the output of zkCli.sh. */
   readonly isOurs?: boolean;
@@ -46,7 +46,7 @@ export interface CommandWorld {
   readonly version: string;
   /** IANA name of the time zone for printed times; null for that of the machine. */
   readonly timeZone: string | null;
-  /** Null where files cannot be read, as in the browser. */
+  /** Reads a local text file; null if the shell has no file access, as in the browser. */
   readonly readTextFile: ((path: string) => Promise<string>) | null;
   out(...parts: Part[]): void;
   err(...parts: Part[]): void;

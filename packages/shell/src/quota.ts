@@ -22,8 +22,8 @@ export function parseQuota(text: string): QuotaValues {
 }
 
 /**
- * Formats the fields of a quota node. Count and bytes come first, followed by an equals sign if there are hard limits,
- * because servers before 3.7 can read only these two.
+ * Formats the fields of a quota node. `count` and `bytes` come first, because servers before 3.7 can read only these
+ * two fields. If there are hard limits, they follow after an equals sign.
  */
 export function quotaText(values: QuotaValues): string {
   const start = `count=${values.get('count') ?? -1},bytes=${values.get('bytes') ?? -1}`;

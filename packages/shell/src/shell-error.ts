@@ -4,7 +4,7 @@ export class ShellError extends Error {
   readonly exitCode: number;
   /** ZooKeeper's constant (NONODE, …), or TERMINAL_ONLY for an unavailable command; null if the line is invalid. */
   readonly code: string | null;
-  /** Explanation of the code and what to try. Not part of the message, because zkCli.sh prints no such text. */
+  /** Explains `code` and suggests what to try. Not part of the message, because zkCli.sh prints no such text. */
   readonly meaning: string | null;
 
   constructor(

@@ -115,7 +115,7 @@ export class Shell {
     return this.client;
   }
 
-  /** Number of lines so far, which is also the number of the next line. */
+  /** Number of lines in the command history. Lines are numbered from 0, so this is the next line's number. */
   get count(): number {
     return this.history.length;
   }

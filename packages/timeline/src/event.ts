@@ -163,7 +163,7 @@ export type TimelineEvent = EventStamp & EventBody;
 /** Data sources through which an ensemble is observed. */
 export type MeansName = 'status-poll' | 'election-probe' | 'observer-tap' | 'member-feed';
 export type MeansState =
-  /** `off` has a reason if the source was requested but is not available. */
+  /** An `off` state includes a reason if the data source was requested but is not available. */
   | { readonly name: 'off' }
   | ({ readonly name: 'off' } & Caused)
   | { readonly name: 'on' }
@@ -206,7 +206,7 @@ export interface MonitorFigures {
   readonly requests?: TimedCount;
   readonly fsyncs?: TimedCount;
   readonly snapshots?: TimedCount;
-  /** Pauses of the JVM, or its garbage collections. */
+  /** JVM pauses if the member counts them; otherwise its garbage collections. */
   readonly pauses?: TimedCount;
 }
 

@@ -183,7 +183,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
 
 function withMeans(member: MemberView, event: TimelineEvent & { type: 'meansChanged' }): MemberView {
   const next = { ...member, means: { ...member.means, [event.means]: event.state } };
-  // For an external member, only the election probe supplies phase and vote, so clear them when it stops.
+  // An external member's phase and vote come only from the election probe, so clear them when the probe stops.
   const isBlind = event.means === 'election-probe' && event.state.name !== 'on' && member.thread === null;
   return isBlind ? { ...next, phase: null, vote: null, stance: null } : next;
 }

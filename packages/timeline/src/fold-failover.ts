@@ -233,7 +233,7 @@ function withFacts(
     default: {
       const { verdict } = after;
       if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
-      // If members do not report their events, only the new leader and the epoch of its zxid can be observed.
+      // With status polls alone, only the new leader and the epoch in its zxid can be observed.
       const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
       const toEpoch = isLater ? after.epoch : record.toEpoch;
       return { ...record, toLeader: verdict.leader, toEpoch };

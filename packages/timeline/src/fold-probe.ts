@@ -11,16 +11,19 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
 };
 
 /**
- * Whether a reply to the election probe shows that the member is in a new epoch. A vote keeps the epoch of the election
- * until a quorum has accepted the next one; then every member repeats its vote with the new epoch (the leader once a
- * quorum has acknowledged NEWLEADER, a learner at UPTODATE).
+ * Whether a reply to the election probe shows that the member is in a new epoch. A member's vote contains the old epoch
+ * until a quorum has accepted the new one. The leader updates its vote once a quorum has acknowledged NEWLEADER; a
+ * learner updates its vote when it receives UPTODATE.
  */
 export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boolean {
   const isKnown = isOnItsWay(member) || member.stance !== null;
   return state !== 'looking' && isKnown && vote.peerEpoch > (member.epoch ?? -1);
 }
 
-/** Whether a reply to the election probe shows that the member has found a leader, even if the election was missed. */
+/**
+ * Whether a reply to the election probe shows that the member has finished an election since its previous reply. A
+ * different leader or a higher round reveals this even if the probe never saw the member electing.
+ */
 export function isElectionNew(member: MemberView, { state, round, vote }: VoteSeen): boolean {
   if (state === 'looking') return false;
   const { phase, stance } = member;

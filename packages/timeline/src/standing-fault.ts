@@ -8,7 +8,8 @@ export type StandingFault =
   /** The number of voters is even, which tolerates no more failures than one voter fewer. */
   | { readonly kind: 'evenVoters'; readonly voters: number }
   /**
-   * Two servers use the same server id. The address is what the second one reports; null if it reports none.
+   * Two servers use the same server id. `address` is the address that the second server reports; null if it reports
+   * none.
    */
   | { readonly kind: 'sidTwice'; readonly sid: number; readonly address: string | null }
   /**

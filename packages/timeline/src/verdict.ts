@@ -57,8 +57,8 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const present = heard.filter((member) => !isSilent(member));
   const voters = members.filter(isVoter).length;
   const needed = neededOf(voters);
-  // Ignore leaders that cannot commit: one that is cut off but has not noticed yet, and one of an earlier epoch,
-  // because a quorum has promised to follow only the later leader.
+  // Ignore leaders that cannot commit. Such a leader is either cut off and has not noticed yet, or belongs to an
+  // earlier epoch, in which case a quorum has promised to follow only the later leader.
   const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
   const able = leaders.filter(
     (leader) =>

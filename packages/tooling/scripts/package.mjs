@@ -1,4 +1,4 @@
-// `npm run package`: builds and writes vivarium-VERSION.tgz, which `npm install` takes on any machine.
+// `npm run package`: builds Vivarium and writes vivarium-VERSION.tgz, which `npm install` can install on any machine.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Run by npm when it installs Vivarium from a git address. npm has installed the packages before.
+// npm runs this script when it installs Vivarium from a git URL, after it has installed the dependencies.
 import { ensureBuilt } from './steps/build.mjs';
 
 await ensureBuilt();

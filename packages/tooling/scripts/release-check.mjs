@@ -1,4 +1,5 @@
-// `npm run release-check`: tests that take too long for CI. Stops when its time is over and continues at the next call.
+// `npm run release-check`: runs tests that take too long for CI. It stops when its time limit is reached, and the next
+// call continues from there.
 import { parseArgs } from 'node:util';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';

@@ -19,7 +19,7 @@ const chromium = isWhole ? await ensureTestBrowser() : '';
 const reports = mkdtempSync(join(tmpdir(), 'vivarium-test-'));
 const tally = new Tally();
 
-// The static checks use the processor time that the unit tests leave while they wait.
+// Run the static checks in parallel with the unit tests, which leave the CPU idle while they wait.
 const checks = isWhole ? node(['packages/tooling/scripts/check.mjs', '--beside-tests']) : null;
 const unitReport = join(reports, 'unit.json');
 const unit = await node(

@@ -47,14 +47,14 @@ export interface NodeChange {
   readonly change: 'created' | 'data' | 'acl' | 'deleted';
   /** Data version after the change, or the ACL version for `acl`; -1 for `deleted`. */
   readonly version: number;
-  /** Null if the data are null or may not be read, and for `deleted` and `acl`. */
+  /** The node's data. Null if the node has none, if the ACL denies reading, and for `deleted` and `acl` changes. */
   readonly data: Uint8Array | null;
   readonly isHidden: boolean;
 }
 
 /**
- * Returns the latest changes of one path, at most `most`, oldest first. A change includes its data if the ACL at that
- * time let `ids` read them. If the history does not reach back to when that ACL was set, `isReadableNow` decides.
+ * Returns the last `most` changes of one path, oldest first. A change includes its data only if the node's ACL at that
+ * time allowed `ids` to read. If that ACL is older than the history and so unknown, `isReadableNow` is used instead.
  */
 export async function nodeChanges(
   history: TreeHistory,

@@ -15,13 +15,10 @@ interface NameList {
 
 /** Number of sorted lists cached for pagination. */
 const LISTS_MAX = 8;
-/** Shorter lists are sorted again for each page. */
+/** Only lists with more names than this are cached. Other lists are sorted again for each page. */
 const WORTH_KEEPING = 500;
 
-/**
- * Sorts the children of znodes and returns them in pages. Later pages come from the same list as the first
- * one.
- */
+/** Sorts the children of znodes and returns them in pages. Long sorted lists are cached for the following pages. */
 export class ChildLists {
   private readonly lists = new Map<string, NameList>();
 

@@ -186,8 +186,8 @@ export class ReplicaReader {
   }
 
   /**
-   * Returns the kind of the node with this creation zxid; null if it does not exist or this identity could not find it
-   * by listing children. The kind of a node never changes, so the age of the replica does not matter.
+   * Returns the kind of the node at `path`; null if it is missing, has a different `czxid`, or is hidden by the ACL of
+   * an ancestor. A node's kind never changes, so the result is correct even if the replica lags behind.
    */
   kindOf(path: string, czxid: number): TrueKind | null {
     const { tree } = this;
@@ -233,7 +233,7 @@ export class ReplicaReader {
     return this.replica.reaches(zxid, withinMs);
   }
 
-  /** Sessions that the ensemble's transactions opened and have not closed. */
+  /** Returns the open sessions, as known from the createSession and closeSession transactions. */
   sessions(): ReadonlyMap<SessionId, ReplicaSession> {
     return sessionsOf(this.replica, this.ids());
   }
@@ -248,7 +248,7 @@ export class ReplicaReader {
     return node !== NO_NODE && isReadable(this.tree, node, this.ids());
   }
 
-  /** Whether a path of a transaction may be shown: all existing nodes above it can be listed. */
+  /** Whether a path named in a transaction may be shown: the ACLs of all its existing ancestors must allow reading. */
   maySee(path: string): boolean {
     const { tree } = this;
     const ids = this.ids();

@@ -11,8 +11,8 @@ export function isReadable(tree: DataTree, node: NodeId, ids: readonly AuthId[])
 }
 
 /**
- * Finds the nodes of a subtree that an identity could reach by listing children from the top. ACLs are not
- * inherited, but a name is visible only if its parent may be read.
+ * Determines which nodes of a subtree a client with the given auth ids could find by listing children from the root.
+ * ACLs are not inherited, but a node's name is visible only if its parent may be read.
  */
 export class Sight {
   private readonly tree: DataTree;
@@ -60,7 +60,7 @@ export class Sight {
   }
 }
 
-/** Whether `ids` may list all ancestors of the node. */
+/** Whether the ACLs of all ancestors of the node allow `ids` to list their children. */
 export function isOnOpenWay(tree: DataTree, node: NodeId, ids: readonly AuthId[]): boolean {
   for (let at = tree.parent(node); at !== NO_NODE; at = tree.parent(at)) {
     if (!isReadable(tree, at, ids)) return false;

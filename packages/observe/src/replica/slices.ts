@@ -4,8 +4,8 @@ const SLICE_MS = 8;
 const STEPS = 512;
 
 /**
- * Calls `step` with 0, 1, … below `limit()`, and lets other work run every few milliseconds. Stops early and
- * returns false if `step` returns false or the signal fires. `limit` may grow meanwhile.
+ * Calls `step` for each index from 0 to `limit()` - 1, yielding to the event loop every few milliseconds. `limit()` may
+ * grow during the loop. Stops early and returns false if `step` returns false or the signal aborts.
  */
 export async function inSlices(
   limit: () => number,

@@ -85,7 +85,7 @@ export class SubtreeCounts implements TxnListener {
     replica.subscribe(this);
   }
 
-  /** Counts the tree if necessary. Meanwhile the old counts are not available. */
+  /** Recounts the tree if the counts are missing or outdated. No counts are available during a recount. */
   async ready(): Promise<void> {
     if (this.#counting === null && this.#isOutdated()) {
       this.#counting = this.#count().finally(() => {
@@ -95,7 +95,7 @@ export class SubtreeCounts implements TxnListener {
     await this.#counting;
   }
 
-  /** Returns the size of a subtree; null if it does not exist or may not be seen. */
+  /** Returns the size of a subtree; null if it does not exist or ACLs hide it. */
   of(path: string): SubtreeCount | null {
     const tree = this.#replica.tree;
     const node = tree.find(path);

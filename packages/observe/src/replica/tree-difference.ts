@@ -45,7 +45,7 @@ export class TreeDifference {
   readonly #ids: readonly AuthId[];
   /** Transactions up to this one are in both trees. */
   readonly #zxid: number;
-  /** Differences at and below each path that has any. */
+  /** Number of differences in each path's subtree. Paths without differences have no entry. */
   readonly #counts = new Map<string, DifferenceCounts>();
 
   constructor(then: DataTree, zxid: number, now: DataTree, ids: readonly AuthId[]) {
@@ -120,7 +120,7 @@ export class TreeDifference {
   }
 }
 
-/** Returns the sorted union of the child names in both trees. Skips a tree in which `ids` may not list them. */
+/** Returns the sorted union of the child names in both trees, ignoring a tree whose ACLs deny `ids` the listing. */
 export function childNames(then: DataTree, now: DataTree, path: string, ids: readonly AuthId[]): string[] {
   return [...new Set([...listed(then, path, ids), ...listed(now, path, ids)])].sort();
 }

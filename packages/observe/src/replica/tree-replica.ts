@@ -45,7 +45,7 @@ export class TreeReplica {
     return () => this.listeners.delete(listener);
   }
 
-  /** Resolves to true once this transaction is applied, or to false after the time, ms. */
+  /** Resolves to true once the transaction `zxid` is applied, or to false after `withinMs`. */
   reaches(zxid: number, withinMs: number): Promise<boolean> {
     if (this.last >= zxid) return Promise.resolve(true);
     return new Promise((resolve) => {

@@ -25,7 +25,7 @@ const IDLE_MS = 1_000;
 const TICK_MS = 500;
 /** How long to retry at the fast rate after losing the leader. */
 const BUSY_FOR_MS = 30_000;
-/** Throttle interval for commit events within an epoch. The timeline only draws them, so it does not need all. */
+/** Minimum time between commit events within an epoch. They are only drawn on the timeline, so a sample is enough. */
 const TELL_MS = 50;
 /** Maximum size of a packet from the leader. Far above the limit that members apply themselves. */
 const PACKET_BYTES_MAX = 64 * 1024 * 1024;
@@ -38,7 +38,7 @@ export interface TapTarget {
 }
 
 export interface QuorumTapOptions {
-  /** Our own server id: not in any configuration, and above 2^32. */
+  /** Server id that the tap uses as an observer. It is above 2^32 and appears in no configuration. */
   readonly sid: number;
   /** Returns the voters, the most likely leader first. Called before each round. */
   readonly targets: () => readonly TapTarget[];

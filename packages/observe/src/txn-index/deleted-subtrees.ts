@@ -13,8 +13,8 @@ interface Deletion {
 }
 
 /**
- * Finds subtrees that a client deleted. ZooKeeper deletes one znode at a time, children first, so the last deletion
- * names the subtree.
+ * Detects recursive deletes. A client deletes a subtree one znode at a time, children first, so the last deleted path
+ * is the root of the subtree.
  */
 export class DeletedSubtrees {
   readonly #bySession = new Map<bigint, Deletion[]>();

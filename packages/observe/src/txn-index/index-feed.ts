@@ -11,7 +11,7 @@ const WAITING_MAX = 200_000;
 export interface IndexFeedPorts {
   /** The tree of the replica; null if there is none. */
   readonly tree: () => DataTree | null;
-  /** Whether the dashboard's identity may see a path of a transaction. */
+  /** Whether ACLs allow the dashboard's ZooKeeper identity to see a path that a transaction changed. */
   readonly maySee: (path: string) => boolean;
 }
 
@@ -22,7 +22,7 @@ interface Taken {
   readonly ops: readonly IndexedOp[];
 }
 
-/** Adds each committed transaction to the index: first those that it missed, from the history, then live ones. */
+/** Adds committed transactions to the index: first those in the history that the index lacks, then live ones. */
 export class IndexFeed implements TxnListener {
   readonly #index: TxnIndex;
   readonly #ports: IndexFeedPorts;
@@ -41,7 +41,7 @@ export class IndexFeed implements TxnListener {
     };
   }
 
-  /** Ends `catchUp` early. Later transactions are left to the next run. */
+  /** Ends `catchUp` early. The remaining transactions are indexed after the next start. */
   stop(): void {
     this.#isStopped = true;
   }

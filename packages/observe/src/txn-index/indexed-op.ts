@@ -2,7 +2,7 @@ import type { SubBody, TxnEntry } from '@vivarium/engine';
 import { OpCode, type SessionId } from '@vivarium/jute';
 import { operationsOf } from '../history/txn-facts.ts';
 
-/** Operations in the index; a row stores the position in this list, so only append to it. */
+/** Operation types in the index. Rows on disk store a position in this list, so add new types only at the end. */
 export const INDEXED_OPS = [
   'create',
   'setData',
@@ -21,7 +21,7 @@ export const RowFlag = {
   ephemeral: 1,
   /** Initiated by the servers: a session expired, or an ephemeral, container or TTL znode was cleaned up. */
   unasked: 2,
-  /** The dashboard's identity could not see this path. */
+  /** ACLs hid this path from the dashboard's ZooKeeper identity. */
   hidden: 4,
   /** Belongs to the same transaction as the row before. */
   continues: 8,

@@ -1,6 +1,6 @@
 /** Id of the root path `/`, which every table contains. */
 const ROOT = 0;
-/** Depth limit. The last level stores the rest of a deeper path as one name, which bounds the entries per path. */
+/** Maximum depth of the trie, to limit the entries per path. Deeper segments are stored together as one name. */
 const LEVELS_MAX = 32;
 const SLASH = 0x2f;
 

@@ -115,7 +115,10 @@ export class TxnIndex {
     return Number.isFinite(fromMs) ? fromMs : null;
   }
 
-  /** Returns who wrote to which subtree between two times, in the order of their first writes. */
+  /**
+   * Returns which sessions wrote to which top-level subtrees, ordered by first write. Covers every segment that
+   * overlaps the time range.
+   */
   writers(fromMs: number, toMs: number): (Writer & { readonly position: number })[] {
     const lists = [...this.#parts, { base: this.#base, head: this.#current }];
     return lists
@@ -123,7 +126,10 @@ export class TxnIndex {
       .flatMap(({ base, head }) => head.writers.map((each) => ({ ...each, position: base + each.row })));
   }
 
-  /** Adds a transaction; ignores duplicates. Pass even those that changed nothing, so that gaps can be detected. */
+  /**
+   * Adds a transaction; ignores duplicates. Call it even for transactions that changed nothing; otherwise they would be
+   * counted as missed.
+   */
   add(zxid: number, timeMs: number, session: bigint, ops: readonly IndexedOp[]): void {
     // Compare the time too, because zxids are reused after a rollback.
     if (zxid <= this.#lastZxid && timeMs <= this.#lastMs) return;
@@ -157,7 +163,7 @@ export class TxnIndex {
     }
   }
 
-  /** Writes what is only in memory, and waits for the disk. */
+  /** Writes the rows that are not on disk yet, and waits until all writes have finished. */
   async close(): Promise<void> {
     if (this.#current.rows > 0) this.#write(this.#current, this.#base);
     await this.#writing;

@@ -7,7 +7,7 @@ export const SEGMENT_ROWS = 65_536;
 /** Path id of session rows, which have no path. */
 export const NO_PATH = 0xffffffff;
 const VERSION = 1;
-/** Most (session, subtree) pairs that a segment lists. */
+/** Maximum number of `Writer` entries, one per session and top-level subtree, in a segment. */
 const WRITERS_MAX = 5_000;
 
 /** The writes of one session to one top-level subtree. */
@@ -239,7 +239,7 @@ function emptyColumns(): Columns {
   };
 }
 
-/** Copies stored columns into new ones with room for all rows. */
+/** Copies columns that were read from disk into full-size arrays, so that more rows can be appended. */
 function roomy(from: Columns): Columns {
   const to = emptyColumns();
   to.zxids.set(from.zxids);

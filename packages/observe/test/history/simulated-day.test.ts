@@ -115,7 +115,7 @@ it(`keeps disk and memory within their limits for ${HOURS} simulated hours of th
     replica.apply(zxid, value.entry);
     history.append(zxid, value.entry, { tree: replica.tree, sessions: replica.sessions });
     nowMs += WRITE_MS;
-    // Let the history write, as it does between the writes of a real day.
+    // Wait for the history to flush to disk, as it would between writes that arrive in real time.
     if (n % 1_000 === 0) await history.timeOfTxn(ZERO_ZXID);
     if (early === 0 && nowMs > startMs + (HOURS * HOUR_MS) / 4) early = memoryUsed();
   }

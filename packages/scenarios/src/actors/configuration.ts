@@ -9,7 +9,7 @@ export interface Publishing {
   readonly text: (count: number) => string;
 }
 
-/** Publishes one version of a configuration after the other. If a reply was lost, it publishes that version again. */
+/** Creates an actor that publishes successive versions of a configuration. It repeats a write whose reply is lost. */
 export function publisher(work: Publishing): Actor {
   return (part) => unlessAborted(part.signal, publishAll(part, work));
 }

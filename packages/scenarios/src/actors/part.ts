@@ -30,7 +30,7 @@ export function untilAborted(signal: AbortSignal, lost: Promise<never>): Promise
   return Promise.race([aborted, lost]);
 }
 
-/** Returns true for errors after which an actor tries again. The end of its session is not one of them. */
+/** Returns true for temporary errors, after which an actor retries. A lost session is not temporary. */
 export function isPassing(error: unknown): boolean {
   if (error instanceof SessionLostError) return false;
   return error instanceof PlaceLostError || error instanceof ItemLostError || isOutcomeUnknown(error);

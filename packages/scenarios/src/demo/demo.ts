@@ -7,7 +7,7 @@ import { DEMO_ROOT, type DemoActor, type DemoActorName, demoProgram } from './pr
 import { TroupeMember } from './troupe-member.ts';
 
 const FACTS_KEPT = 50;
-/** Writes per second by which the demo's rate limit rises for each running actor with `isLarge`. */
+/** Each running actor with `isLarge` raises the demo's rate limit by this many writes per second. */
 const LARGE_WRITES_PER_SECOND = 15;
 
 export interface DemoOptions {
@@ -135,7 +135,7 @@ export class Demo {
     this.options.onChange();
   }
 
-  /** Switches an actor (null: all) off and deletes its data, at the pace of the write budget. */
+  /** Switches an actor off (all actors if `name` is null) and deletes its data, within the write rate limit. */
   async remove(name: DemoActorName | null): Promise<void> {
     const troupes = [...this.troupes.values()].filter(({ actor }) => name === null || actor.name === name);
     for (const troupe of troupes) troupe.isRemoving = true;

@@ -27,7 +27,7 @@ export interface Role {
   readonly actor: Actor;
   /** Average lifetime of a session; `end` says how it ends. Default: unlimited. */
   readonly livesMs?: number;
-  /** Average time until the next session. */
+  /** Average pause between the end of one session and the start of the next. */
   readonly awayMs?: number;
   /**
    * `die`: the connection is cut and the session expires. `leave`: the session is closed. `either`: chosen at random.

@@ -8,7 +8,10 @@ const BYTES_MAX = 400_000;
 /** Estimated bytes of a create without its path and data. */
 const CREATE_BYTES = 60;
 
-/** Data prefix that marks the roots the demo created outside `/demo`. Unmarked roots are never changed or deleted. */
+/**
+ * The demo starts the data of each root that it creates outside `/demo` with this text. It never changes or deletes a
+ * root without this text.
+ */
 const MARK = 'Created by the demo of Vivarium. "Remove demo data" deletes it.';
 const INCOMPLETE = `${MARK} Not complete yet.`;
 

@@ -15,7 +15,7 @@ export interface ServiceDuties {
   readonly standby?: TreeNode;
   /** Average time between two writes, ms. */
   readonly everyMs: number;
-  /** Adds the next write to a transaction. `count` counts up from a random number. */
+  /** Adds the next write to a transaction. `count` starts at a random number and increases with each write. */
   readonly write: (transaction: Transaction, root: string, count: number) => void;
 }
 

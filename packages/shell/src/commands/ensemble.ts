@@ -109,7 +109,10 @@ async function membersIn({ world }: CommandCall, path: string): Promise<string> 
 }
 
 const SERVER_ID = /^\d{1,15}$/;
-/** Errors from servers that do not support a handover: Apache's leaders and standalone servers. */
+/**
+ * Errors that mean that the server does not support a leadership handover. Apache's leaders do not support one, and
+ * neither does a standalone server.
+ */
 const NOT_ASKABLE: ReadonlySet<number> = new Set([
   ErrorCode.badArguments,
   ErrorCode.reconfigDisabled,

@@ -144,7 +144,7 @@ async function writeLimit(call: CommandCall, path: string, field: QuotaField, li
   return quotaText(limits);
 }
 
-/** Rejects a client with a chroot: quotas are stored below /zookeeper, which it cannot reach. */
+/** Throws if the client has a chroot, because it then cannot reach /zookeeper, where quotas are stored. */
 function refuseChroot({ world }: CommandCall): void {
   if (world.hasChroot)
     throw new ShellError('Quotas are set without a chroot: connect to the root of the tree');

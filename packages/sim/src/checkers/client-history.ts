@@ -30,7 +30,7 @@ export interface Searches {
   readonly timeouts: number;
 }
 
-/** Runs all checks on the clients' records: those that use the log as evidence, and those that do not. */
+/** Runs all checks on the recorded client operations. Some of them compare the operations with the committed log. */
 export function checkClientHistory(
   { history, entries, sightings, isAlone }: Evidence,
   judge: Judge,

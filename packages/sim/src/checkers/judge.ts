@@ -3,8 +3,8 @@ import type { InvariantId } from '../run/violation.ts';
 export type Report = (invariant: InvariantId, message: string) => void;
 
 /**
- * Collects violations, and how often each invariant was actually checked. An invariant that a run could not
- * have violated counts as unchecked.
+ * Collects violations and counts how often each invariant was checked. A check is counted only in a situation in which
+ * the invariant could have been violated.
  */
 export class Judge {
   readonly looks = new Map<InvariantId, number>();

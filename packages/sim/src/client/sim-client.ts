@@ -37,7 +37,7 @@ export interface ClientOptions {
 
 type State = 'idle' | 'dialling' | 'handshaking' | 'attached' | 'stopped';
 
-/** A ZooKeeper client on the level of bytes: sessions, reconnects, pipelined requests, watches. */
+/** A simulated ZooKeeper client that speaks the wire protocol: sessions, reconnects, pipelined requests, watches. */
 export class SimClient {
   readonly id: number;
   private readonly options: ClientOptions;
@@ -318,7 +318,7 @@ export class SimClient {
     });
   }
 
-  /** Sends pings, and closes a connection that was silent for two thirds of the timeout. */
+  /** Sends pings, and closes the connection if nothing was received for two thirds of the session timeout. */
   private beat(): void {
     if (this.state === 'stopped') return;
     const { nowUs } = this.schedule;

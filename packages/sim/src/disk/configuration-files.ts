@@ -3,7 +3,7 @@ import type { SimDirectory } from './sim-directory.ts';
 
 type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
-/** Replaces the file of a configuration. Its name becomes durable when the directory is synced. */
+/** Replaces a configuration file through a rename, which becomes durable only when the directory is synced. */
 export function writeConfiguration(directory: SimDirectory, { name, text }: StoreOrder): void {
   const temporary = directory.create(`${name}.tmp`);
   temporary.append(new TextEncoder().encode(text));

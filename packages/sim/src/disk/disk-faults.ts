@@ -51,14 +51,14 @@ export class DiskFaults {
   }
 
   /**
-   * Schedules a power loss just before sync number `syncs`, counted from now, finishes. This interrupts a longer
-   * operation between two of its steps.
+   * Schedules a power loss just before the Nth sync from now finishes, where N is `syncs`. This interrupts an operation
+   * with several syncs between two of its steps.
    */
   losePowerAt(syncs: number, lose: () => void): void {
     this.powerLoss = { syncsLeft: syncs, lose };
   }
 
-  /** Returns true if a sync does not finish because the power was lost. */
+  /** Counts one sync. If the scheduled power loss is due, triggers it and returns true: this sync does not finish. */
   takePowerLoss(): boolean {
     const { powerLoss } = this;
     if (powerLoss === null || --powerLoss.syncsLeft > 0) return false;

@@ -13,7 +13,7 @@ export class SimFile {
   /** The file's content as seen through the page cache, including unsynced writes. */
   private cached = new Uint8Array(4096);
   private cachedLength = 0;
-  /** Overwritten bytes of unsynced writes, needed to restore the content on disk. */
+  /** The old bytes that unsynced writes replaced, kept so that a power loss can restore them. */
   private unsynced: Write[] = [];
   private durableLength = 0;
 
@@ -45,7 +45,7 @@ export class SimFile {
     this.durableLength = this.cachedLength;
   }
 
-  /** Cuts the file and makes the rest durable. */
+  /** Truncates the file to `length` and makes the remaining content durable. */
   truncate(length: number): void {
     this.unsynced = [];
     this.cached.fill(0, length, this.cachedLength);

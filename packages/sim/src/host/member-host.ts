@@ -106,7 +106,10 @@ export class MemberHost {
   flushedZxid = 0;
   /** Incremented at each start, so that I/O results meant for an earlier process are ignored. */
   private life = 0;
-  /** True from a misdirected write until the member serves again. It may lack durable data that the others have. */
+  /**
+   * True from a simulated write to the wrong disk sector until the member serves again. In that time the member may
+   * lack durable data that the other members have.
+   */
   isRobbed = false;
   private disk: SimDisk | null = null;
   private links: MemberLinks | null = null;

@@ -89,8 +89,8 @@ export class Wire {
   }
 
   /**
-   * Ends this side without closing properly; bytes in transit may be lost. The other end learns of it unless
-   * `isSilent`.
+   * Ends this side abruptly. If `losesTail`, the bytes that it sent and that are still in transit are lost. If
+   * `isSilent`, the other side is not notified.
    */
   vanish(side: Side, losesTail: boolean, isSilent: boolean): void {
     if (this.ends[side] === null) return;

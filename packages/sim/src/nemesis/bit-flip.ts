@@ -9,8 +9,8 @@ import type { Prng } from '../prng/prng.ts';
 const FLIPS = 4;
 
 /**
- * Flips single bits in a stopped member's files, tries to recover, and flips them back like an operator who
- * restores the file. Recovery may refuse, or must give exactly the same state.
+ * Flips one bit at a time in a stopped member's files, runs recovery, and restores the bit. Recovery must either fail
+ * or give the same state as before; it may only drop transactions that were not durable yet.
  */
 export function flipAndLook(host: MemberHost, prng: Prng, report: (message: string) => void): void {
   const { directory } = host;

@@ -37,8 +37,8 @@ export function wipe(host: MemberHost): void {
 }
 
 /**
- * Overwrites a sector of the stopped member's newest log with another one. If recovery detects it, the
- * operator replaces the disk; if it looks like an interrupted write, the member continues with less data.
+ * Stops the member and overwrites one sector of its newest log with another sector. If recovery detects the damage, the
+ * disk is replaced. If the damage looks like an interrupted write, the member continues with less data.
  */
 export function misdirect(host: MemberHost, prng: Prng): boolean {
   const { directory } = host;

@@ -21,7 +21,7 @@ const DRIFT_PPM_MAX = 1000;
 const GRAIN_US = 2000;
 
 const LIMITS_EVERY_US = 1_000_000;
-/** Allows for a client's current connection plus closed ones that the member has not noticed yet. */
+/** Limit of connections per client: its current one, plus closed ones whose end the member has not noticed yet. */
 const CONNECTIONS_PER_CLIENT_MAX = 10;
 /** Limit of a member's queued inputs. With more, a paused process would never catch up. */
 const BACKLOG_MAX = 100_000;
@@ -171,7 +171,7 @@ export class OnlineChecks implements HostObserver {
     this.ensemble.truncated(host.sid, recovered.lastZxid);
   }
 
-  /** Checks that a session which the member expires was silent for its timeout. */
+  /** If the appended records expire a session, checks that the session was inactive for its whole timeout. */
   appended(host: MemberHost, records: Uint8Array): void {
     const { reader } = this;
     if (host.parts.peer !== null) this.appends.push(records.slice());

@@ -30,7 +30,7 @@ export const FAULT_KINDS = [
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** Login of the administrator who changes the members, and its digest. */
+/** Login of the simulated administrator who sends reconfig requests. `SUPER_DIGEST` is its digest. */
 export const SUPER_PASSWORD = 'super:test';
 const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 

@@ -180,7 +180,10 @@ export class Actor {
     }
   }
 
-  /** Creates or deletes nodes in a container, which is deleted automatically after its last child. */
+  /**
+   * Returns a call that creates a container node, or creates or deletes one of its children. The server deletes the
+   * container itself once its last child is deleted.
+   */
   private inContainer(path: string): CreateCall | DeleteCall {
     const child = `${path}/${this.prng.below(2)}`;
     const dice = this.prng.below(4);

@@ -42,8 +42,8 @@ describe('the check of epochs', () => {
   });
 
   /**
-   * Returns the violations if member 2 returns with epoch 2 but without an entry that member 1 proposed earlier and
-   * commits in the epoch `deliveredIn`.
+   * Restarts member 2 with epoch 2 on disk but without one log entry, and returns the I13 violations. Member 1 proposed
+   * that entry in epoch 1 and committed it in the epoch `deliveredIn`.
    */
   function comesBack(deliveredIn: number, hasLed: boolean): string[] {
     const { found, judge } = judged();

@@ -27,7 +27,10 @@ export function beginning({ history, entries }: Evidence, operationsMax: number)
   return { operations, entries: log };
 }
 
-/** Returns the first operations on each register. Those that were unanswered at the end have an unknown outcome. */
+/**
+ * Returns up to `operationsMax` operations from the start of each register's history. Writes that were still unanswered
+ * at that cut-off get an unknown outcome.
+ */
 export function registers(operations: readonly Operation[], operationsMax: number): RegisterOperation[][] {
   const found: RegisterOperation[][] = [];
   for (const history of registerHistories(operations, (path) => /^\/r\d+$/.test(path)).values()) {

@@ -38,8 +38,8 @@ export const acksNewLeaderUnflushed = storesAtOnce('current');
 export const promisesUnstored = storesAtOnce('accepted');
 
 /**
- * Planted bug: the member writes the leader's epoch to disk before the received history. It learns that either is
- * stored only once both are, so the bug shows only after a crash between the two writes.
+ * Planted bug: the member writes the leader's epoch to disk before the received history. Both writes are confirmed to
+ * the member only after both have finished, so the bug shows only after a crash between them.
  */
 export const storesEpochFirst: MemberFactory = (boot) => {
   const inner = sound(boot) as EnsembleMember;

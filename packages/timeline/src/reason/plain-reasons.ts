@@ -1,8 +1,9 @@
 import type { Reason, ReasonTexts } from './reason.ts';
 
 /**
- * Replacements on the page and in logs for unclear `cause` texts, which cannot be reworded because released versions
- * parse them. The page loads this file with its first screen, so it neither repeats nor imports the other texts.
+ * Clearer texts that the page and the logs show instead of some `cause` texts. The originals cannot be reworded,
+ * because earlier releases parse them. This file is part of the page's initial download, so to stay small it neither
+ * repeats nor imports the other reason texts.
  */
 const PLAIN: Partial<ReasonTexts> = {
   malformedPacket: ({ error }) => `received an invalid packet: ${error}`,

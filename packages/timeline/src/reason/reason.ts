@@ -29,8 +29,8 @@ export type ReasonOf<C extends ReasonCode, R extends Reason = Reason> = R extend
 export type ReasonTexts = { readonly [C in ReasonCode]: (facts: ReasonOf<C>) => string };
 
 /**
- * An error that Vivarium itself caught. The code says what failed, so that every language has a sentence for it; `error`
- * is the English message, and is the whole `cause` text.
+ * An exception that Vivarium caught in its own code. `code` says what failed, so that the page can describe it in every
+ * language. `error` is the exception's English message; the `cause` text consists of this message alone.
  */
 type ErrorReason = {
   readonly code: 'malformedPacket' | 'tapFailed' | 'historyFailed' | 'startFailed' | 'memberFailed';

@@ -12,7 +12,7 @@ const ENTRIES = {
   testing: join(root, 'packages', 'testing', 'dist', 'index.js'),
   'member-worker': join(root, 'packages', 'host', 'dist', 'thread', 'member-worker.js'),
 };
-/** Packages that npm installs with Vivarium, because they cannot be packed. */
+/** Dependencies that cannot be bundled. npm installs them together with Vivarium. */
 const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const OURS = [join(root, 'apps'), join(root, 'packages')];
 const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;

@@ -46,7 +46,7 @@ export class Broadcasts {
     return false;
   }
 
-  /** Returns the proposal with this zxid and its index among those of its primary. */
+  /** Returns the proposal with this zxid, and its index (`place`) among the proposals of its epoch. */
   find(zxid: Zxid): { readonly logged: Logged; readonly place: number } | null {
     const place = this.places.get(zxid);
     const logged = place === undefined ? undefined : this.primaries.get(epochOf(zxid))?.proposed[place];

@@ -141,7 +141,7 @@ export class CommittedLog {
     }
   }
 
-  /** Call when a member makes its first proposal of an epoch, not when others receive it. */
+  /** Call when a leader makes its first proposal of an epoch, without waiting for learners to receive it. */
   broadcastBegan(sid: number, epoch: number): void {
     this.judge.looked('I9');
     const { compared } = this.log(sid);

@@ -14,7 +14,7 @@ interface Term {
  * a newer configuration: a crash can lose the log entry of a proposed reconfig but keep its configuration file.
  */
 export class Electorate {
-  /** True if the configuration can change. A server may then follow without a vote. */
+  /** True if reconfiguration is enabled. A server may then connect as a follower although it is not a voter. */
   readonly isChanging: boolean;
   private readonly terms: Term[];
 

@@ -94,7 +94,8 @@ export class EnsembleChecks {
     if (view !== null) this.look(sid, view);
     const part = this.parts.get(sid);
     if (step.storing !== null && this.treeSent.get(sid) === step.storing) {
-      // The learner is storing the leader's snapshot, which it does at once; its own would have a different zxid.
+      // This is the leader's snapshot, which a learner stores at once. A snapshot of the learner's own tree would have
+      // a different zxid.
       this.treeSent.delete(sid);
       this.log.replaced(sid, step.storing);
       this.treeTaken(sid, step.storing);
@@ -135,7 +136,10 @@ export class EnsembleChecks {
     this.log.checkHeld(this.quorumOf, (logged) => this.holders(logged, null));
   }
 
-  /** Checks that a voter restarting with `epoch` has the history to lead, since its vote beats earlier epochs. */
+  /**
+   * Checks that a voter that restarts with `epoch` on disk has enough of the committed history to lead. It could be
+   * elected, because its vote beats those of members with earlier epochs.
+   */
   mayLead(sid: number, epoch: number): void {
     if (this.electorate.current.has(sid)) this.log.mayLead(sid, epoch, this.leaderOf.has(epoch));
   }
@@ -161,7 +165,8 @@ export class EnsembleChecks {
   }
 
   /**
-   * Records appended entries. Returns the epoch if the member made its first proposal in it; null otherwise.
+   * Records the log entries that the member appended in this step. If one is its first proposal as the leader of an
+   * epoch, returns that epoch; otherwise null.
    */
   private append({ sid, appended }: Step, before: Part | undefined): number | null {
     const part = this.parts.get(sid);

@@ -70,7 +70,7 @@ export class LinkWatch {
   private readonly around: Surroundings;
   private readonly up = new Lane();
   private readonly down = new Lane();
-  /** Packet types sent in each direction, for those that may occur only once. */
+  /** Types of the packets already sent on this link. Tracks only types that may be sent once per link. */
   private readonly said = new Set<number>();
   private isObserver = false;
   private epoch = 0;
@@ -281,7 +281,7 @@ export class LinkWatch {
     this.flag('commitInconsistent', packet, `next is ${next === undefined ? 'none' : hex64(next)}`);
   }
 
-  /** Checks that a packet occurs once per link, and after the packet that it answers. */
+  /** Checks that a packet type is sent only once per link, and only after a packet of type `awaited` has arrived. */
   private once(packet: Packet, awaited: number | null = null, lane: Lane = this.up): void {
     const { type } = packet;
     const isSecond = this.said.has(type);

@@ -8,7 +8,7 @@ export interface Effect {
   readonly ownedBy: number | null;
 }
 
-/** An event that a watch on the path reports. */
+/** A watch event that a change of `path` should trigger. */
 export interface Told {
   readonly zxid: Zxid;
   readonly type: EventType;
@@ -48,7 +48,7 @@ export class Effects {
     return effects[placeAfter(effects, zxid)] ?? null;
   }
 
-  /** Returns the events after one zxid and up to another, oldest first. */
+  /** Returns the events with a zxid above `after` and at most `upTo`, oldest first. */
   between(after: Zxid, upTo: Zxid): Told[] {
     return this.all.slice(placeAfter(this.all, after), placeAfter(this.all, upTo));
   }

@@ -10,10 +10,10 @@ interface Standing {
 }
 
 /**
- * The persistent and recursive watches of one session. While connected, they report every change after the
- * zxid at which they were set or restored: once, in zxid order, and before any reply that shows it. So a
- * client that reads when they are restored misses nothing. They do not report changes of nodes that only
- * another client may read.
+ * The persistent and recursive watches of one session. While the session is connected, a watch must report every change
+ * after the zxid at which it was set or restored. Each event must arrive once, in zxid order, and before any reply that
+ * shows the change. A client that rereads the nodes after restoring its watches therefore misses nothing. Watches do
+ * not report changes of nodes that only another client may read.
  */
 export class StandingWatches {
   private readonly client: number;

@@ -11,7 +11,7 @@ import { name } from './real-time.ts';
 export function checkSyncedReads(operations: readonly Operation[], judge: Judge): void {
   const answered = operations.filter(({ reply }) => reply !== null);
   const byReturn = [...answered].sort((a, b) => a.returnedUs - b.returnedUs);
-  /** For each session, the zxid guaranteed by its newest answered sync, in order of invocation. */
+  /** For each session, the minimum zxid that its reads must show, as guaranteed by its latest successful sync. */
   const promised = new Map<SessionId, Zxid>();
   let next = 0;
   let newest = 0 as Zxid;
