@@ -16,8 +16,8 @@ export const fault = Type.Object(
     /** Detail that depends on the error code, such as the protected prefix or the name that the user must type. */
     about: Type.Optional(Type.String()),
     /**
-     * Set if the user lacks a right: the lowest role that grants it, the ensemble and path on which it is needed, and
-     * the names of people who have it.
+     * Set if the user lacks a right. Contains the lowest role that grants the right, the ensemble and path on which the
+     * right is needed, and the names of people who have that right.
      */
     needs: Type.Optional(
       Type.Object(

@@ -14,7 +14,7 @@ export const writeGuard = Type.Object(
   {
     /** Whether the user has reviewed the exact operation. If not, writes in review mode fail with REVIEW_NEEDED. */
     reviewed: Type.Optional(Type.Boolean()),
-    /** Reason and ticket for the audit log. */
+    /** Reason for the write and its ticket in an issue tracker; both go to the audit log. */
     reason: Type.Optional(Type.String({ maxLength: 500 })),
     ticket: Type.Optional(Type.String({ maxLength: 100 })),
     /**
@@ -23,8 +23,8 @@ export const writeGuard = Type.Object(
      */
     confirm: Type.Optional(znodePath),
     /**
-     * Confirms an ACL that would leave everybody, or the dashboard, unable to change it again. Without this, the write
-     * fails with LOCKS_EVERYBODY or LOCKS_DASHBOARD.
+     * Confirms an ACL after which nobody could change the ACL again, or the dashboard could not. Without this
+     * confirmation, the write fails with LOCKS_EVERYBODY or LOCKS_DASHBOARD.
      */
     lockOut: Type.Optional(Type.Boolean()),
   },
@@ -32,7 +32,7 @@ export const writeGuard = Type.Object(
 );
 export type WriteGuard = Static<typeof writeGuard>;
 
-/** Fingerprint that identifies an ensemble's data: its latest zxid and a sample znode (null if missing). */
+/** Fingerprint of an ensemble's data: the latest zxid, and a sample znode (null if there is none). */
 const treeMark = Type.Object(
   {
     zxid: hex64,
@@ -54,7 +54,7 @@ export const accessHere = Type.Object(
     /** Null if the user has no role on this ensemble. */
     role: orNull(role),
     rights: Type.Array(right),
-    /** Paths at and below which writes are allowed; empty for everywhere. */
+    /** The user may write only at and below these paths. An empty list means no such restriction. */
     below: Type.Array(znodePath),
   },
   closed,
@@ -63,7 +63,7 @@ export type AccessHere = Static<typeof accessHere>;
 
 export const guardView = Type.Object(
   {
-    /** Name of the connection, which must be typed to unlock it. */
+    /** Name of the connection. The user must type this name to unlock the connection. */
     connection: Type.String(),
     /** The selected write protection: open, review or locked. */
     mode: safeMode,
@@ -71,7 +71,7 @@ export const guardView = Type.Object(
     unlockedUntilMs: orNull(wallMs),
     /** Writes at and below these paths must be confirmed. Always contains `/zookeeper`. */
     prefixes: Type.Array(znodePath),
-    /** Present only while the znode tree does not match its known fingerprint, so this may be another ensemble. */
+    /** Present only while the znode tree does not match its known fingerprint, which suggests another ensemble. */
     doubt: Type.Optional(treeDoubt),
     /** Tag of the ensemble, such as PROD. */
     tag: Type.Optional(Type.String()),
@@ -108,8 +108,8 @@ export const guardBody = Type.Union([
     closed,
   ),
   /**
-   * Resolves a `treeDoubt`. `same`: the tree was changed from outside, for example by restoring a backup. `new`: it is
-   * another ensemble, which starts without jobs and undos but keeps the protected paths.
+   * Resolves a `treeDoubt`. `same`: it is the same ensemble, whose tree was changed from outside, for example by
+   * restoring a backup. `new`: it is another ensemble; it starts without jobs and undos but keeps the protected paths.
    */
   Type.Object(
     { action: Type.Literal('accept'), ensemble: Type.Union([Type.Literal('same'), Type.Literal('new')]) },

@@ -9,7 +9,7 @@ export const jobKind = Type.Union([
   Type.Literal('deletePlan'),
   Type.Literal('delete'),
   Type.Literal('copy'),
-  /** Copy, then delete; a rename is a move within one parent. */
+  /** Copies the subtree, then deletes the original. A rename is a move within one parent. */
   Type.Literal('move'),
   Type.Literal('acl'),
   Type.Literal('export'),
@@ -79,7 +79,10 @@ export const jobView = Type.Object(
 export type JobView = Static<typeof jobView>;
 
 export const jobQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
-/** Query to download a job's file. A download link cannot send a header, so it authenticates with `ticket`. */
+/**
+ * Query to download a job's file. A download link cannot send the authentication header, so it passes a single-use
+ * token in `ticket` instead.
+ */
 export const jobFileQuery = Type.Object(
   {
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
@@ -109,9 +112,9 @@ export const jobItem = Type.Object(
     path: znodePath,
     /** Error code of a failure, alias of an ephemeral node's owner, or the text around a search match. */
     detail: orNull(Type.String()),
-    /** Size of the data: of the node, or of its subtree if the line is about a subtree. */
+    /** Data size of the node, or of its whole subtree if this item describes a subtree. */
     bytes: orNull(Type.Integer()),
-    /** Number of znodes in its subtree, itself included; null if the line is not about a subtree. */
+    /** Number of znodes in the subtree, including its root; null if this item does not describe a subtree. */
     nodes: orNull(Type.Integer()),
   },
   closed,
@@ -127,7 +130,10 @@ export type JobItems = Static<typeof jobItems>;
 export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
 export type JobBody = Static<typeof jobBody>;
 
-/** Approves a job that waits for a second person. An admin can skip the approval by giving a reason in `alone`. */
+/**
+ * Approves a job that waits for a second person's approval. An admin can start the job without a second person by
+ * giving a reason in `alone`.
+ */
 export const approveBody = Type.Object(
   {
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),

@@ -12,7 +12,7 @@ export const ENSEMBLE_STATES: readonly EnsembleState[] = ['noQuorum', 'unknown',
 /** Header with the secret that must accompany the session cookie; the browser stores it under KEY_STORED. */
 export const KEY_HEADER = 'x-vivarium-key';
 export const KEY_STORED = 'vivarium.key';
-/** A znode's data or child list counts as large from this fraction of `jute.maxbuffer`. */
+/** A znode's data or child list counts as large once it reaches this fraction of `jute.maxbuffer`. */
 export const LARGE_ZNODE_SHARE = 0.75;
 /** Deleting more znodes than this requires typing the node's name. */
 export const TYPED_NAME_ABOVE = 20;
@@ -54,7 +54,7 @@ export const UNDO_OFFER_MS = 10_000;
 export const UNDO_BYTES_MAX = 10_485_760;
 /** Number of jobs kept with their results. */
 export const JOBS_KEPT = 100;
-/** Number of listed items in the result of a job; further ones are only counted. */
+/** Maximum number of items listed in the result of a job; further items are only counted. */
 export const JOB_ITEMS_MAX = 10_000;
 /** Page size of a job's list of results. */
 export const JOB_ITEMS_PAGE = 500;
@@ -77,17 +77,17 @@ export const SESSION_PATHS_MAX = 1_000;
 export const BATCH_MS = 50;
 /** Longest interval between metric updates that a page may request, ms. */
 export const FIGURES_MS_MAX = 60_000;
-/** Longest time between two messages to a page, ms. After two missed ones the page says "stale". */
+/** Longest time between two messages to a page, ms. After two such intervals of silence, the page shows "stale". */
 export const HEARTBEAT_MS = 5_000;
-/** If a socket has more unsent bytes than this, it gets a `reset` message instead of its queued changes. */
+/** If a WebSocket has more unsent bytes than this, its page is sent a `reset` message instead of the queued changes. */
 export const QUEUE_BYTES_MAX = 524_288;
 /** Maximum number of expanded tree nodes that one page may watch. */
 export const OPEN_PATHS_MAX = 200;
 /** Largest message from a page, in bytes. */
 export const MESSAGE_BYTES_MAX = 262_144;
-/** Number of events sent to a page at once. */
+/** Number of recent events that the server and the page keep. */
 export const EVENTS_KEPT = 200;
-/** Number of bars of the transaction timeline sent to a page at once. */
+/** Number of bars of the transaction timeline that a page receives initially and keeps. */
 export const STRATA_KEPT = 480;
 /** Largest upload in bytes, before and after unpacking. */
 export const UPLOAD_BYTES_MAX = 268_435_456;
@@ -171,5 +171,5 @@ export const SHELL_WAIT_MS = 20_000;
 export const SHELL_READ_MS = 20_000;
 /** Timeout of a write command in the page's shell, ms. It is longer so that writes can finish. */
 export const SHELL_WRITE_MS = 120_000;
-/** Largest number of lines in one answer of the shell; further ones are cut. */
+/** Maximum number of output lines for one shell command; further lines are dropped. */
 export const SHELL_LINES_MAX = 2_000;

@@ -2,8 +2,8 @@ import Type, { type Static } from 'typebox';
 import { closed, wallMs } from './scalars.ts';
 
 /**
- * Messages sent between members during the interval that ended at `atMs`, by sender and receiver. Pairs
- * without messages are left out, and so are intervals without any.
+ * Numbers of messages between members during the interval that ended at `atMs`, by sender and receiver. Pairs of
+ * members that exchanged no messages are omitted. An interval with no messages at all is not reported.
  */
 export const linkCounts = Type.Object(
   {

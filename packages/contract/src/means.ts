@@ -74,7 +74,9 @@ export const connectionView = Type.Object(
           leader: orNull(Type.Integer()),
           zxid: hex64,
           nodes: Type.Integer(),
-          /** Number of full snapshots fetched since startup, and when one was last requested (kept across restarts). */
+          /**
+           * Number of full snapshots fetched since startup, and the time of the last request (which survives restarts).
+           */
           copies: Type.Integer(),
           lastCopyAtMs: orNull(wallMs),
         },

@@ -42,7 +42,7 @@ export const readNodeQuery = Type.Object(
   closed,
 );
 
-/** One znode, read in one request; `aclFault` is the error code if the ACL may not be read. */
+/** A znode as returned by one API request. `aclFault` is the error code if reading the ACL was denied. */
 export const nodeView = Type.Object(
   {
     path: znodePath,
@@ -60,11 +60,11 @@ export const nodeView = Type.Object(
 );
 export type NodeView = Static<typeof nodeView>;
 
-/** ACL and stat of a node whose data may not be read. The admin permission is enough to read the ACL. */
+/** ACL and stat of a znode whose ACL denies reading its data. The ADMIN permission is enough to read the ACL. */
 export const accessView = Type.Object(
   {
     path: znodePath,
-    /** Null if the server requires the read permission for the stat. */
+    /** Null if the ZooKeeper server requires the READ permission for the stat. */
     stat: Type.Union([statView, Type.Null()]),
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
@@ -78,7 +78,7 @@ export const childrenQuery = Type.Object(
     path: znodePath,
     /** Pagination cursor: the name of the last child on the previous page; absent for the first page. */
     after: Type.Optional(Type.String({ maxLength: 65_536 })),
-    /** Sort order; `ctime` and `mtime` work only if the server keeps a replica of the tree. Default: `name`. */
+    /** Sort order; `ctime` and `mtime` work only if the dashboard keeps a local copy of the tree. Default: `name`. */
     order: Type.Optional(Type.Union([Type.Literal('name'), Type.Literal('ctime'), Type.Literal('mtime')])),
     descending: Type.Optional(Type.Union([Type.Literal('true'), Type.Literal('false')])),
     at: Type.Optional(moment),
@@ -127,8 +127,8 @@ export type FoundNodes = Static<typeof foundNodes>;
 const since = Type.Object({ what: nodeDifference, below: Type.Integer() }, closed);
 
 /**
- * A child as a row of the tree; `stat` is null if it may not be read or was deleted between listing and
- * reading.
+ * A child znode as a row of the tree view. `stat` is null if an ACL denies reading the child, or if the child was
+ * deleted after it was listed.
  */
 export const childRow = Type.Object(
   {

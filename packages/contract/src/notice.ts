@@ -45,7 +45,7 @@ export const noticeFacts = Type.Union([
   Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('left'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
-  /** A write or a job from Vivarium. */
+  /** A write or a job that was started in Vivarium. */
   Type.Object({ what: Type.Literal('written'), op: Type.String(), path: znodePath }, closed),
   /** An action taken in Vivarium on members, sessions, the demo or the write guard. `about` names its target. */
   Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, closed),

@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { plantNode } from './plant.ts';
 import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
-/** A count; null if it is unknown. */
+/** A number of things, or null if the number is unknown. */
 const known = orNull(Type.Integer({ minimum: 0 }));
 
 /** Size and activity of a znode and everything below it. */
@@ -53,7 +53,7 @@ export type RecipeState = Static<typeof recipeState>;
 export const outlineApplication = Type.Object(
   {
     ...size,
-    /** Writes in each of the last intervals of OUTLINE_STEP_MS, oldest first. Empty if unknown. */
+    /** Number of writes in each recent interval of OUTLINE_STEP_MS, oldest first. Empty if unknown. */
     pace: Type.Array(Type.Integer()),
     /** Last observed write; null if none was observed. */
     writtenAtMs: orNull(wallMs),

@@ -107,7 +107,7 @@ export const pastChanges = Type.Object(
     removed: Type.Integer(),
     changed: Type.Integer(),
     added: Type.Integer(),
-    /** Whether there are too many differences to count. */
+    /** Whether the comparison stopped early because there are too many differences. */
     isCut: Type.Boolean(),
     list: Type.Array(Type.Object({ path: znodePath, what: nodeDifference, nodes: Type.Integer() }, closed)),
   },
@@ -122,15 +122,15 @@ export const restorePlanQuery = Type.Object(
 );
 
 /**
- * Effect of a restore on a znode. `kept`: left alone, because the current node is ephemeral or of another kind.
- * `hidden`: an ACL denies reading it.
+ * Effect of a restore on a znode. `kept`: left alone, because the existing node is ephemeral or of a different kind
+ * than the past node. `hidden`: an ACL denies reading the znode.
  */
 const restoreStep = Type.Union([
   Type.Literal('create'),
   Type.Literal('change'),
   Type.Literal('same'),
   Type.Literal('kept'),
-  /** Skipped, because an ephemeral znode belongs to its session. */
+  /** Skipped, because the past znode was ephemeral and so belongs to its session. */
   Type.Literal('ephemeral'),
   Type.Literal('hidden'),
 ]);

@@ -17,7 +17,7 @@ export const plantNode = Type.Object(
     children: Type.Integer(),
     /** Whether an ACL denies the dashboard listing this znode's children. */
     isClosed: Type.Boolean(),
-    /** Whether this znode is the first of several ephemeral sequential nodes, and so holds the lock or leads. */
+    /** Whether this is the first of several ephemeral sequential siblings, which marks the lock holder or leader. */
     holds: Type.Boolean(),
     /** When the znode's data or children were last seen to change; null if no change was observed. */
     changedAtMs: orNull(wallMs),

@@ -16,8 +16,9 @@ export const recipeKind = Type.Union([
 export type RecipeKind = Static<typeof recipeKind>;
 
 /**
- * Confidence of the recipe detection. `certain`: znode names that only this recipe uses. `likely`: the right shape and
- * a usual name. `possible`: the shape alone. `told`: chosen by the user ("treat as").
+ * Confidence of the recipe detection. `certain`: the znodes have names that only this recipe uses. `likely`: the
+ * subtree has the recipe's structure and a typical name. `possible`: only the structure matches. `told`: the user chose
+ * the recipe ("treat as").
  */
 export const recipeConfidence = Type.Union([
   Type.Literal('certain'),
@@ -30,7 +31,8 @@ export type RecipeConfidence = Static<typeof recipeConfidence>;
 /** Evidence by which a recipe was recognized. The page has a sentence for each. */
 export const recipeEvidence = Type.Union([
   /**
-   * Children are named `_c_<uuid>-…`, by which Curator and this client protect a create against a lost reply.
+   * Children are named `_c_<uuid>-…`. Curator and Vivarium's client use this prefix to find their node again if the
+   * reply to the create is lost.
    */
   Type.Literal('protectedNames'),
   /** Children carry the recipe's own prefix: `lock-`, `__READ__`, `__WRIT__`, `latch-`, `master-`, `qn-`, `queue-`. */
@@ -43,7 +45,7 @@ export const recipeEvidence = Type.Union([
   Type.Literal('namedEphemerals'),
   /** The node or an ancestor has a name typical of a recipe: locks, election, leader, queue, members, config. */
   Type.Literal('usualName'),
-  /** The node has data that were changed, and no children. */
+  /** The node has no children, and its data has been changed. */
   Type.Literal('changedLeaf'),
   Type.Literal('told'),
 ]);
@@ -62,7 +64,7 @@ export const recipeParticipant = Type.Object(
     sinceMs: wallMs,
     /** When the participant acquired the lock or leadership; null while it waits. See also `heldSinceKind`. */
     heldSinceMs: orNull(wallMs),
-    /** `seen`: the acquisition was observed. `atLeast`: the lock was already held when the dashboard first read it. */
+    /** `seen`: the acquisition was observed. `atLeast`: it happened before the dashboard first read the recipe. */
     heldSinceKind: orNull(Type.Union([Type.Literal('seen'), Type.Literal('atLeast')])),
     /** The czxid, which is the holder's fencing token. */
     token: hex64,
@@ -79,7 +81,7 @@ export const recipeParticipant = Type.Object(
 );
 export type RecipeParticipant = Static<typeof recipeParticipant>;
 
-/** State of a lock: its holders and waiters in sequence order. `next` acquires it when the first holder leaves. */
+/** State of a lock: its holders and waiters in sequence order. `next` names the waiters that get the lock next. */
 export const lockFacts = Type.Object(
   {
     kind: Type.Literal('lock'),
@@ -89,7 +91,7 @@ export const lockFacts = Type.Object(
     waiters: Type.Array(recipeParticipant),
     /** Names of the waiters that acquire next. */
     next: Type.Array(Type.String()),
-    /** Thundering herds: nodes whose deletion wakes several waiters at once. Expected only for readers. */
+    /** Thundering herds: nodes whose deletion wakes several waiters at once. Normal only if the waiters are readers. */
     herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, closed)),
     /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX. */
     total: Type.Integer(),

@@ -2,8 +2,9 @@ import Type, { type Static } from 'typebox';
 import { closed, znodePath } from './scalars.ts';
 
 /**
- * Starts a `search` job. Its `counts` are: looked (examined znodes), names and data (matches), hidden. In each result
- * item, `what` is `name` or `data`, and `detail` is the text around the match.
+ * Starts a `search` job. Its `counts` are: looked (examined znodes), names (matching names), data (matching data),
+ * hidden (unreadable znodes). In each result item, `what` is `name` or `data`, and `detail` is the text around the
+ * match.
  */
 export const searchBody = Type.Object(
   {
@@ -21,9 +22,9 @@ export const searchBody = Type.Object(
 export type SearchBody = Static<typeof searchBody>;
 
 /**
- * Starts a `sizes` job, which finds the largest znodes. Its `counts` are: nodes, bytes, hidden. When done, it lists the
- * top 100 of each kind, largest first: `node` (by data size), `subtree` (by total size) and `children` (by number of
- * children, given in `nodes`).
+ * Starts a `sizes` job, which finds the largest znodes. Its `counts` are: nodes, bytes, hidden (unreadable znodes).
+ * When done, it lists the top 100 of each kind, largest first: `node` (by data size), `subtree` (by total size) and
+ * `children` (by number of children, given in `nodes`).
  */
 export const sizesBody = Type.Object({ under: znodePath }, closed);
 export type SizesBody = Static<typeof sizesBody>;

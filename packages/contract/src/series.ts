@@ -3,9 +3,9 @@ import { closed, orNull, wallMs } from './scalars.ts';
 
 /** Metrics of a member that are recorded as time series. The files on disk store them in this order. */
 export const SERIES = [
-  /** Average time of a request, ms: in the last interval, or since the last reset for members before 3.6. */
+  /** Average request latency in the last interval, ms. Before ZooKeeper 3.6: since the last statistics reset. */
   'latencyMs',
-  /** Time in which the member answered the status poll, ms. */
+  /** How long the member took to answer the status poll, ms. */
   'answerMs',
   'outstanding',
   'connections',
@@ -44,7 +44,7 @@ export const seriesQuery = Type.Object(
   {
     from: momentText,
     to: momentText,
-    /** Number of data points that the response should not exceed; it selects the step length. Default: 360. */
+    /** Maximum number of data points wanted; the server derives the length of a time step from it. Default: 360. */
     points: Type.Optional(Type.String({ pattern: '^[1-9]\\d{0,2}$' })),
   },
   closed,

@@ -49,7 +49,7 @@ export type SessionView = Static<typeof sessionView>;
 
 /**
  * A data source for the session list: the commands `cons` and `dump`, the AdminServer (for members that block those
- * commands), or the transactions that the observer tap sees. `members` is empty for the tap.
+ * commands), or the transactions that the observer tap sees. `members` is empty for the observer tap.
  */
 export const sessionSource = Type.Object(
   {
@@ -102,7 +102,7 @@ export const sessionList = Type.Object(
   {
     readAtMs: wallMs,
     sessions: Type.Array(sessionView),
-    /** Whether session timeouts are running. False without a leader, because then no session expires. */
+    /** Whether sessions can expire at present. False while the ensemble has no leader. */
     timeoutsCount: Type.Boolean(),
     blind: Type.Array(blindSpot),
     /** Data sources that the session list was built from; empty if none reports any session. */
@@ -119,8 +119,8 @@ export type SessionList = Static<typeof sessionList>;
 export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) }, closed);
 
 /**
- * Finds sessions by their full id, or by a path at or below which they own a znode. Sent as a body, because ids must
- * not appear in URLs.
+ * Finds sessions by their full id, or those that own a znode at or below a path. This is a request body, not a query
+ * string, because session ids must not appear in URLs.
  */
 export const findSessionsBody = Type.Object(
   { id: Type.Optional(hex64), path: Type.Optional(znodePath) },
@@ -131,14 +131,14 @@ export type FindSessionsBody = Static<typeof findSessionsBody>;
 export const foundSessions = Type.Object({ aliases: Type.Array(Type.String()) }, closed);
 export type FoundSessions = Static<typeof foundSessions>;
 
-/** Effects of a session's end. */
+/** What would happen if a session ended. */
 export const blastRadius = Type.Object(
   {
     session: sessionView,
     /**
      * Ephemeral nodes that would be deleted, each with the sessions whose watches would fire: watches on the node,
-     * child watches on its parent and recursive watches above it. For external members `wchc` reports only some of
-     * these, which is noted in `blind`.
+     * child watches on its parent and recursive watches above it. For members outside this process, `wchc` reports only
+     * some of these watches, which is noted in `blind`.
      */
     vanishing: Type.Array(Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, closed)),
     /** Aliases of all sessions that would get a watch event, without duplicates. */

@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
 import { closed, orNull, znodePath } from './scalars.ts';
 
-/** Id of a shell session, chosen by the server. It belongs to the browser that opened it. */
+/** Id of a shell session, chosen by the server. The session belongs to the browser that opened it. */
 const shellId = Type.String({ pattern: '^[0-9a-f]{32}$' });
 
 /** Request to run one command line in the page's zkCli shell. */
@@ -20,7 +20,7 @@ export const shellBody = Type.Object(
 );
 export type ShellBody = Static<typeof shellBody>;
 
-/** A printed line; a part with a path is a link to that znode. */
+/** A line of shell output. Parts of the line that have a `path` are shown as links to that znode. */
 export const shellLine = Type.Object(
   {
     stream: Type.Union([Type.Literal('out'), Type.Literal('err')]),

@@ -45,7 +45,7 @@ export const lookMessage = Type.Object(
     type: Type.Literal('look'),
     open: Type.Array(znodePath, { maxItems: OPEN_PATHS_MAX }),
     focus: Type.Union([znodePath, Type.Null()]),
-    /** Recipes for which every change is sent, starting with the current state. Default: none. */
+    /** Recipes to subscribe to. The server sends the current state of each, then every change. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
     /** Whether the page shows the tree drawing behind the overview, and so needs `plant` changes. Default: no. */
     plant: Type.Optional(Type.Boolean()),
@@ -83,7 +83,7 @@ export const change = Type.Union([
   ),
   /** New states of all data sources. */
   Type.Object({ kind: Type.Literal('means'), means: Type.Array(meansView) }, closed),
-  /** Transactions that the observer tap saw commit; `left` is the number omitted in this interval. */
+  /** Committed transactions from the observer tap; `left` counts those of this interval that are not in `txns`. */
   Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, closed),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, closed),

@@ -61,8 +61,8 @@ export type TextExportHead = Static<typeof textExportHead>;
 export const textExportedNode = Type.Object({
   path: znodePath,
   /**
-   * Data that is valid text; other data is in `base64`. Without either field the node has no data, which differs from
-   * `""`.
+   * The data, if it is valid text; otherwise the data is in `base64`. If both fields are absent, the node's data is
+   * null, which differs from `""`.
    */
   text: Type.Optional(Type.String()),
   base64: Type.Optional(Type.String()),

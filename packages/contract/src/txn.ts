@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { base64Bytes, closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
 
-/** A committed transaction. Paths that the dashboard's connection may not read are left out. */
+/** A committed transaction. Paths whose ACL denies the dashboard read access are left out. */
 export const txnView = Type.Object(
   {
     zxid: hex64,
@@ -75,7 +75,7 @@ export const nodeVersion = Type.Object(
       Type.Literal('acl'),
       Type.Literal('deleted'),
     ]),
-    /** The znode's version after the transaction; -1 if the transaction does not record it. */
+    /** The znode's version after the transaction; -1 if the transaction does not record the version. */
     version,
     /** Null if the node was deleted, or if the data is left out for the reason in `withheld`. */
     data: orNull(base64Bytes),

@@ -17,7 +17,8 @@ export const wordView = Type.Object(
     /** The member's raw response, at most 1 MiB; null if there was none. */
     raw: orNull(Type.String()),
     /**
-     * The response parsed into names and values, if it has that form. Pairs, not an object, so that any name is safe.
+     * The response parsed into names and values, if it has that form. These are pairs and not an object, so that names
+     * such as `__proto__` are safe.
      */
     pairs: Type.Array(Type.Tuple([Type.String(), Type.String()])),
     /** Why the member gave no response to the command. */
@@ -25,7 +26,7 @@ export const wordView = Type.Object(
     reason: orNull(reasonData),
     /** Line for zoo.cfg that allows the command; null if it is not blocked. */
     line: orNull(Type.String()),
-    /** Address of the member's AdminServer, if that answered instead of a blocked command; then `raw` is JSON. */
+    /** Address of the member's AdminServer, if it was asked because the command is blocked. `raw` is then JSON. */
     url: Type.Optional(Type.String()),
   },
   closed,

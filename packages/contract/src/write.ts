@@ -19,7 +19,7 @@ export const createBody = Type.Object(
     path: znodePath,
     data: base64Bytes,
     kind: createKind,
-    /** Only for the two TTL kinds: time without changes and children after which the node is deleted, ms. */
+    /** For the two TTL kinds only: the node is deleted once it is childless and unchanged for this long, ms. */
     ttlMs: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_099_511_627_775 })),
     acl: Type.Optional(Type.Array(aclView, { minItems: 1, maxItems: 100 })),
     /** Whether to create missing parents too, as persistent nodes with the same ACL. */

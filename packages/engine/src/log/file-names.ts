@@ -1,7 +1,7 @@
 import type { Zxid } from '@vivarium/jute';
 
-// File names in Apache's version-2 directory: `log.` and the zxid of the first record, `snapshot.` and the
-// last zxid that it covers.
+// File names in Apache's version-2 directory. A log is named `log.` plus the zxid of its first record. A snapshot is
+// named `snapshot.` plus the last zxid that it covers.
 
 /** Compression of a snapshot file, given by its suffix. */
 export type SnapshotPacking = 'plain' | 'gzip' | 'snappy';

@@ -11,7 +11,8 @@ export interface HistoryEntry {
 
 export interface HistoryRange {
   /**
-   * Newest zxid that the learner has. The result starts at this zxid, or at the preceding entry if the log lacks it.
+   * Newest zxid that the learner has. The result starts with the log entry of this zxid, or with the preceding entry if
+   * the log has no such entry.
    */
   readonly from: Zxid;
   /** Zxid of the last durable log entry. Later entries may be only partly written. */
@@ -49,7 +50,7 @@ export class HistoryStretch {
     return logsAfter(logFiles(names), (this.range.from - 1) as Zxid).map(({ name }) => name);
   }
 
-  /** Adds the next entry of the logs; copies it. */
+  /** Adds a copy of the next log entry. */
   take(entry: Uint8Array): void {
     const { from, durable, bytesMax } = this.range;
     const zxid = zxidOfEntry(entry);

@@ -4,8 +4,8 @@ import { END_OF_RECORD, RECORD_OVERHEAD_BYTES } from './txn-record.ts';
 /** A disk writes this many bytes completely or not at all. */
 export const SECTOR_BYTES = 512;
 /**
- * Maximum size of a group commit, and so of the unsynced bytes in a crash. Data more than this far past a damaged
- * record proves that the record was once durable.
+ * Maximum size of a group commit, and therefore of the data that a crash can leave unsynced. If the file has data
+ * further than this past a damaged record, that record must once have been durable.
  */
 export const UNSYNCED_LIMIT_BYTES = 8 * 1024 * 1024;
 /** A longer record counts as damaged. Far above any usable jute.maxbuffer. */
@@ -103,7 +103,7 @@ function hasLostSector(tail: LogTail, recordEnd: number): boolean {
   return false;
 }
 
-/** Returns the offset of a whole record after the first byte of the tail, -1 if there is none. */
+/** Searches the tail for a valid record, starting at its second byte. Returns the offset, or -1 if there is none. */
 function findRecord(bytes: Uint8Array): number {
   for (let at = 1; at + RECORD_OVERHEAD_BYTES <= bytes.length; at++) {
     // A checksum is a 32-bit value in a 64-bit field, so a record starts with four zeros. This rules out

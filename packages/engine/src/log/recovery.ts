@@ -17,8 +17,8 @@ export function planRecovery(snapshotNames: Iterable<string>, logNames: Iterable
 }
 
 /**
- * True if `next` can directly follow `previous`: the next counter of the same epoch, or the first of a later
- * one.
+ * True if `next` can directly follow `previous`: it is the next zxid of the same epoch, or the first transaction of a
+ * later epoch.
  */
 export function isSuccessor(previous: Zxid, next: Zxid): boolean {
   if (epochOf(previous) === epochOf(next)) return counterOf(next) === counterOf(previous) + 1;

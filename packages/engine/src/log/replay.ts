@@ -102,8 +102,8 @@ export class Replay {
     if (body.type === OpCode.createSession) this.sessions.set(header.sessionId, body.timeoutMs);
     else if (body.type === OpCode.closeSession) this.sessions.delete(header.sessionId);
     const isWhole = !this.isFromLogsAlone || this.isFirstWhereNoneWas(body);
-    // A snapshot is written while transactions continue, so it may include some after its zxid. Replaying
-    // those can fail with NodeExists or NoNode; ignore that.
+    // A snapshot is written while transactions continue, so it may include transactions after its zxid. Replaying those
+    // can fail with NodeExists or NoNode; ignore these errors.
     const { err } = applyTxn(this.tree, header, body, NO_LISTENER);
     return isWhole && !(this.isFromLogsAlone && err === ErrorCode.noNode && needsNode(body));
   }
@@ -127,8 +127,8 @@ export class Replay {
 }
 
 /**
- * False for transactions that can hit a missing znode even in a complete history: errors and repeated
- * deletes.
+ * True if a NoNode result of this transaction proves that earlier transactions are missing. False for errors and
+ * deletes, which can refer to a missing znode even in a complete history.
  */
 function needsNode(body: TxnBody): boolean {
   if (body.type === OpCode.multi) return body.ops.every((op) => op.type !== OpCode.error);

@@ -37,11 +37,11 @@ export function planSettlement(logs: readonly ReadLog[]): Settlement {
 /** Files to delete, in this order, to remove all transactions after a zxid. */
 export interface Truncation {
   /**
-   * Delete these durably before any log. If a log were cut first, a crash in between would leave snapshots
-   * that bring back the removed transactions.
+   * Delete these snapshots durably before changing any log. Otherwise a crash in between could leave a snapshot that
+   * brings back the removed transactions.
    */
   readonly snapshots: readonly string[];
-  /** Newest first, so that a crash leaves no gap. */
+  /** Logs to delete, newest first, so that a crash leaves no gap. */
   readonly logs: readonly string[];
   /** The log that contains the last zxid to keep. Truncate it at the offset that `Cut` finds. */
   readonly cut: string | null;

@@ -6,7 +6,7 @@ const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 const HEADER_BYTES = 16;
 const LENGTH_BYTES = 4;
 /**
- * Limit of an unpacked block. snappy-java packs 32 KiB at a time by default, which ZooKeeper does not change.
+ * Maximum size of an unpacked block. snappy-java packs 32 KiB at a time by default, and ZooKeeper uses that default.
  */
 const BLOCK_BYTES_MAX = 8 * 1024 * 1024;
 /** Largest size that Snappy can produce for a block. */

@@ -24,11 +24,11 @@ export interface SnapshotSession {
 export interface SnapshotContent {
   readonly sessions: readonly SnapshotSession[];
   /**
-   * Apache's digest of the tree at a zxid (from 3.6). The tree matches it once all transactions up to that
-   * zxid are applied.
+   * Apache's digest of the tree at a zxid (ZooKeeper 3.6 and later). The tree matches the digest once all transactions
+   * up to that zxid are applied.
    */
   readonly digest: { readonly zxid: Zxid; readonly version: number; readonly digest: bigint } | null;
-  /** Written from 3.9 on. Equals the zxid in the file name. */
+  /** Present in snapshots of ZooKeeper 3.9 and later. Equals the zxid in the file name. */
   readonly lastProcessedZxid: Zxid | null;
 }
 

@@ -8,7 +8,7 @@ const VERSION = 2;
 const DB_ID = -1;
 /** Marker that is written after the last node and after each checksum. */
 const END_PATH = '/';
-/** Replace an emptied buffer that is larger than this. */
+/** If the output buffer is larger than this when it becomes empty, it is replaced to free the memory. */
 const KEPT_CAPACITY_BYTES = 1024 * 1024;
 
 export interface SnapshotOptions {
@@ -19,13 +19,13 @@ export interface SnapshotOptions {
 }
 
 /**
- * Writes the tree as it is at one zxid while the tree keeps changing. Before a node changes or is deleted, it
- * is written together with its unwritten ancestors. So every node is written once, parents first, in its
- * state at the start; sessions and the ACL table are copied at the start.
+ * Writes a snapshot of the tree at one zxid while the tree keeps changing. Before a node changes or is deleted, it is
+ * written together with its unwritten ancestors. So every node is written once, parents first, as it was when the
+ * snapshot started. Sessions and the ACL table are copied at the start.
  *
- * Memory besides the tree: the bytes that `next` has not returned yet, and one bit per slot. Between two
- * calls those bytes grow by the nodes that changed (each once, with unwritten ancestors), but never beyond
- * the size of the snapshot. Source of the format: Apache's FileSnap and DataTree.serialize.
+ * Extra memory: one bit per node id, and a buffer of the bytes that `next` has not returned yet. Between two calls of
+ * `next`, the buffer grows by the nodes that changed (each once, with unwritten ancestors), but never beyond the size
+ * of the snapshot. Source of the format: Apache's FileSnap and DataTree.serialize.
  */
 export class SnapshotWriter implements TreeHook {
   private readonly tree: DataTree;

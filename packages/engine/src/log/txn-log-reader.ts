@@ -31,8 +31,8 @@ export interface LogFileEnd {
 }
 
 /**
- * Reads one log file in chunks of any size. Throws LogError for damage that forbids using the file; the
- * remains of an interrupted write are no error. Source: Apache's FileTxnLog, but stricter; see judgeTail.
+ * Reads one log file in chunks of any size. Throws LogError if the file is too damaged to use, but not for the remains
+ * of an interrupted write. Based on Apache's FileTxnLog, but stricter; see judgeTail.
  */
 export class TxnLogReader {
   private readonly file: string;

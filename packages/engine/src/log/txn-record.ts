@@ -9,8 +9,8 @@ export const RECORD_OVERHEAD_BYTES = 13;
 const HEAD_BYTES = 12;
 
 /**
- * Appends entry[0, length) (TxnHeader, txn, optional digest) as a record of the transaction log. Source:
- * Apache's FileTxnLog.
+ * Appends the first `length` bytes of `entry` (TxnHeader, txn, optional digest) as a record of the transaction log.
+ * Source: Apache's FileTxnLog.
  */
 export function appendRecord(writer: ByteWriter, entry: Uint8Array, length = entry.length): void {
   const entryAt = startRecord(writer);

@@ -27,9 +27,7 @@ export class ContainerSweep {
     this.nextSweepMs = nowMs + this.config.containerCheckIntervalMs;
   }
 
-  /**
-   * Returns the paths to delete now, oldest candidate first. The delete is checked again when it is prepared.
-   */
+  /** Returns the paths to delete now, oldest candidate first. `prepareDeleteContainer` checks each node again. */
   due(at: Instant): string[] {
     const nowMs = at.monotonicMs;
     if (nowMs >= this.nextSweepMs) {
@@ -65,8 +63,8 @@ export class ContainerSweep {
     const ageMs = wallMs - tree.mtimeMs(node);
     if (ownerKind(owner) === 'container') {
       const neverUsedMs = this.config.containerMaxNeverUsedIntervalMs;
-      // Keep containers that never had a child, unless a limit is set; otherwise a new one would be deleted
-      // before its first use.
+      // Keep containers that never had a child; otherwise a new container would be deleted before its first use. If
+      // `neverUsedMs` is set, keep them only for that long.
       return tree.storedCversion(node) > 0 || (neverUsedMs > 0 && ageMs > neverUsedMs);
     }
     const ttlMs = ttlMsOf(owner);

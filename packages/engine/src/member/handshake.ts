@@ -43,8 +43,8 @@ export function writeAccepted(writer: ByteWriter, connection: Connection, id: Se
 }
 
 /**
- * Tells the client that its session has expired or is not its own: a response of zeros. Close the connection
- * afterwards.
+ * Writes a ConnectResponse of zeros, which tells the client that the session has expired or belongs to someone else.
+ * The caller must close the connection afterwards.
  */
 export function writeRefused(writer: ByteWriter, connection: Connection): void {
   writeResponse(writer, connection, 0, 0n as SessionId, NO_PASSWORD);

@@ -110,7 +110,7 @@ export class Intake {
     return true;
   }
 
-  /** Buffers bytes until the session is open, and pauses reading from a client that sends more. */
+  /** Buffers bytes that arrive before the session is open, and pauses reading from that client. */
   private hold(connection: Connection, bytes: Uint8Array, start: number, end: number): void {
     if (connection.frames.length + end - start > this.state.config.maxBufferBytes + LENGTH_BYTES) {
       this.owner.close(connection, { code: 'tooManyBytesBeforeSession' });
@@ -120,7 +120,7 @@ export class Intake {
     this.owner.pause(connection);
   }
 
-  /** Adds to a partly received frame. Returns the offset up to which the chunk is used. */
+  /** Adds bytes of the chunk to a partly received frame. Returns the offset of the first byte that was not consumed. */
   private complete(
     connection: Connection,
     bytes: Uint8Array,

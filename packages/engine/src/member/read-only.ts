@@ -25,8 +25,8 @@ export function needsLeader(op: number): boolean {
 }
 
 /**
- * Refuses a write with error -119. Only a local session, which no other member knows, can be closed without a
- * leader.
+ * Refuses a write with NotReadOnly (-119). The exception is closeSession for a local session, which needs no leader
+ * because no other member knows that session.
  *
  * @returns true if this closed the session
  */

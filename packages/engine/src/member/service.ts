@@ -142,7 +142,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.noteLogged(outbox);
   }
 
-  /** Changes the role of this member in the ensemble. Disconnects all clients if it lost its role. */
+  /** Changes this member's mode. Disconnects all clients if an election starts or read-only mode ends. */
   become(mode: Mode, reason: Reason, at: Instant, outbox: Outbox): void {
     this.begin(at, outbox);
     if (mode === 'looking' || this.isReadOnly) this.dismissClients(reason);
@@ -362,7 +362,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.tell({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
   }
 
-  /** Resumes all paused connections if within globalOutstandingLimit, otherwise only those with no pending request. */
+  /** Resumes reading from paused connections. Above globalOutstandingLimit, only from those with no pending request. */
   private resumeReading(outbox: Outbox): void {
     if (this.paused.size === 0) return;
     const room = this.pipeline.outstanding <= this.config.globalOutstandingLimit;

@@ -9,8 +9,8 @@ import type { SessionTable } from '../session/session-table.ts';
 import type { DataTree } from '../tree/data-tree.ts';
 
 /**
- * Decides when to take a snapshot and sends it to the disk chunk by chunk, as fast as the host accepts it,
- * while the member keeps serving. Source of the rule: Apache's SyncRequestProcessor.
+ * Decides when to take a snapshot, using the rule of Apache's SyncRequestProcessor. Passes the snapshot in chunks to
+ * the host (the code that does the I/O) as fast as the host accepts them, while the member keeps serving.
  */
 export class Snapshotting {
   private readonly config: MemberConfig;

@@ -2,7 +2,7 @@ import { Fifo } from '../ports/fifo.ts';
 import type { Connection } from '../session/connection.ts';
 import type { WaitingSync } from '../session/request.ts';
 
-/** Queue of client `sync` requests that wait for the leader's confirmation, which arrives in the same order. */
+/** Queue of client `sync` requests that wait for the leader's confirmation. The leader confirms them in order. */
 export class ClientSyncs {
   private readonly queue = new Fifo<{ readonly connection: Connection; readonly waiting: WaitingSync }>();
 

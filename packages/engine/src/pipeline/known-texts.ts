@@ -6,8 +6,8 @@ const KEPT_BYTES_MAX = 64;
 const PRIME = 0x9e3779b1;
 
 /**
- * Caches recently read texts, so that a frequent path is not decoded, stored and hashed each time. One text
- * per slot; its bytes are compared before use.
+ * Caches recently read strings, so that a frequent path is not decoded, stored and hashed each time. Each cache slot
+ * holds one string, which is compared with the incoming bytes before it is reused.
  */
 export class KnownTexts {
   private readonly slots: string[] = new Array(SLOTS).fill('');

@@ -117,7 +117,7 @@ export class LeaderRequests {
   }
 }
 
-/** Returns the fields of a waiting request. `body` is a view, which stays valid because chunks are never reused. */
+/** Returns the fields of a waiting request. `body` is not copied, because socket buffers are never reused. */
 function factsOf({ ids }: Connection, op: number, xid: number, reader: ByteReader, at: Instant) {
   const body = reader.bytes.subarray(reader.offset, reader.end);
   return { xid, op, arrivedMs: at.monotonicMs, body, ids };

@@ -45,7 +45,7 @@ export class Change {
     return this.zxid !== NOT_PENDING;
   }
 
-  /** Returns an object that may be modified: a copy if an earlier transaction depends on this state. */
+  /** Returns a `Change` that may be modified: a copy if this one belongs to a pending transaction, otherwise itself. */
   editable(): Change {
     if (this.zxid === NOT_PENDING) return this;
     const copy = new Change(this.path, this.node, this.owner, this.acl, this.dataLength);

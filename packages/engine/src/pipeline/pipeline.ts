@@ -262,7 +262,7 @@ export class Pipeline {
       prepared = prepareWrite(this.state, context, readWrite(op, reader, this.texts), this.ensemble);
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      // A malformed write gets its own zxid, as in Apache 3.8. Apache 3.9 logs some under the previous zxid.
+      // A malformed write gets its own zxid, as in Apache 3.8. (Apache 3.9 reuses the previous zxid for some of them.)
       this.state.pending.rollback();
       prepared = ErrorCode.marshallingError;
     }

@@ -7,7 +7,7 @@ import { mayChange, type Prepared, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
 
 const CONFIG_PATH = '/zookeeper/config';
-/** Version of the configuration's znode, which never changes. */
+/** Stat version of `/zookeeper/config`. It stays -1 even when the data changes. */
 const NO_VERSION = -1;
 
 /**

@@ -30,7 +30,7 @@ export function readMulti(reader: ByteReader, texts: KnownTexts): OneWrite[] {
   return ops;
 }
 
-/** Changes the type of a create to match its flags: inside a multi the flags decide. */
+/** Changes the opcode of a create to match its flags, because inside a multi the flags determine the node's kind. */
 function retyped(create: CreateWrite): CreateWrite {
   const { type, flags } = create;
   const isTtl = flags === CreateMode.persistentWithTTL || flags === CreateMode.persistentSequentialWithTTL;

@@ -23,9 +23,9 @@ import { mayOn, type ServerState } from './server-state.ts';
 const BLANK = 0x20;
 
 /**
- * Answers one read: writes the body of the reply and returns `ok`, or returns an error, after which the
- * caller discards what was written. Throws JuteError for a malformed body. Reads are the most frequent
- * requests, so this creates no request object, and a string only to set a watch.
+ * Answers one read: writes the body of the reply and returns `ok`. If it returns an error instead, the caller discards
+ * what was written. Throws JuteError for a malformed body. Reads are the most frequent requests, so this allocates no
+ * request object, and decodes the path into a string only to set a watch.
  */
 export function answerRead(
   state: ServerState,

@@ -65,7 +65,7 @@ function writeOpResult(result: OpResult, stats: Uint8Array | null, statAt: numbe
   }
 }
 
-/** Copies a Stat. Creating a view or copying single bytes would be slower. */
+/** Copies a Stat, four bytes per iteration. Using `subarray`, or one byte per iteration, would be slower. */
 function writeStat(stats: Uint8Array, statAt: number, writer: ByteWriter): void {
   writer.reserve(STAT_BYTES);
   const into = writer.bytes;

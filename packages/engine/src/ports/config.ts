@@ -29,7 +29,7 @@ export interface MemberConfig {
   readonly containerMaxNeverUsedIntervalMs: number;
   /** `user:base64(sha1)` of zookeeper.DigestAuthenticationProvider.superDigest. */
   readonly superDigest: string | null;
-  /** X509AuthenticationProvider.superUser: subject of a client certificate that passes every ACL. */
+  /** X509AuthenticationProvider.superUser: a client whose certificate has this subject bypasses all ACLs. */
   readonly superCertificate?: string | null;
   readonly digestAlgorithm: 'SHA1';
   readonly digestAuthEnabled: boolean;

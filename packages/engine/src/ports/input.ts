@@ -85,7 +85,7 @@ export type QuorumInput =
 /** Everything that can happen to a member. A finished disk write is an input like any other. */
 export type MemberInput =
   | QuorumInput
-  /** Passage of time. Sent every 10 ms, and before the next input after a longer gap. */
+  /** Timer tick. Sent every 10 ms; if the timer is late, a tick is also sent before the next other input. */
   | { readonly type: 'tick'; readonly at: Instant }
   | {
       readonly type: 'clientConnected';

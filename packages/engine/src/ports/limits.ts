@@ -1,10 +1,10 @@
 /** Limits without a configuration key. Those with a key are in `MemberConfig`. */
 
-/** A connection without a ConnectRequest is closed after this, ms (Apache: nio.sessionlessCnxnTimeout). */
+/** Timeout for a new connection to send its ConnectRequest, ms (Apache: nio.sessionlessCnxnTimeout). */
 export const SESSIONLESS_TIMEOUT_MS = 10_000;
 /**
- * Back-pressure limit: once a connection has this many unsent reply bytes, its remaining requests wait until they are
- * sent. Otherwise one socket read full of small requests could produce gigabytes of replies.
+ * Back-pressure limit: once a connection has this many unsent reply bytes, its remaining requests wait until those
+ * bytes are sent. Otherwise one chunk of small requests could produce gigabytes of replies.
  */
 export const STEP_REPLY_BYTES = 256 * 1024;
 /** Largest reply to a multiRead. One request can contain thirty thousand reads of up to a megabyte each. */

@@ -10,7 +10,7 @@ export type ClientOrder =
   | { readonly type: 'pause' | 'resume'; readonly connection: ConnectionId }
   /** Stop reading from the socket until all replies so far are sent; then send `clientDrained` and resume. */
   | { readonly type: 'tellDrained'; readonly connection: ConnectionId }
-  /** Answer a four-letter command, which needs information about the host, and close the connection. */
+  /** Answer a four-letter command and close the connection. Only the host has all the data for the answer. */
   | { readonly type: 'fourLetterWord'; readonly connection: ConnectionId; readonly word: string };
 
 /** Records to append to the log and make durable together; answered by `flushed` with `lastZxid`. */
@@ -165,8 +165,8 @@ export class Outbox {
   }
 
   /**
-   * Returns the buffer to write the log record of `zxid` to. Batches it with the last queued append unless the epoch
-   * differs: the host may have to store something before the first record of a new epoch.
+   * Returns the buffer for the log record of `zxid`. The record joins the last queued append unless it belongs to a
+   * different epoch, because the host may have to store something before the first record of a new epoch.
    */
   recordsFor(zxid: Zxid): ByteWriter {
     const last = this.diskOrders.at(-1);

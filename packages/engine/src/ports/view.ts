@@ -3,7 +3,7 @@ import type { Mode } from '@vivarium/timeline';
 import type { WatchHolding } from '../watch/watch-table.ts';
 
 /**
- * State of a member for four-letter commands, metrics and the dashboard. Counters start at the last reset.
+ * State of a member for four-letter commands, metrics and the dashboard. Counters count from the last statistics reset.
  */
 export interface MemberView {
   readonly sid: number;

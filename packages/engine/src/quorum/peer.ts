@@ -28,7 +28,7 @@ import { Learner, type LearnerPorts } from './zab/learner.ts';
 import type { LearnerTraffic } from './zab/learner-handler.ts';
 import type { Epochs, QuorumIdentity } from './zab/role-ports.ts';
 
-/** Connect timeout of the election port. Short, because after a partition redialling beats TCP's retransmission. */
+/** Connect timeout of the election port. Short, because after a partition a redial is faster than TCP's retries. */
 const ELECTION_DIAL_TIMEOUT_MS = 1500;
 
 /** A member's role in its ensemble: it elects a leader, then leads or follows, and starts over. */
@@ -206,7 +206,7 @@ export class Peer {
     this.leader?.confirm(reached);
   }
 
-  /** Sends a sync to the leader, which answers when we have all earlier commits. */
+  /** Sends a `sync` to the leader, which replies after it has sent us all earlier commits. */
   forwardSync(): void {
     this.learner?.forwardSync();
   }

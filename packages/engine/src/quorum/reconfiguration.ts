@@ -48,8 +48,9 @@ export class Reconfiguration implements ReconfigurationPorts {
   }
 
   /**
-   * Returns the configuration for NEWLEADER: the latest one while the epoch is being established, afterwards the
-   * committed one, because Apache's learners activate whatever NEWLEADER contains, committed or not.
+   * Returns the configuration to send in NEWLEADER. While the epoch is being established, this is the latest known one.
+   * Afterwards it is the committed one, because Apache's learners activate whatever NEWLEADER contains, committed or
+   * not.
    */
   newLeaderText(): string {
     const { configuration } = this;

@@ -41,11 +41,11 @@ export class EpochError extends Error {
 }
 
 /**
- * Returns the epochs of a member at startup. In a new directory the files have yet to be created. Throws
- * EpochError if the files contradict each other. Source of the rules: Apache's QuorumPeer.loadDataBase.
+ * Returns the epochs of a member at startup. In a new directory the files have yet to be created. Throws EpochError if
+ * the files contradict each other. Source of the rules: Apache's QuorumPeer.loadDataBase.
  *
- * `lastZxid` is null if there is neither a snapshot nor a transaction. Such a member has no history, whatever
- * currentEpoch says: with that epoch in its vote it could beat a member that still has data.
+ * `lastZxid` is null if there is neither a snapshot nor a transaction. Such a member gets current epoch 0, whatever the
+ * currentEpoch file says. Otherwise it could win an election against a member that still has data.
  */
 export function settledEpochs(texts: EpochTexts, lastZxid: Zxid | null): SettledEpochs {
   const found = epochIn(texts.current, 'current');

@@ -1,8 +1,8 @@
 import { counterOf, epochOf, type SessionId, type Zxid } from '@vivarium/jute';
 
 /**
- * Owner of container nodes (CONTAINER_EPHEMERAL_OWNER in Apache's EphemeralType). No session may have this
- * id.
+ * The ephemeralOwner value that marks container nodes (CONTAINER_EPHEMERAL_OWNER in Apache's EphemeralType). No session
+ * may have this id.
  */
 const CONTAINER_MARK = -(1n << 63n);
 

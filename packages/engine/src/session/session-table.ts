@@ -23,7 +23,7 @@ export class SessionTable {
     }
   }
 
-  /** Gives recovered sessions a full timeout from now, because their clients could not reach us. */
+  /** Gives recovered sessions a full timeout from now, because their clients could not reach us while we were down. */
   start(nowMs: number, wallMs: number, lastZxid: Zxid): void {
     this.buckets.start(nowMs);
     this.nextId = firstSessionId(this.sid, wallMs);

@@ -1,6 +1,6 @@
 // Ids of the `digest` scheme, as Apache's DigestAuthenticationProvider reads them.
 
-/** True if Apache accepts this as `user:digest`: two parts, not counting colons at the end. */
+/** True if Apache accepts `id` as `user:digest`: it has two colon-separated parts, ignoring trailing colons. */
 export function isDigestId(id: string): boolean {
   const parts = id.split(':');
   while (parts.at(-1) === '') parts.pop();

@@ -1,7 +1,8 @@
 // Syntax of the ids of the `sasl` and `x509` schemes.
 
 /**
- * True for a Kerberos principal of at most two parts, or anything without "@". Source: Apache's KerberosName.
+ * True for a Kerberos principal (`name@REALM` or `name/host@REALM`), and for any id that contains no "@". Source:
+ * Apache's KerberosName.
  */
 export function isKerberosName(id: string): boolean {
   return !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id);

@@ -11,7 +11,7 @@ export interface OpResult {
   readonly type: number;
   readonly err: number;
   readonly path: string | null;
-  /** The created or changed node, else NO_NODE. The reply to a single operation contains its Stat. */
+  /** The created or changed node, else NO_NODE. Outside a multi, the reply contains this node's Stat. */
   readonly node: NodeId;
 }
 
@@ -19,7 +19,7 @@ export interface TxnResult extends OpResult {
   /** Results of the operations of a multi, in order. */
   readonly ops: readonly OpResult[] | null;
   /**
-   * The 68 bytes of Stat of each node in `ops`, taken right after its operation because a later one may
+   * The Stat (68 bytes) of each node in `ops`. Each is copied right after its operation, because a later operation may
    * change the node again. Valid until the next multi is applied to this tree.
    */
   readonly stats: Uint8Array | null;

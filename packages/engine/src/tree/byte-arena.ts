@@ -59,7 +59,7 @@ export class ByteArena {
   /** Bytes allocated for pages and large values. */
   reservedBytes = 0;
 
-  /** Copies bytes[start, end) into the arena. */
+  /** Copies `bytes` from index `start` up to, but not including, `end` into the arena. */
   store(bytes: Uint8Array, start: number, end: number): ArenaRef {
     const length = end - start;
     if (length === 0) return EMPTY_REF;
@@ -122,7 +122,7 @@ export class ByteArena {
     if (page.live === 0) this.closePage(number, page);
   }
 
-  /** Replaces a value of `length` bytes. Reuses its block if the size class still fits. */
+  /** Replaces the value at `ref`, which has `length` bytes. Reuses the block if the size class stays the same. */
   replace(ref: ArenaRef, length: number, bytes: Uint8Array | null): ArenaRef {
     if (bytes !== null && ref >= 0 && bytes.length > 0 && bytes.length <= BLOCK_BYTES_MAX) {
       if (

@@ -39,7 +39,7 @@ export interface Candidate {
 /** Network operations that an election needs to reach the other members. */
 export interface ElectionLinks {
   send(sid: number, notification: Notification): void;
-  /** True if messages are getting out, so that resending is more useful than redialling. */
+  /** False if all queued notifications are still unsent; redialling is then more useful than resending. */
   haveDelivered(): boolean;
   dialAll(): void;
   /** Reconnects to a member if its connection has been silent for too long. */
@@ -140,8 +140,8 @@ export class Election {
       this.answer(sid, this.cast(this.proposal, 'looking'));
       return null;
     }
-    // A member that votes only in a proposed configuration nominates nobody, and ignores votes of earlier rounds.
-    // Adopt its round, or it would never support a candidate.
+    // A member that is a voter only in a proposed configuration nominates nobody, and ignores votes of earlier rounds.
+    // Adopt that member's round; otherwise it would never support a candidate.
     if (notification.state === 'looking' && notification.leader === NEVER && notification.round > this.round)
       return this.receiveLooking(sid, notification, nowMs);
     if (!this.candidate.verifier.voters.has(notification.leader)) return null;
@@ -152,7 +152,7 @@ export class Election {
 
   /**
    * Updates our final vote to the epoch that the leader established. Otherwise a member that joins late could never
-   * collect a quorum of equal votes (docs/protocol.md, pitfall 6).
+   * collect a quorum of identical votes (docs/protocol.md, pitfall 6).
    */
   establish(epoch: number): void {
     this.standing = { ...this.standing, peerEpoch: epoch };
@@ -192,9 +192,9 @@ export class Election {
   }
 
   /**
-   * Handles a notification from a member that has a leader. Joins if a quorum follows that leader and the leader
-   * confirms that it leads. Only the committed configuration counts: the leader may not know our proposed one, and
-   * would then never have a quorum in it.
+   * Handles a notification from a member that has a leader. We join that leader if a quorum follows it and it confirms
+   * that it leads. Only the committed configuration counts: the leader may not know our proposed configuration, and
+   * would then never have a quorum in that one.
    */
   private receiveSettled(sid: number, notification: Notification): ElectionOutcome | null {
     const vote: CastVote = { ...notification };

@@ -9,8 +9,8 @@ import {
 } from './notification.ts';
 
 /**
- * Protocol version that starts an election port handshake with one address; old servers sent their sid here. Source:
- * Apache's QuorumCnxManager.
+ * Protocol version that starts an election port handshake containing a single address. Old servers sent their sid in
+ * this field. Source: Apache's QuorumCnxManager.
  */
 const ONE_ADDRESS = -65536;
 const LENGTH_BYTES = 4;
@@ -20,7 +20,7 @@ const LENGTH_BYTES = 4;
 const NOBODY = -(2 ** 63);
 const PLAIN_VERSION = 1;
 /**
- * Padding after a message without configuration. Without it the message would have 40 bytes, the size used by
+ * Padding after a message that contains no configuration. An unpadded message would have 40 bytes, the size used by
  * servers before 3.4.6.
  */
 const FILLER_BYTES = 4;

@@ -14,8 +14,8 @@ const LINE =
 const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
 
 /**
- * Returns the first difference between our server lines and those in another member's configuration text;
- * null if they agree or the text has none. Ignores client addresses, which may differ.
+ * Returns the first difference between our `server.N` lines and those in another member's configuration text. Null if
+ * the lines agree or the text has no such lines. Ignores client addresses, which may differ.
  */
 export function firstDifference({ members }: Membership, text: string): LineDifference | null {
   const theirs = new Map<number, ServerLine>();

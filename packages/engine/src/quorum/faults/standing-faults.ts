@@ -51,7 +51,7 @@ export class StandingFaults {
     return this.standing;
   }
 
-  /** Reports the faults that are known from the start. */
+  /** Reports the faults that were found in our own configuration at startup. */
   begin(): void {
     if (this.standing.length > 0) this.changed(this.standing);
   }

@@ -26,7 +26,7 @@ const STALE_MS = 500;
 /** Redial a link that was silent this long during an election; TCP may take much longer to retransmit. */
 const SILENT_MS = 3000;
 /**
- * How long to wait for a member with a larger sid to connect back. After that we repeat our handshake, because the
+ * How long to wait for a member with a larger sid to connect back. After this time we repeat our handshake, because the
  * first one may have reached a server that was about to stop.
  */
 const DIAL_BACK_MS = 30;
@@ -66,9 +66,9 @@ export interface ElectionLinkPorts {
 }
 
 /**
- * Manages one link per pair of members on the election port. The member with the larger sid keeps the link
- * that it dialled; the other sends its greeting, closes, and is dialled back. Keeps the newest message for
- * members that are not connected yet.
+ * Manages one link per pair of members on the election port. Only a link dialled by the member with the larger sid is
+ * kept. If the member with the smaller sid dials, it sends its handshake, closes the link, and is dialled back. For
+ * each member that is not connected yet, the newest message is kept.
  */
 export class ElectionLinks {
   private readonly self: number;
@@ -133,7 +133,7 @@ export class ElectionLinks {
     this.dial(sid);
   }
 
-  /** Dials a member that has no link to us, unless we just greeted it or it refuses connections. */
+  /** Dials a member that has no link to us, unless we just sent it our handshake or it refuses connections. */
   seek(sid: number): void {
     if (this.refusing.has(sid)) return;
     const toldMs = this.told.get(sid) ?? Number.NEGATIVE_INFINITY;
@@ -164,7 +164,7 @@ export class ElectionLinks {
     this.refusing.delete(each.sid);
     this.ports.send(link, this.greeting());
     if (each.sid > this.self) {
-      // The member with the larger sid has to dial. Close the link; our greeting makes that member dial back.
+      // The member with the larger sid has to dial. Close the link; our handshake makes that member dial back.
       this.told.set(each.sid, this.ports.nowMs());
       this.drop(each, { code: 'largerSidDials' });
       return;
@@ -311,7 +311,7 @@ export class ElectionLinks {
     }
   }
 
-  /** Makes `each` the active link to `sid` and closes older ones. Resends the last message, which may be lost. */
+  /** Makes `each` the active link to `sid` and closes older links. Resends the last message in case it was lost. */
   private establish(each: ElectionLink, sid: number): void {
     const older = this.bySid.get(sid);
     if (older !== undefined && older !== each) this.noteClaim(older, sid, null);

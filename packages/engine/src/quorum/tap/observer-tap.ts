@@ -54,9 +54,9 @@ export interface TapPorts {
 export type TapPhase = 'greeting' | 'synchronizing' | 'copying' | 'streaming';
 
 /**
- * A read-only learner for the quorum port: an observer outside the configuration, which does not vote, stores
- * no epoch and forwards no request. Create one per connection. It reports acceptedEpoch 0 and currentEpoch
- * -1, so that the leader never counts it towards a quorum.
+ * A read-only learner for the quorum port: an observer that is not in the configuration, does not vote, stores no epoch
+ * and forwards no request. Create one per connection. It reports acceptedEpoch 0 and currentEpoch -1, so that the
+ * leader never counts it towards a quorum.
  */
 export class ObserverTap implements Replica, PacketReceiver {
   private readonly ports: TapPorts;

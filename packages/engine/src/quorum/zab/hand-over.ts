@@ -105,9 +105,9 @@ export class HandOver {
 }
 
 /**
- * Returns the followers that may lead next. Apache's followers do not understand the `handOver` packet, so one of them
- * is returned only if there is no other candidate and `named` is null. It is the one with the highest sid, because an
- * election prefers that one.
+ * Returns the followers that may lead next; `named` is the requested successor, null for any. Apache's followers do not
+ * understand the `handOver` packet, so they qualify only if there is no other candidate and `named` is null. In that
+ * case only the follower with the highest sid is returned, because an election prefers it.
  */
 function successorsAmong(
   handlers: Iterable<LearnerHandler>,

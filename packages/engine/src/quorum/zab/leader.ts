@@ -392,7 +392,7 @@ export class Leader {
   }
 
   private pinged(handler: LearnerHandler, data: Uint8Array | null, turn: Turn): void {
-    // Do not count an unsolicited answer as the answer to a later ping.
+    // Ignore a ping reply that we did not ask for; it would count as the reply to a later ping.
     if (handler.pingsAnswered < handler.pingsSent) handler.pingsAnswered++;
     this.requests.touched(data, turn);
     this.considerBarriers();

@@ -208,8 +208,8 @@ export class LearnerHandler {
   }
 
   /**
-   * Queues the uncommitted proposals, to be sent after UPTODATE. Followers before 3.9.3 lose a proposal that arrives
-   * before NEWLEADER if its commit arrives between NEWLEADER and UPTODATE.
+   * Queues the uncommitted proposals, to be sent after UPTODATE. Sending them earlier is unsafe: followers before 3.9.3
+   * lose a proposal that arrives before NEWLEADER if its commit arrives between NEWLEADER and UPTODATE.
    */
   hold(outstanding: readonly LoggedEntry[]): void {
     if (this.isObserver) return;

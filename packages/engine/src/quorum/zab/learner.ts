@@ -64,7 +64,7 @@ export interface LearnerPorts extends RolePorts {
   /** Replaces our tree by the received one and makes it durable. */
   installSnapshot(): Ticket;
   readonly change: {
-    /** Epoch whose leader sent a TRUNC that reaches further back than our files. We ask that leader for a SNAP. */
+    /** Epoch in which our files did not reach back far enough for the leader's TRUNC. We ask that leader for a SNAP. */
     treeWantedIn: number | null;
   };
 }
@@ -102,7 +102,7 @@ export class Learner {
   private readonly uncommitted = new Fifo<LoggedEntry>();
   private readonly unacknowledged = new Fifo<Zxid>();
   private flushedTo = NO_ZXID;
-  /** The configuration in NEWLEADER, which UPTODATE puts into force. */
+  /** The configuration received in NEWLEADER. It is activated when UPTODATE arrives. */
   private announced: Membership | null = null;
   /** Last zxid of our history that the leader accepts: the zxid of its TRUNC or SNAP. */
   private cutAt = NO_ZXID;
@@ -270,7 +270,7 @@ export class Learner {
   }
 
   /**
-   * Called after a truncation or snapshot installation. If the earlier state could not be restored, the log is
+   * Called after a truncation or snapshot installation. If our files could not restore the state at `cutAt`, the log is
    * unchanged and this learner gives up; Apache's learner exits the process in that case.
    */
   private replaced(turn: Turn): void {

@@ -9,7 +9,7 @@ export interface QuorumTimes {
   readonly tickTimeMs: number;
   /** Limit for discovery and synchronization, in ticks. */
   readonly initLimitTicks: number;
-  /** How long a synchronized learner may be silent, or a leader without a quorum, in ticks. */
+  /** How long a synchronized learner may be silent, and how long a leader may lack a quorum, in ticks. */
   readonly syncLimitTicks: number;
 }
 
@@ -44,13 +44,13 @@ export interface SnapshotStream {
 /** Callbacks with which a leader or learner changes the configuration of its member. */
 export interface ReconfigurationPorts {
   /**
-   * Called by a leader before it synchronizes learners. Makes sure that the configuration has a version, and so has
-   * priority over those of servers that were never part of the ensemble.
+   * Called by a leader before it synchronizes learners. Makes sure that the configuration has a version, so that it
+   * takes priority over the configurations of servers that were never part of the ensemble.
    */
   establish(epoch: number): void;
   /** Returns the configuration text to send in NEWLEADER. */
   newLeaderText(): string;
-  /** Puts the latest known configuration into force, because a quorum has it now. */
+  /** Activates the latest known configuration. Called once a quorum has received it. */
   activateLatest(): void;
   /** Records a configuration that is proposed but not committed yet. */
   propose(next: Membership): void;

@@ -18,10 +18,9 @@ const SNAP: SyncPlan = { type: 'snap' };
 /**
  * Chooses between DIFF, TRUNC and SNAP for a learner whose last logged zxid is `peer`.
  *
- * `committed` is the history in the leader's memory. `onDisk` is what its log has from `peer` on, if that is
- * cheaper than a snapshot, and empty otherwise. A zxid with counter 0 marks a new epoch and is in no log, so
- * a learner at such a zxid can only get more transactions; it cannot be told to drop any.
- * Source: Apache's LearnerHandler.syncFollower.
+ * `committed` is the history in the leader's memory. `onDisk` is the leader's log from `peer` on; it is empty if a
+ * snapshot would be cheaper. A zxid with counter 0 marks a new epoch and is in no log, so a learner at such a zxid can
+ * only be sent more transactions; it cannot be told to drop any. Source: Apache's LearnerHandler.syncFollower.
  */
 export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, onDisk: History): SyncPlan {
   if (peer === lastProcessed) return { type: 'diff', zxid: peer, from: peer };
