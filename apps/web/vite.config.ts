@@ -21,7 +21,7 @@ export default defineConfig({
     // An inlined font would be a data: URL, which the page's Content-Security-Policy forbids.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    // By default each module that two pages share becomes a file of its own, and a first visit needs 70 requests.
+    // Group shared modules. By default each would become a file of its own, and a first visit would need 70 requests.
     rolldownOptions: {
       output: {
         // Shorten the names of shared chunks, which by default list every page that uses them.
@@ -29,7 +29,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'frame', tags: ['$initial'] },
-            // Give the first screen's shared modules their own chunk, so that it does not load other pages' code.
+            // Put the Overview's shared modules in their own chunk, so that a first visit loads no other page's code.
             { name: (id, graph) => (isOnFirstScreen(id, graph) ? 'common' : null), minShareCount: 2 },
             { name: 'shared', entriesAware: true, entriesAwareMergeThreshold: 20_000, minShareCount: 2 },
           ],

@@ -123,7 +123,7 @@ export const SPECIAL_CELLS = {
   start: () => other('start to serving, empty', 'ms', 'lower', 0.5),
 } as const;
 
-/** Time from the kill of the leader to the next acknowledged write; both figures use the same repetitions. */
+/** Time from killing the leader to the next acknowledged write. Median and p90 come from the same measurements. */
 export const FAILOVER_CELLS: readonly Cell[] = [
   { ...other('leader killed to next acknowledged write, median', 'ms', 'lower', 0.3), quantile: 0.5 },
   { ...other('leader killed to next acknowledged write, p90', 'ms', 'lower', 0.5), quantile: 0.9 },

@@ -58,8 +58,9 @@ async function measureSpeed(job: ClientJob): Promise<number> {
 }
 
 /**
- * Measures KiB of resident memory per 1,000 requests without a reply, while the parent has paused the server. The
- * first `job.requests` are not counted: during them the runtime grows to its working size, whatever the client.
+ * Measures resident memory in KiB per 1,000 unanswered requests, while the parent process has paused the server. The
+ * first `job.requests` requests are not counted, because with any client the runtime is still growing to its working
+ * size then.
  */
 async function measureMemory(job: ClientJob): Promise<number> {
   let replies = 0;

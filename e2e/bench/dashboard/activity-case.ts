@@ -5,7 +5,10 @@ import type { Stage } from './stage.ts';
 const ANSWER_MS = 500;
 const LOOK_MS = 500;
 const SEEN_WITHIN_MS = 120_000;
-/** Znodes to create before waiting for the dashboard's observer tap. With more lag, it would need a full snapshot. */
+/**
+ * Number of znodes to create before letting the dashboard's observer tap catch up. If the tap lagged further, it would
+ * need a full snapshot.
+ */
 const BATCH = 50_000;
 
 interface Page {

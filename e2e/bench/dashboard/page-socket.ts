@@ -8,7 +8,7 @@ interface Told {
   readonly changes?: readonly { readonly kind: string; readonly path?: string }[];
 }
 
-/** Pages per browser. A session may hold only a few sockets, so more pages need more browsers. */
+/** Pages per browser. The dashboard limits the WebSockets per login session, so more pages need more browsers. */
 const TABS = 15;
 
 /** Opens this many pages, in as many browsers as they need. */

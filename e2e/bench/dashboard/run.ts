@@ -55,7 +55,7 @@ const LIVE_CASES = [
 
 /**
  * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
- * @param named the values of `--cells`; `memory` takes 40 minutes, so it runs only if it is among them
+ * @param named the values of `--cells`. The `memory` case takes 40 minutes, so it runs only if it is named there.
  */
 export async function measureDashboard(
   isQuick: boolean,

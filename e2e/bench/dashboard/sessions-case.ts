@@ -6,7 +6,7 @@ const GOAL_MS = 300;
 const OPEN_AT_ONCE = 100;
 const ROW = 'tr[data-testid^=session-]';
 const LARGEST_GROUP = '[data-testid=group-others]';
-/** More rows than a collapsed group has on the benchmark's screen. */
+/** A group counts as expanded once it has this many rows; a collapsed group has fewer on the benchmark's screen. */
 const OPENED_ROWS = 100;
 
 export interface SessionsSizes {

@@ -133,7 +133,7 @@ async function sessions(job: SessionsJob): Promise<void> {
   done(job.sessions, performance.now() - started);
 }
 
-/** Sends a read in a hundredth of the held sessions every 100 ms, until they are released. */
+/** Keeps the held sessions alive until they are released: every 100 ms, the next 1 % of them send a read. */
 function keepAlive(): void {
   const frame = getFrame('/zookeeper');
   let turn = 0;
@@ -176,7 +176,10 @@ async function fill(job: FillJob): Promise<void> {
   done(job.count, performance.now() - started);
 }
 
-/** Sends the creates of a `FillJob` in batches of up to `window`. Filling needs no constant number in flight. */
+/**
+ * Sends the creates of a `FillJob` in batches of up to `window`, waiting for each batch to finish. Unlike a load
+ * measurement, filling does not need a constant number of requests in flight.
+ */
 async function fillOver(
   connection: LoadConnection,
   window: number,

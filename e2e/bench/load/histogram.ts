@@ -4,7 +4,7 @@ const GROWTH = 1.05;
 const SMALLEST_US = 1;
 const LOG_GROWTH = Math.log(GROWTH);
 
-/** Counts latencies in buckets of 5 %, from 1 microsecond up. Cheap enough to record every reply. */
+/** Counts latencies from 1 microsecond up, each bucket 5 % wider than the last. Cheap enough to record every reply. */
 export class Histogram {
   readonly counts: Float64Array;
 

@@ -13,7 +13,7 @@ export interface LoadJob {
   readonly durationMs: number;
   /** Fixed request rate of this process, per second; 0 sends the next request when a reply arrives. */
   readonly ratePerSecond: number;
-  /** Makes the znode names of this process and run unique. */
+  /** Text included in znode names to make them unique across processes and runs. */
   readonly label: string;
 }
 

@@ -3,11 +3,11 @@ import { hostOf, type SessionView } from '@vivarium/contract';
 /** Minimum number of hex digits in a full session id. Ids from server 0 have leading zeros, which logs omit. */
 const WHOLE_DIGITS = 13;
 const HEX_ID = /(?<![\w-])0x([0-9a-f]{13,16})(?![\w-])/i;
-/** Some clients, such as the one in Go, print ids as signed decimal numbers. */
+/** Matches a session id as a signed decimal number, the form that some clients, such as the Go client, print. */
 const DECIMAL_ID = /(?<![\w.-])-?\d{17,19}(?![\w.-])/;
 const ONLY_DIGITS = /^(?:0x[0-9a-f]{0,16}|[0-9a-f]{1,16})$/i;
 const PATH = /(?:^|[\s'"=([,])(\/[^\s'",)\]]+)/g;
-/** Addresses in server logs begin with a slash, too. */
+/** Matches a network address as server logs print it. It starts with a slash, so it could be mistaken for a path. */
 const ADDRESS = /^\/(?:[\w.[\]:%-]+:\d+|\d+(?:\.\d+){3})$/;
 
 /** Text with at least this many words may be a pasted log line. In shorter text every word must match. */
@@ -44,7 +44,7 @@ export function readQuery(typed: string): SessionQuery {
   };
 }
 
-/** Returns whether the text may be in the page's URL: session ids are credentials. */
+/** Returns whether a search text may be put into the page's URL. Session ids may not, because they are credentials. */
 export function isPublic(typed: string): boolean {
   return !/0x|[0-9a-f]{13}/i.test(typed) && !(ONLY_DIGITS.test(typed.trim()) && typed.trim().length > 8);
 }

@@ -1,6 +1,6 @@
 import type { StatView } from '@vivarium/contract';
 
-/** Returns the epoch: the high 32 bits of a zxid in hex. */
+/** Returns the epoch (the high 32 bits) of a zxid that is given as a hex string. */
 export function epochOfHex(zxid: string): number {
   return Number(BigInt(zxid) >> 32n);
 }

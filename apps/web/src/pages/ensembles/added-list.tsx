@@ -12,7 +12,7 @@ import { faultOf, post } from '../../shared/wire/call.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 
-/** The ensembles that were added on the page, each with a button that removes it. */
+/** Lists the ensembles that were added through the dashboard, each with a button that removes it. */
 export function AddedList({ ensembles }: { readonly ensembles: readonly EnsembleCard[] }) {
   const at = useAddTexts();
   const queries = useQueryClient();

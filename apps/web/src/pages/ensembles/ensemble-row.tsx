@@ -20,7 +20,10 @@ export interface EnsembleRowProps {
   readonly hourToMs: number;
 }
 
-/** Row of the ensemble list. If the ensemble has a problem, a second line gives its start, cause and impact. */
+/**
+ * Row of the ensemble list. If the ensemble has a problem, a second line shows when the problem began, its cause and
+ * its impact.
+ */
 export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
   const lt = useListTexts();
   const et = useEnsemblesTexts();

@@ -1,7 +1,7 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import type { EnsemblesSearch } from '../../shared/url/page-search.ts';
 
-/** Value of the tag in the URL for ensembles without one. */
+/** Value of the tag filter in the URL that selects untagged ensembles. */
 export const NO_TAG = 'none';
 
 /** Returns the ensembles that match the URL's filters. `nameOf` returns the display name of an application. */

@@ -6,7 +6,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useListTexts } from './en.ts';
 import css from './ensembles.module.css';
 
-/** Page heading with the most severe problem and its duration. It covers all ensembles, ignoring the filters. */
+/** Page heading with the most severe problem of any ensemble, and that problem's duration. Ignores the filters. */
 export function ListHeading({
   list,
   nowMs,

@@ -32,7 +32,7 @@ export interface FoldScale {
   (tMs: number): number;
   readonly invert: (x: number) => number;
   readonly breaks: readonly Break[];
-  /** Returns round times for the axis ticks, spaced away from each other and from compressed periods. */
+  /** Returns round times for the axis ticks, not too close together and outside compressed periods. */
   readonly ticks: (most: number) => number[];
 }
 

@@ -1,6 +1,8 @@
 import type { FailoverView } from '@vivarium/contract';
 
-/** Returns the start of the next or previous phase of any member, ms; null at the ends. */
+/**
+ * Returns the start of the next (`by` = 1) or previous (-1) phase of any member, ms; null if there is no such phase.
+ */
 export function phaseStep(view: FailoverView, tMs: number, by: 1 | -1): number | null {
   const starts = view.lanes.flatMap(({ bands }) => bands.map(({ fromTMs }) => fromTMs)).sort((a, b) => a - b);
   // Skip phases that start within 1 ms of the position, so that near-simultaneous starts count as one step.

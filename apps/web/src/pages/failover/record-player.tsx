@@ -49,7 +49,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
     player.seek(Number(t));
     onGo(without(search, ['mark'], { t }));
   };
-  // Between two events, select the earlier one. At the end, before any interaction, select none.
+  // Between two events, select the earlier one. Select nothing if playback is at the end and no event was chosen.
   const isUntouched = current === null && player.isAtEnd;
   const at = isUntouched
     ? null

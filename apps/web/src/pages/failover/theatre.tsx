@@ -12,7 +12,7 @@ import { markAt, NAME_PX, type ShapedSessions, type ShapedVote, theatreShape } f
 
 /** Hit radius of an event marker, px: its drawn radius for a mouse, more for touch. */
 const REACH_PX = { mouse: 9, touch: 22 };
-/** A pointer that moved further than this was dragged, px. */
+/** A pointer movement longer than this counts as a drag, px. */
 const DRAG_PX = 6;
 
 export interface TheatreProps {
@@ -207,7 +207,7 @@ function SessionLane({ sessions }: { readonly sessions: ShapedSessions }) {
   );
 }
 
-/** Two waves across all lanes, which mark a shortened period. */
+/** Returns the SVG path of two wavy lines across all lanes. They mark a compressed period on the time axis. */
 function foldSign(x: number, height: number): string {
   const wave = (at: number) => {
     const turns = Array.from({ length: Math.floor((height - 22) / 8) }, (_, n) => `q${n % 2 ? -3 : 3} 4 0 8`);

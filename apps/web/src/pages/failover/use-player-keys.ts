@@ -8,8 +8,8 @@ export interface PlayerActs {
 }
 
 /**
- * Handles the playback keys: Space plays or pauses, Left and Right step by event, and with Shift by phase. Ignores keys
- * that the focused element needs.
+ * Handles the playback keys: Space plays or pauses, Left and Right step by event, Shift+Left and Shift+Right step by
+ * phase. Ignores keys that the focused element needs.
  */
 export function usePlayerKeys(acts: PlayerActs): void {
   const latest = useRef(acts);

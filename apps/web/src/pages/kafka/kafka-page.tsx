@@ -25,7 +25,7 @@ import { RootPicker } from './root-picker.tsx';
 import { Topics } from './topics-pane.tsx';
 import { useRegistry } from './use-registry.ts';
 
-/** Shows the brokers, the controller and the topics of a Kafka registry. */
+/** Shows the brokers, the controller and the topics from a Kafka cluster's metadata in ZooKeeper (its "registry"). */
 export function KafkaPage() {
   const t = useTranslate();
   const kt = useKafkaTexts();

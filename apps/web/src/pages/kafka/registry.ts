@@ -66,7 +66,8 @@ export interface Registry {
 }
 
 /**
- * Reads the registry below `root` at a moment in the past, or now; returns null if there is no `brokers` node.
+ * Reads Kafka's metadata below `root`, at the past zxid `at` or, if `at` is null, from the live tree. Returns null if
+ * there is no `brokers` node.
  *
  * @throws ApiFault
  */

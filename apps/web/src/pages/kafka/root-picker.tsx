@@ -8,13 +8,13 @@ import css from './kafka.module.css';
 
 export interface RootPickerProps {
   readonly root: string;
-  /** Nodes that look like the root of a registry. */
+  /** Paths that look like the root of a Kafka cluster's metadata. */
   readonly candidates: readonly string[];
   readonly onPick: (root: string) => void;
   readonly kt: KafkaTranslate;
 }
 
-/** Selects the root of the registry: a typed path or a detected one. */
+/** Lets the user choose the root path of Kafka's metadata, by typing a path or picking a detected one. */
 export function RootPicker({ root, candidates, onPick, kt }: RootPickerProps) {
   const [text, setText] = useState(root);
   const [isWrong, setWrong] = useState(false);

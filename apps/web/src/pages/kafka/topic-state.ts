@@ -10,8 +10,8 @@ export interface TopicState {
 }
 
 /**
- * A topic is in sync only if all partitions are. If the state of one is unreadable, the topic's state is
- * unknown.
+ * Returns the state of a topic. It is in sync only if all its partitions are, and unknown if the state of a partition
+ * cannot be read.
  */
 export function topicState(
   { assignment, partitions }: TopicNode,

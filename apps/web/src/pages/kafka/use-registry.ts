@@ -9,7 +9,7 @@ import { type Registry, readRegistry } from './registry.ts';
 
 /** Interval between two reads while the page is open, ms. */
 const AGAIN_MS = { moving: 5_000, paused: 15_000 };
-/** Polling interval per partition, ms, so that large Kafka clusters are polled less often. */
+/** The polling interval is at least this many ms per partition, so that large Kafka clusters are polled less often. */
 const PARTITION_MS = 5;
 /** The controller continues to write for about this long after brokers joined or left, ms. */
 const SETTLED_MS = 800;

@@ -19,7 +19,7 @@ interface ChangeFormProps {
   readonly onGo: (next: MembersSearch) => void;
 }
 
-/** Asks which member leaves and which one joins. The answers are in the URL. */
+/** Form for choosing which member leaves and which one joins. Its values are stored in the URL. */
 export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
   const mt = useMembersTexts();
   const { change, old = '', id = '', server = '', client = '' } = search;
@@ -109,7 +109,7 @@ export function changeOf(search: MembersSearch, configuration: Configuration): C
   const id = takesId ? old : Number(search.id ?? Number.NaN);
   const known = takesId ? undefined : servers.find((each) => each.id === id);
   if (known !== undefined) {
-    // A server that is already a voter cannot replace a member that is still configured.
+    // An existing voter counts as the replacement only if the old member has already left the configuration.
     const isFree = !known.isVoter || !servers.some((each) => each.id === old);
     return isFree ? { old, next: known } : null;
   }

@@ -13,9 +13,9 @@ export interface HandPlan {
 }
 
 /**
- * Plans the rolling restart that changes the members of an ensemble without `reconfigEnabled`. A new server reuses the
- * old one's id, so that the others accept it before they restart. Until all have restarted, both configurations are in
- * use, so the number of voters that may fail is the lower of the two.
+ * Plans the rolling restart that changes the members when `reconfigEnabled` is off. A replacement server reuses the old
+ * server's id, so that the other members accept it before they restart. Until all have restarted, the old and the new
+ * configuration are both in use, so each step reports the failure tolerance of the less tolerant one.
  */
 export function handPlanOf(
   { servers }: Configuration,
@@ -42,7 +42,7 @@ export function handPlanOf(
   const last = staying.filter(({ id }) => id === leader);
   for (const { id } of [...staying.filter(({ id }) => id !== leader), ...last])
     steps.push(step('restart', id));
-  // Stop a member without a replacement last: it helps to keep the quorum while the others restart.
+  // If a member is removed and not replaced, stop it last: it helps to keep the quorum while the others restart.
   if (old !== null && next === null) {
     up.delete(old);
     const margin = marginOf(after, up);

@@ -19,7 +19,7 @@ interface HandStepsProps {
   readonly onGo: (next: MembersSearch) => void;
 }
 
-/** The lines for zoo.cfg and the order of restarts, for an ensemble without `reconfigEnabled`. */
+/** Shows the lines for zoo.cfg and the order of restarts, for an ensemble where `reconfigEnabled` is off. */
 export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
   const mt = useMembersTexts();
   const skewMs = useStore(live, (now) => now.skewMs);

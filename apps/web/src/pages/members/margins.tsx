@@ -6,7 +6,7 @@ import type { Margins as MarginsOfStep } from './plan.ts';
 interface OutlookProps {
   readonly step: MarginsOfStep;
   readonly isDone: boolean;
-  /** Whether all voters are monitored. If not, the number that may fail would be wrong and is hidden. */
+  /** Whether all voters are monitored. If not, the number of voters that may fail is hidden, as it would be wrong. */
   readonly seesAllVoters: boolean;
 }
 

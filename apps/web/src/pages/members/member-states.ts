@@ -7,9 +7,9 @@ export interface MemberStates {
   readonly configuration: Configuration;
   /** Live state by server id; members that Vivarium does not monitor are missing. */
   readonly views: ReadonlyMap<number, MemberView>;
-  /** Whether every configured voter matches an observed member. Failure margins can be computed only then. */
+  /** Whether Vivarium monitors every configured voter. Only then can it compute how many voters may fail. */
   readonly seesAllVoters: boolean;
-  /** The members that serve clients and follow the leader, or lead. */
+  /** Server ids of the members that serve clients and either lead or follow the leader. */
   readonly inSync: ReadonlySet<number>;
   /** Server id of the leader; null without one. */
   readonly leader: number | null;

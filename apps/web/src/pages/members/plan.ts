@@ -13,7 +13,7 @@ export interface Server {
 export interface Configuration {
   /** Configuration version in hexadecimal; `0` without `reconfigEnabled`. */
   readonly version: string;
-  /** Whether it uses groups or weights, in which case counting voters does not determine the quorum. */
+  /** Whether the configuration uses groups or weights, in which case counting voters does not determine the quorum. */
   readonly isWeighted: boolean;
   readonly servers: readonly Server[];
 }
@@ -66,7 +66,7 @@ export function votersOf(servers: readonly Server[]): number[] {
   return servers.filter(({ isVoter }) => isVoter).map(({ id }) => id);
 }
 
-/** Returns the voters after a change. An observer is replaced by an observer. */
+/** Returns the ids of the voters after a change. A server that replaces an observer does not get a vote. */
 export function votersAfter(servers: readonly Server[], { old, next }: Change): number[] {
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
@@ -77,8 +77,9 @@ export function votersAfter(servers: readonly Server[], { old, next }: Change): 
 }
 
 /**
- * Returns the steps of a change by `reconfig`. Progress is derived from the configuration, so a plan survives a reload.
- * The margins assume that the new server is in sync, because each step waits for that.
+ * Returns the steps of a change by `reconfig`. Progress is derived from the configuration, so a plan survives a page
+ * reload. The counts of voters that may fail assume that the new server is in sync, because each step waits until it
+ * is.
  */
 export function planOf(
   { servers }: Configuration,

@@ -44,10 +44,10 @@ interface SlowMember {
 /** A member with more outstanding requests than this is not keeping up. */
 const WAITING = 10;
 const BEHIND = 500;
-/** A member is slow if it exceeds one of these limits, ms, and is `SLOWER` times slower than the others. */
+/** A member is slow if it exceeds one of these limits, ms, and is `SLOWER` times slower than the others' median. */
 const SLOW_MS = { latencyMs: 20, fsyncMs: 30 } as const;
 const SLOWER = 3;
-/** A member is reported as slow only after this many consecutive data points and at least `SLOW_FOR_MS`. */
+/** A member is reported only if it stays slow for this many consecutive data points and for at least `SLOW_FOR_MS`. */
 const STEPS = 3;
 const SLOW_FOR_MS = 60_000;
 const NEAR_LIMIT = 0.85;
@@ -56,8 +56,9 @@ const GROWN = 0.01;
 const GROWN_A_DAY = 50;
 
 /**
- * @param endsInOutage whether the time range ends without a quorum. The samples cannot show this, because members
- * report none during an outage.
+ * Draws the conclusions that the Metrics page shows.
+ * @param endsInOutage whether the ensemble has no quorum at the end of the time range. The samples cannot show this,
+ * because members report no metrics during an outage.
  */
 export function answersOf(
   page: SeriesPage,

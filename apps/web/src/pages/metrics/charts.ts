@@ -62,7 +62,7 @@ export function joinedValues(
   });
 }
 
-/** Returns the lowest limit that any member reports now. */
+/** Returns the limit of a chart's metric: a constant, or else the lowest limit that any member last reported. */
 function limitOf({ members }: SeriesPage, { limit }: ChartKind): number | null {
   if (limit === undefined || typeof limit === 'number') return limit ?? null;
   const limits = members.map((member) => lastOf(member.averages[limit])).filter((value) => value !== null);

@@ -36,7 +36,7 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
   return found.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** Returns the member that led during a step; null if none did for most of it. */
+/** Returns the id of the member that was leader for more than half of a time step; null if there is no such member. */
 export function leaderAt({ members }: SeriesPage, step: number): number | null {
   return members.find(({ averages }) => (averages.leads?.[step] ?? 0) > 0.5)?.id ?? null;
 }

@@ -8,13 +8,16 @@ export interface Scale {
 
 /** Round distances between ticks, in tenths: 15 stands for 1.5 times a power of ten. */
 const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
-/** A limit above this multiple of the highest value is shown only as text, because it would flatten the curve. */
+/**
+ * If a metric's limit exceeds the highest plotted value by more than this factor, the limit is shown only as text.
+ * Extending the y-axis up to the limit would flatten the curve.
+ */
 const LIMIT_IN_SIGHT = 6;
 /** Smallest distance of two ticks, as a share of the height. */
 const TICKS_APART = 0.2;
 const KIB = 1_024;
 
-/** Returns a scale with three ticks around all values of a chart. */
+/** Returns a y-axis scale that covers all values of a chart, with about three ticks. */
 export function scaleOf({ kind, lines, limit }: Chart): Scale {
   const values = lines.flatMap((line) => known(line.values));
   const high = Math.max(0, ...values);

@@ -11,7 +11,7 @@ import { momentText, timeTicks } from './time-ticks.ts';
 import type { TimeWindow } from './time-window.ts';
 
 const FONT = '600 11px "Instrument Sans Variable"';
-/** Minimum gap between two labels, and width reserved for each tick, px. */
+/** `SPACE_PX` is the minimum gap between two labels; `TICK_PX` is the width reserved for each tick. */
 const SPACE_PX = 4;
 const TICK_PX = 74;
 /** If the axis is narrower than this, px, the labels of elections and restarts omit the time and the member. */

@@ -14,7 +14,7 @@ function short(value: number): string {
   return value < 10 && value !== 0 ? String(Number(value.toFixed(1))) : count(Math.round(value));
 }
 
-/** Formats a y-axis label. Only bytes and ms get a unit; the chart title names the others. */
+/** Formats a y-axis label. Only bytes and ms are shown with their unit; other units appear in the chart title. */
 export function tickText(value: number, unit: Unit, t: Translate): string {
   if (value === 0) return '0';
   // Abbreviate to "B": "300 bytes" does not fit beside the axis.

@@ -21,7 +21,7 @@ const OF_APPLICATIONS: Readonly<Partial<Record<ApplicationKind, LucideIcon>>> = 
   group: UsersRound,
 };
 
-/** Icons of recipes, as in the list of pages. */
+/** Icon for each kind of recipe; the same as in the navigation. */
 const OF_RECIPES: Readonly<Record<RecipeState['kind'], LucideIcon>> = {
   lock: Lock,
   election: Crown,

@@ -58,7 +58,7 @@ interface RowProps {
 function Row({ application, description: { kind, sentence }, trouble }: RowProps) {
   const ct = useOverviewTexts();
   const { path, pace, writes, znodes, isClosed } = application;
-  // Phones show one pane, and the ACL of a node that may not be read is in the node's pane.
+  // If the node cannot be read, link to its detail pane, which shows the ACL. Phones show only one pane at a time.
   const search = isClosed ? ({ path, pane: 'node' } as const) : { path };
   return (
     <Link to="/c/$conn/tree" params={{ conn: here }} search={search} className={css.row}>

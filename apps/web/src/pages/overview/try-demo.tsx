@@ -15,7 +15,7 @@ import { faultOf } from '../../shared/wire/call.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';
-/** Data of our own node in the lock's queue, by which a reloaded page finds it again. */
+/** Data of the znode that the dashboard adds to the lock's queue. After a reload, the page finds its znode by it. */
 const MARK = 'from the dashboard';
 
 /** Offers to take the demo's lock and to change its configuration. */
@@ -51,7 +51,7 @@ interface TakeLockProps {
   readonly onSelect: (path: string) => void;
 }
 
-/** Joins the queue for the lock like any other client, and leaves it again. */
+/** Button that queues for the demo's lock like any other client, or leaves the queue if already in it. */
 function TakeLock({ path, onSelect }: TakeLockProps) {
   const ct = useOverviewTexts();
   const block = useWriteBlock();

@@ -23,7 +23,7 @@ export interface AllPaneProps {
   readonly rt: RecipeTranslate;
 }
 
-/** Compares all recipes of a kind while none is chosen: the locks held longest, the oldest items, and so on. */
+/** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
 export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
   const language = useLanguage();
   const { nowMs } = useMoment(atMs);
@@ -92,7 +92,10 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
   );
 }
 
-/** Returns a descending sort key: the largest group, the newest configuration, or else the oldest recipe first. */
+/**
+ * Returns a recipe's sort key; higher keys come first. Groups are sorted largest first, configurations newest first,
+ * and all other kinds oldest first.
+ */
 function weightOf(kind: RecipeKind, { summary }: FoundRecipe): number {
   if (kind === 'group') return summary?.waiting ?? 0;
   const sinceMs = summary?.sinceMs ?? null;

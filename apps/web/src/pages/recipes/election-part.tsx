@@ -16,7 +16,7 @@ import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 import { type ReignBand, reignBands } from './reigns.ts';
 
-/** Shows the previous leaders in a row, and below it the leader and the candidates. */
+/** Shows the previous leaders in a row. Below that row, lists the current leader and the candidates. */
 export function ElectionPart({ facts, moment, hosts, rt }: PartProps<ElectionFacts>) {
   const { leader, candidates } = facts;
   const next = candidates[0];
@@ -58,7 +58,7 @@ function Ribbon({ bands, isUnconfirmed, rt }: RibbonProps) {
   const list = useRef<HTMLOListElement>(null);
   const isAtEnd = useRef(true);
   useScrollEdges(list);
-  // Stay at the newest leader, at the right end: its band grows with time.
+  // Stay scrolled to the right end, where the newest leader's bar grows over time.
   useEffect(() => {
     if (isAtEnd.current) list.current?.scrollTo({ left: list.current.scrollWidth });
   });

@@ -77,7 +77,7 @@ export function FoundPane({ page, found, recipes, shown, onPoint, rt }: FoundPan
   );
 }
 
-/** Searches the rest of a large tree, which costs the members a request for each znode. */
+/** Button that searches the rest of a large tree for recipes. That search sends one request per znode. */
 function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
   const [isBusy, setBusy] = useState(false);
   const scan = () => {

@@ -1,4 +1,4 @@
-/** Height of a row, px. Arrows are drawn beside the rows, so both use it. */
+/** Height of a row, px. The rows and the arrows drawn beside them share this value. */
 export const ROW_PX = 54;
 export const GUTTER_PX = 64;
 /** X coordinate of the centre of each row's leaf icon, px. */

@@ -1,7 +1,7 @@
 import { decodedName, visible } from '../../shared/path.ts';
 
 export interface MemberName {
-  /** Short form for drawings: host and port of a URL. */
+  /** Short form for drawings. If the name is a URL, this is only its host and port. */
   readonly short: string;
   /** Decoded name in full. */
   readonly full: string;

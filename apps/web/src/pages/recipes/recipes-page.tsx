@@ -41,7 +41,7 @@ export function RecipesPage() {
   const path = search.path ?? (listed.length <= FEW_RECIPES ? listed[0]?.path : undefined) ?? null;
   const as = search.as ?? null;
   const followed = useRecipe(path, as);
-  // The list is only polled. Update it from the live view, so that it agrees with the details below it.
+  // The list is only polled. Merge in the live state of the selected recipe, so that list and details agree.
   const recipes = listed.map((recipe) => withSummary(recipe, followed.isGone ? null : followed.view));
   const go = (next: RecipeSearch, replace = false) =>
     void navigate({

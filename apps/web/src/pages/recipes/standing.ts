@@ -21,8 +21,8 @@ export interface Moment {
 }
 
 /**
- * Returns the time up to which ages are counted: now for live data, otherwise the time of the last
- * read or the moment in the past.
+ * Returns the time up to which ages are counted. That is now if the data is live, `atMs` (the last read) if the data
+ * may be outdated, and the viewed moment if the page shows the past.
  */
 export function useMoment(atMs: number): Moment {
   const skewMs = useStore(live, (now) => now.skewMs);

@@ -18,8 +18,8 @@ export interface WatchersProps {
 }
 
 /**
- * Lists the sessions that watch the node. An external ensemble is asked only when the user requests it, because listing
- * watches is expensive for its members.
+ * Lists the sessions that watch the node. For an external ensemble, the list is fetched only when the user asks for it,
+ * because listing watches is expensive for the members.
  */
 export function Watchers({ path, version, rt }: WatchersProps) {
   const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);

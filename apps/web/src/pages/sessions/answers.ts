@@ -23,8 +23,8 @@ export function isLate({ expiresMs, timeoutMs }: SessionView, readAtMs: number):
 }
 
 /**
- * Returns the seconds until the session expires; null if unknown. Counts down only if the client is late:
- * others have sent heartbeats since the list was read.
+ * Returns the seconds until the session expires; null if unknown. The value counts down only if the client is late (see
+ * `isLate`), because a healthy client will have sent a heartbeat since the list was read.
  */
 export function expiresInS(session: SessionView, readAtMs: number, nowMs: number): number | null {
   const { expiresMs } = session;
@@ -32,7 +32,7 @@ export function expiresInS(session: SessionView, readAtMs: number, nowMs: number
   return Math.max(0, Math.ceil((expiresMs - (isLate(session, readAtMs) ? nowMs : readAtMs)) / 1_000));
 }
 
-/** Returns the clients' sessions that expire first if their clients stay silent. */
+/** Returns the sessions that would expire first if no more heartbeats arrived. Omits Vivarium's own sessions. */
 export function expiringFirst(sessions: readonly SessionView[]): readonly SessionView[] {
   return sessions
     .filter(({ own, expiresMs }) => !own && expiresMs !== null)
@@ -48,7 +48,7 @@ export function mostEphemerals(sessions: readonly SessionView[]): readonly Sessi
     .slice(0, ROWS);
 }
 
-/** Returns the hosts with most connections, first those near the limit of a member. */
+/** Returns the hosts with the most connections. Hosts that are near `maxClientCnxns` on any member come first. */
 export function busiestHosts(
   sessions: readonly SessionView[],
   limits: readonly ConnectionLimit[] = [],

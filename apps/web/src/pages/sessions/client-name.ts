@@ -11,7 +11,7 @@ export interface ClientName {
   readonly text: string;
   /** The whole path or the role, for a tooltip. */
   readonly whole: string;
-  /** Whether it is a path or an address, which are set in the monospaced font. */
+  /** Whether the name is a path or an address. Those are shown in the monospace font. */
   readonly isCode: boolean;
 }
 

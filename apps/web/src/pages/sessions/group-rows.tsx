@@ -17,7 +17,7 @@ export interface GroupRowsProps {
   readonly shown: number;
   readonly readAtMs: number;
   readonly isOpen: boolean;
-  /** Alias of the selected session. Its row is drawn even if its page is not. */
+  /** Alias of the selected session. Its row is drawn even if it would otherwise be hidden behind "Show more". */
   readonly chosen: string | null;
   readonly onToggle: () => void;
   readonly row: (session: SessionView) => ReactNode;

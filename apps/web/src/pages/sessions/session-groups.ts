@@ -14,7 +14,7 @@ export type GroupTitle =
 export interface SessionGroup {
   readonly key: string;
   readonly title: GroupTitle;
-  /** The most important first: late clients, then roles that only one client has. */
+  /** Most important first: clients that are overdue with a heartbeat, then those with a role unique in the group. */
   readonly sessions: readonly SessionView[];
   readonly late: number;
 }
@@ -45,7 +45,7 @@ export function groupsOf(
   const groups = new Map<string, { readonly title: GroupTitle; readonly members: SessionView[] }>();
   for (const session of sessions) {
     const title = titleOf(session);
-    // Several applications can have the same root.
+    // Include the kind of application in the key, because several applications can have the same root path.
     const key = `${nameOf(title) ?? title.of}${title.of === 'application' ? ` ${title.kind}` : ''}`;
     const group = groups.get(key) ?? { title, members: [] };
     group.members.push(session);

@@ -26,7 +26,7 @@ const LINE_PX = 26;
 export interface SessionTableProps {
   readonly sessions: readonly SessionView[];
   readonly by: Grouping;
-  /** The sessions that the search found; null without a search, which shows groups. */
+  /** Sessions that match the search; null if there is no search, in which case the table shows groups. */
   readonly wanted: readonly SessionView[] | null;
   readonly readAtMs: number;
   /** True if all members listed their sessions. */

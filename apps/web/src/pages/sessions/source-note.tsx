@@ -4,7 +4,7 @@ import { live } from '../../shared/stores/live.ts';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
 
-/** Names the sources of the list, unless all of it comes from `cons` and `dump`. */
+/** Names the data sources of the session list. Renders nothing if the only sources are `cons` and `dump`. */
 export function SourceNote({ sources }: { readonly sources: readonly SessionSource[] }) {
   const st = useSessionTexts();
   const members = useStore(live, (now) => now.ensemble?.members);

@@ -27,7 +27,10 @@ async function readSessions(signal: AbortSignal): Promise<SessionList> {
   return list;
 }
 
-/** Returns whether any data source lists sessions. Vivarium's own sessions are listed even without a data source. */
+/**
+ * Returns whether any data source lists sessions. A non-empty list does not prove that, because Vivarium's own sessions
+ * are always listed.
+ */
 export function isTold({ sessions, sources }: SessionList): boolean {
   return (sources ?? []).length > 0 || sessions.some(({ member }) => member !== null);
 }

@@ -87,7 +87,7 @@ function useKeysForField(field: RefObject<HTMLTextAreaElement | null>): void {
         const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !event.isComposing;
         // Space presses the focused button or scrolls.
         if (!isPlain || event.key.length !== 1 || event.key === ' ') return;
-        // The browser types the key into the newly focused field. Keep it away from the page's shortcuts.
+        // The browser types the key into the newly focused field. Stop the event from triggering a page shortcut.
         event.stopPropagation();
         field.current?.focus();
         return;

@@ -81,8 +81,8 @@ function Answer({ entry, lines, onWrite }: EntryProps & { readonly lines: readon
     return <p className={css.note}>{t('terminalOnly', { command: result.terminalOnly })}</p>;
   }
   if (result.exitCode === 127) {
-    // zkCli.sh prints all commands after an unknown one. Here they are folded, so that earlier output stays
-    // visible.
+    // After an unknown command, zkCli.sh prints the list of all commands. Show a `help` button instead, so that earlier
+    // output stays visible.
     const [command = ''] = line?.trim().split(/\s/, 1) ?? [];
     return (
       <p className={css.unknown}>

@@ -13,7 +13,7 @@ import css from './tree-pane.module.css';
 import { TreeRows } from './tree-rows.tsx';
 
 export interface TreePaneProps {
-  /** Handles actions outside the tree: edit, create, delete, copy. */
+  /** Handles the actions that the tree does not carry out itself: edit, create, delete, copy. */
   readonly onAct: (act: TreeAct) => void;
 }
 

@@ -110,7 +110,7 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
   );
 }
 
-/** Returns a function with a constant identity, so that rows are not rendered again. */
+/** Wraps `act` in a function whose identity never changes, so that memoised rows are not re-rendered. */
 function useSteady(act: (act: TreeAct) => void): (act: TreeAct) => void {
   const latest = useRef(act);
   useLayoutEffect(() => {

@@ -13,7 +13,7 @@ import css from './watches.module.css';
 
 /** Maximum number of rendered rows. The filter searches all. */
 const ROWS_MAX = 500;
-/** Maximum number of names in a row, also on phones. */
+/** Maximum number of names in a row. `PHONE_NAMES_MAX` is the limit on phones. */
 const NAMES_MAX = 12;
 const PHONE_NAMES_MAX = 4;
 

@@ -23,7 +23,7 @@ import { WatchRows } from './watch-rows.tsx';
 import css from './watches.module.css';
 import { readWatches, type WatchAsk } from './watches-api.ts';
 
-/** Up to this many watches are listed automatically, because that is cheap for the members. */
+/** If there are at most this many watches, the page lists them without being asked, because that is cheap. */
 const LISTED_AT_ONCE = 2_000;
 
 /** Reads watches once: listing them is costly for the members, so read again only on request. */

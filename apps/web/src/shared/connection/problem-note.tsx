@@ -10,7 +10,7 @@ import { en } from './problem-en.ts';
 
 const useProblemTexts = createTexts(en, async () => (await import('./problem-zh.ts')).zh);
 
-/** Says on every page why the ensemble cannot be reached or read, and what to do. */
+/** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
   const pt = useProblemTexts();
   const problem = useStore(live, (now) => now.ensemble?.client.problem);

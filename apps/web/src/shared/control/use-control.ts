@@ -14,8 +14,8 @@ export function needsIntent(ensemble: EnsembleView, control: ControlBody): boole
 }
 
 /**
- * Sends actions on members or links one by one and reports what was done. Returns the error if one is rejected,
- * otherwise null.
+ * Sends actions on members or links (kill, pause, cut) to the server one by one, then shows a success message. If an
+ * action is rejected, stops and returns the error; otherwise returns null.
  */
 export async function sendControls(
   ensemble: EnsembleView,

@@ -10,7 +10,7 @@ import { demoApi } from './demo-api.ts';
 
 export interface DemoState {
   readonly view: DemoView | null;
-  /** Demo clients have run since this page was opened, so the menu stays although all of them are off now. */
+  /** Whether any demo client has run since the page was opened. If so, the demo menu stays even when all are off. */
   readonly wasSeen: boolean;
 }
 
@@ -21,7 +21,7 @@ function take(view: DemoView): void {
   demo.set({ view, wasSeen: demo.get().wasSeen || plays });
 }
 
-/** Keeps the state of the demo up to date. Mounted once, in the frame. */
+/** Keeps the state of the demo up to date. Called by only one component, in `frame/demo/demo-door.tsx`. */
 export function useDemoFeed(): void {
   const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);
   useEffect(() => {

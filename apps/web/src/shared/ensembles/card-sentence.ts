@@ -5,7 +5,7 @@ import type { EnsemblesTranslate } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
-/** Formats a duration. Seconds are shown below ten minutes, or with `isRough` only below one minute. */
+/** Formats a duration. Seconds are omitted from ten minutes on, or from one minute on if `isRough` is true. */
 export function lasted(ms: number, et: EnsemblesTranslate, isRough = false): string {
   const s = Math.max(0, Math.floor(ms / 1_000));
   const min = Math.floor(s / 60);
@@ -79,7 +79,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
-  // Do not repeat what `stateText` says: the members that do not answer, or else the first alert.
+  // Do not repeat `stateText`, which names the unresponsive members or, if all respond, the first alert.
   const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
   if (first !== undefined) {
     if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));

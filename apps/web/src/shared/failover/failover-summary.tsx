@@ -20,7 +20,7 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
 /** Shows how long the election took and how long writes were unavailable. */
 export function FailoverNumbers({ summary }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
-  // The start of an ensemble interrupts no writes.
+  // The first election after the ensemble starts does not interrupt any writes.
   const showsGap = summary.cause.kind !== 'started' || summary.gapMs !== null || summary.gapSinceMs !== null;
   return (
     <dl

@@ -26,7 +26,7 @@ export function inOrder(marks: readonly FailoverMark[]): FailoverMark[] {
   return [...marks].sort((a, b) => a.tMs - b.tMs || a.n - b.n);
 }
 
-/** Returns the event after or before event `n`. If `n` is not in the list, returns the first. */
+/** Returns the event after (`by` = 1) or before (-1) event `n`. If `n` is not in `marks`, returns the first event. */
 export function stepFrom(
   marks: readonly FailoverMark[],
   n: number | null,

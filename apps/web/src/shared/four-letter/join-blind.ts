@@ -7,7 +7,7 @@ export interface JoinedBlind {
   readonly ids: readonly number[];
   readonly cause: string;
   readonly reason: Reason;
-  /** One zoo.cfg line that allows all these commands. With one line per command, only the last line would apply. */
+  /** One `4lw.commands.whitelist` line that allows all these commands. Separate lines would override each other. */
   readonly line: string | null;
 }
 

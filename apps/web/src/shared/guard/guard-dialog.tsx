@@ -18,7 +18,7 @@ import { unlockStep } from './unlock-step.ts';
 
 const MODES: readonly SafeMode[] = ['open', 'review', 'locked'];
 
-/** Sets the safe mode and the protected prefixes, and unlocks the connection for a while. */
+/** Dialog for setting an ensemble's write protection mode and protected prefixes, and for unlocking it temporarily. */
 export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; readonly onClose: () => void }) {
   const t = useGuardTexts();
   const skewMs = useStore(live, (now) => now.skewMs);

@@ -57,7 +57,7 @@ const READING: ReadonlySet<JobView['kind']> = new Set([
   'sizes',
 ]);
 
-/** Returns the top paths that a job writes to; none for jobs that only read. */
+/** Returns the roots of the subtrees that a job writes to; empty for jobs that only read. */
 export function writtenPaths({ kind, path, target }: JobView): readonly string[] {
   if (READING.has(kind)) return [];
   if (target === null) return [path];

@@ -29,8 +29,8 @@ const NONE: readonly JobItem[] = [];
 const AGAIN_MS = 1_000;
 
 /**
- * Returns the results that a job has listed so far. Reads on while the list grows and starts over when the
- * job is resumed.
+ * Returns the results that a job has listed so far. Fetches more as the list grows, and starts over when the job is
+ * resumed.
  */
 export function useJobItems(job: JobView | undefined): readonly JobItem[] {
   const [held, setHeld] = useState<{ readonly of: string; readonly items: readonly JobItem[] } | null>(null);
@@ -53,7 +53,7 @@ export function useJobItems(job: JobView | undefined): readonly JobItem[] {
       },
       () => {
         isBusy.current = false;
-        // A finished job sends no more changes, so retry by timer.
+        // Retry with a timer: a finished job sends no more updates that would trigger another fetch.
         if (isCurrent) again = setTimeout(() => setFailures(failures + 1), AGAIN_MS);
       },
     );

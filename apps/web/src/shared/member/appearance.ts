@@ -16,7 +16,7 @@ export function isSilent(member: MemberView): boolean {
   return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
 }
 
-/** Returns the icon of a member. Killed, paused and isolated take precedence over the mode. */
+/** Returns a member's icon: killed, paused or isolated if one of those applies, otherwise by its state and mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
@@ -35,7 +35,7 @@ export function lagText(lagTxns: number, t: Translate, language: Language): stri
   return lagTxns === 0 ? t('plate.inStep') : t('plate.behind', { n: formatCount(lagTxns, language) });
 }
 
-/** Returns the last line of `zkServer.sh status`, or why there is none. */
+/** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or why the member reports no mode. */
 export function modeLine(member: MemberView, t: Translate): string {
   if (member.thread === 'killed') return t('plate.notRunning');
   if (member.state === 'unknown') return t('member.noMode');

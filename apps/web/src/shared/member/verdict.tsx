@@ -7,7 +7,7 @@ import { live } from '../stores/live.ts';
 import css from './member.module.css';
 
 export interface VerdictProps {
-  /** A more urgent sentence to show before the ensemble's health, including its trailing space. */
+  /** Sentence to show before the ensemble's health, for something more urgent. It must end with its own space. */
   readonly first?: string | null;
   /** Page-specific heading. It replaces the ensemble's health unless a voter is missing or behind. */
   readonly answer?: ReactNode;

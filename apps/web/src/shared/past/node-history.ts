@@ -14,8 +14,8 @@ export function zxidBefore(zxid: string): string {
 }
 
 /**
- * Returns a znode's data before the version at `index`; null if that data is no longer kept or may not be read. If no
- * recorded version has the data (it predates the history), reads it from the past tree.
+ * Returns the data that a znode had before the version at `index`. If `versions` does not include that data, reads it
+ * from the past tree. Returns null if the data is no longer kept or reading it is not permitted.
  */
 export async function dataBefore(
   { path, versions }: NodeHistory,
@@ -26,7 +26,7 @@ export async function dataBefore(
   if (write === undefined) return null;
   if (write.change === 'created') return new Uint8Array();
   const earlier = versions.slice(0, index).findLast(({ change }) => change !== 'acl');
-  // Versions are missing where the observer tap was disconnected.
+  // `earlier` may not be the previous version: writes are not recorded while the observer tap is disconnected.
   const isPrevious = write.change !== 'data' || earlier?.version === write.version - 1;
   if (earlier?.data != null && isPrevious) return bytesOfBase64(earlier.data);
   try {

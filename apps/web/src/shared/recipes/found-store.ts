@@ -18,7 +18,10 @@ export const found = createStore<Found>({ list: null, fault: null });
 
 /** Interval between two searches while a page lists recipes, ms. */
 const LOOK_MS = 10_000;
-/** Interval at which the shared timer checks whether a search is due, ms. `EARLY_MS` allows for it firing early. */
+/**
+ * Interval at which the shared timer checks whether a search is due, ms. `EARLY_MS` is the tolerance for a timer that
+ * fires early.
+ */
 const CHECK_MS = 5_000;
 const EARLY_MS = 500;
 

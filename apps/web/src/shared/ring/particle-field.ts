@@ -33,7 +33,7 @@ const BUSY_MS = 2_000;
 
 interface LinkState {
   tokens: number;
-  /** Time of the last messages, how many there were, and how many of them are shown. */
+  /** Time of the last batch of messages. `seen` is the size of that batch, `shown` the number that is drawn. */
   atMs: number;
   seen: number;
   shown: number;
@@ -82,7 +82,7 @@ export class ParticleField {
     return this.#flying;
   }
 
-  /** Returns the "n" of "1 in n shown" for the busiest link; 1 if everything is shown. */
+  /** Returns n if the busiest link draws only 1 in n messages; 1 if all messages are drawn. */
   thinning(nowMs: number): number {
     let most = 1;
     for (const { atMs, seen, shown } of this.#links.values()) {

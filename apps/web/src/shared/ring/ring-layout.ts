@@ -8,7 +8,7 @@ export interface RingMember {
   readonly id: number;
   readonly isVoter: boolean;
   readonly leads: boolean;
-  /** A voter, or the leader, that holds everything the leader has committed. */
+  /** Whether the member is a voter (possibly the leader) that has every transaction the leader has committed. */
   readonly inStep: boolean;
   readonly name: string;
   readonly role: string;
@@ -29,7 +29,7 @@ export interface RingLayout {
   readonly radius: number;
   readonly isSmall: boolean;
   readonly bodies: readonly Body[];
-  /** Path of the thick arc over the synced voters; null without a majority. */
+  /** SVG path of the thick arc that connects the synced voters; null if they are not a majority. */
   readonly arc: string | null;
 }
 

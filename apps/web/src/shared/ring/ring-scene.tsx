@@ -33,7 +33,7 @@ export interface RingSceneProps {
   readonly healLabel: (pair: Pair) => string;
   readonly onSelect: (id: number) => void;
   readonly onHeal: (pair: Pair) => void;
-  /** Called with the links that the drawn line crosses, while it is drawn and at its end. */
+  /** Called with the links that the user's cutting line crosses: while dragging, and with `isDone` on release. */
   readonly onCutLine: (crossed: readonly Pair[], isDone: boolean) => void;
 }
 
@@ -218,7 +218,9 @@ function HealMark(props: { pair: Pair; bodies: ReadonlyMap<number, Body>; scene:
   );
 }
 
-/** Handles the line of the partition tool: shows which links it crosses, and cuts them at its end. */
+/**
+ * Handles the line that the user drags with the partition tool. Shows which links it crosses, and cuts them on release.
+ */
 function useCutLine(props: RingSceneProps, bodies: ReadonlyMap<number, Body>) {
   const [line, setLine] = useState<{ from: Point; to: Point } | null>(null);
   const crossed = (drawn: { from: Point; to: Point }) =>

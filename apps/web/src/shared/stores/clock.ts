@@ -8,7 +8,10 @@ const clock = createStore(Date.now());
 let listeners = 0;
 let stopTicking = () => {};
 
-/** While motion is paused, ticks only every `FIGURES_MS.paused`, unless the reconnect countdown needs seconds. */
+/**
+ * Advances the clock. While animations are paused, it advances only every `FIGURES_MS.paused`, unless the page is
+ * disconnected: the reconnect countdown needs an update every second.
+ */
 function tick(): void {
   const nowMs = Date.now();
   const isSlow = isMotionPaused() && live.get().link.state === 'live';

@@ -125,7 +125,7 @@ function withClient(ensemble: EnsembleView | null, client: ClientView): Ensemble
   return ensemble === null ? null : { ...ensemble, client };
 }
 
-/** Adds a failover, oldest first, or replaces its earlier version. */
+/** Adds a failover to the ensemble's list, or replaces the entry with the same id. The list is sorted oldest first. */
 function withFailover(ensemble: EnsembleView | null, failover: FailoverSummary): EnsembleView | null {
   if (ensemble === null) return null;
   const others = ensemble.failovers.filter((known) => known.id !== failover.id);

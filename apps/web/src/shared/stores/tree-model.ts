@@ -104,7 +104,7 @@ export class TreeModel {
     this.#changed();
   }
 
-  /** Adds a page of children. The page replaces the listed names in its range, and changed rows are highlighted. */
+  /** Adds a page of children. It replaces the known names in the range that it covers; changed rows are highlighted. */
   page(page: ChildrenPage, after: string | undefined, nowMs: number): void {
     const node = this.#ensure(page.path);
     node.since = page.since;
@@ -308,8 +308,8 @@ export class TreeModel {
   }
 
   /**
-   * Returns the index of a name, or where to insert it. When sorting by time, a new node goes to the end of the list
-   * that has the newest nodes, so that rows under the pointer do not move.
+   * Returns the index of a name, or where to insert it. When sorting by time, a new node goes first, or last if the
+   * order is oldest first, so that rows under the pointer do not move.
    */
   #placeOf(names: readonly string[], name: string): number {
     if (this.#order === 'name') return lowerBound(names, name);

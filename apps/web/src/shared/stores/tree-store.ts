@@ -46,7 +46,7 @@ export class TreeStore {
   #rereadAtMs = 0;
   /** Incremented by a reset, so that answers to older requests are ignored. */
   #generation = 0;
-  /** Requests for children that are under way, with the changes received since. Their responses may predate those. */
+  /** Pending requests for children. `missed` holds the changes received meanwhile, which the response may lack. */
   readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[] }>();
 
   /** The moment in the past that is shown; null for the live tree. */
@@ -168,7 +168,7 @@ export class TreeStore {
     }
   }
 
-  /** Keeps a change for the requests under way whose responses could undo it. */
+  /** Records a change with each pending request for children whose response could overwrite that change. */
   #noteMissed(change: Missed): void {
     const parent = parentOf(change.path);
     for (const { path, missed } of this.#loads)

@@ -6,8 +6,8 @@ import { drafts } from './drafts.ts';
 export const isOutdated = createStore(false);
 
 /**
- * Checks the version whenever changes were missed, because the server may have been restarted with another
- * version.
+ * Checks for a new build of the page whenever the WebSocket has missed changes, because the server may have been
+ * restarted with another version.
  */
 export function watchVersion(): void {
   changes.onMissed(() => void isNewerServed());

@@ -1,4 +1,7 @@
-/** Calls `act` now and then at an interval, but only while the page is visible. Returns a function that stops it. */
+/**
+ * Calls `act` immediately and every `intervalMs` after that, but only while the page is visible. Returns a function
+ * that stops the calls.
+ */
 export function everyWhileSeen(intervalMs: number, act: () => void): () => void {
   let timer: ReturnType<typeof setInterval> | undefined;
   const follow = () => {

@@ -5,7 +5,7 @@ import { type Live, live } from './live.ts';
 
 type Block = Extract<Key, `write.${string}`>;
 
-/** Returns the key of the reason why writing is not possible; null if it is. */
+/** Returns the translation key of the reason why writing is blocked; null if writing is allowed. */
 export function writeBlockOf({ link, ensemble, guard }: Live): Block | null {
   if (link.state !== 'live') return 'write.noServer';
   if (guard?.doubt !== undefined) return 'write.otherTree';

@@ -54,7 +54,7 @@ export function AnswerRow({ name, role, aside = null, share, problem = null, ...
   );
 }
 
-/** A name without a role. A long path is truncated in its parent part, so that the last segment stays visible. */
+/** Name of a row that has no role to show. A long path is truncated before its last segment, which stays visible. */
 function Name({ children: name }: { readonly children: string }) {
   const slash = name.lastIndexOf('/');
   if (slash <= 0) return <span className="mono">{name}</span>;

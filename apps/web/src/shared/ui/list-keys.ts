@@ -6,8 +6,8 @@ import { takesLetters } from './letter-keys.ts';
 export const ROW_MARK = { 'data-list-row': '' } as const;
 
 /**
- * Moves through the rows of a list page with the arrow keys, from anywhere on the page. `/` goes to the search. Enter needs no
- * code, because each row is a button.
+ * Moves through the rows of a list page with the arrow keys, from anywhere on the page. `/` focuses the search field.
+ * Enter needs no handler, because each row is a button.
  */
 export function useListKeys(
   search: RefObject<HTMLInputElement | null>,

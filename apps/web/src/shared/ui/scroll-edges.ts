@@ -4,8 +4,8 @@ import { type RefObject, useEffect } from 'react';
 const SLACK_PX = 2;
 
 /**
- * Sets `data-more` on a horizontally scrolling element to the sides with hidden content (`start`, `end`,
- * both, or absent), for its style.
+ * Tells CSS on which sides a horizontally scrolling element has hidden content, by setting its `data-more` attribute to
+ * `start`, `end` or both. Removes the attribute if nothing is hidden.
  */
 export function useScrollEdges(ref: RefObject<HTMLElement | null>): void {
   useEffect(() => {

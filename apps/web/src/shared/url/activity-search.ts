@@ -14,7 +14,7 @@ export interface ActivitySearch {
   from?: string;
   to?: string;
   path?: string;
-  /** Alias of a session; its id is a credential. */
+  /** Alias of the session to filter by. The URL never holds the session id, because that is a credential. */
   session?: string;
   /** Beginning of a client's address. */
   client?: string;

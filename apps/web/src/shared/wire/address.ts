@@ -1,4 +1,4 @@
-/** Name of the first ensemble in URLs from earlier releases. */
+/** Default ensemble name. Earlier releases used it in URLs for the first ensemble. */
 const FIRST = 'local';
 
 /** Base path of the server, with a trailing slash. It is `/` unless a proxy serves Vivarium under a prefix. */
@@ -12,7 +12,7 @@ export function ensembleIn(pathname: string): string | null {
 
 const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(base.length)}`);
 
-/** Whether this page shows no ensemble, but the server itself. */
+/** Whether this page is about the Vivarium server as a whole rather than about one ensemble. */
 export const isHome: boolean = shown === null;
 
 /** Name of the ensemble that this page shows. Constant, because switching ensembles reloads the page. */

@@ -19,7 +19,7 @@ export function bytesOfText(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
 
-/** Decodes UTF-8; returns null for other bytes. */
+/** Decodes UTF-8; returns null if the bytes are not valid UTF-8. */
 export function textOfBytes(bytes: Uint8Array): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);

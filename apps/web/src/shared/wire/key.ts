@@ -1,9 +1,9 @@
 import { KEY_HEADER, KEY_STORED } from '@vivarium/contract';
 
 /**
- * Returns the header with the secret key that proves that a request comes from this page. The key is kept in browser
- * storage, which is per origin; a cookie would be sent to every port of the host. Without a stored key the header is
- * sent empty, which still shows that the request comes from a page.
+ * Returns the header with the secret key, which proves that a request comes from this page. The key is kept in browser
+ * storage, which is per origin, and not in a cookie, which would be sent to every port of the host. If no key is
+ * stored, the header is sent empty; its presence still tells the server that the request comes from a page.
  */
 export function keyHeaders(): Readonly<Record<string, string>> {
   return { [KEY_HEADER]: storedKey() ?? '' };

@@ -12,7 +12,7 @@ import { NextStep } from './next-step.tsx';
 import { sentencesOf } from './sentences.ts';
 import { toneOf } from './troubles.ts';
 
-/** Names each problem with its cause, its consequence and the next step. Absent if there is none. */
+/** Lists each problem with its cause, its consequence and the next step. Renders nothing if there are no problems. */
 export function AttentionPane({ items }: { readonly items: readonly AttentionItem[] }) {
   const at = useAttentionTexts();
   if (items.length === 0) return null;

@@ -16,7 +16,7 @@ export interface Words {
   readonly nowMs: number;
 }
 
-/** Returns the cause as a title, and the consequence with the next step as text. */
+/** Describes a problem: `title` names the cause, `text` gives the consequence and what to do next. */
 export function sentencesOf(
   item: AttentionItem,
   words: Words,

@@ -27,12 +27,15 @@ export interface ArrangeOptions {
   readonly widest: Map<string, Need>;
   /** Paths that need attention. If not all applications fit, those that contain these paths are picked first. */
   readonly troubled: readonly string[];
-  /** Applications that were recognised. They come first if the sizes of subtrees are unknown. */
+  /** Recognised applications. If not all applications fit and their sizes are unknown, these are preferred. */
   readonly recognised: readonly string[];
   readonly partsOf: (application: OutlineApplication) => readonly LargePart[];
 }
 
-/** Lays out the applications that fit, each as a plant: with every znode in a small tree, by subtree in a large one. */
+/**
+ * Lays out as many applications as fit, each as a plant. If the tree is small, a plant shows every znode; if it is
+ * large, a plant shows only subtrees.
+ */
 export function arrange(outline: OutlineView, options: ArrangeOptions): Arrangement {
   return (outline.nodes === null ? null : arrangeSmall(outline, options)) ?? arrangeLarge(outline, options);
 }

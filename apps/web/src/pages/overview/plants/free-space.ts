@@ -2,7 +2,7 @@ const CELL = 32;
 /** Half the height of a label, px. */
 const HALF_LINE = 7;
 const STEP = 7;
-/** Distance from each end of a label to the centre of its outermost collision disc, px. The disc overhangs it. */
+/** A label's area is modelled as a chain of discs. The first and last disc are centred this far from its ends, px. */
 const INSET = 5;
 /** Line height of a label, px. */
 export const LINE = 12;

@@ -19,7 +19,7 @@ import tagsCss from './tags.module.css';
 import { OthersTag, Tag } from './tags.tsx';
 
 const FONT = '12px "Spline Sans Mono Variable", monospace';
-/** A write is marked if it is at most this old, ms. */
+/** A written znode is circled in the drawing if the write is at most this old, ms. */
 const FRESH_MS = 1_200;
 const PART_CHARS_MAX = 12;
 const NOTHING: readonly PlantNode[] = [];

@@ -15,7 +15,7 @@ export interface PlantsSceneProps {
   readonly stems: readonly Stem[];
   readonly marks: readonly (Mark | Head)[];
   readonly selected: string | null;
-  /** Outdated data is drawn in grey. */
+  /** Whether the data is outdated. If so, the plants are drawn in grey. */
   readonly isFrozen: boolean;
   /** Accessible names by path. */
   readonly names: ReadonlyMap<string, string>;

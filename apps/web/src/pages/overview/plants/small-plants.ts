@@ -127,7 +127,7 @@ function stemOf(from: Placed, to: Placed): Stem {
   };
 }
 
-/** Marks a stem's curve as occupied, so that labels avoid it. Near each end, that znode's own label may overlap it. */
+/** Marks a stem as occupied, so that labels avoid it. A znode's own label may overlap the stem near that znode. */
 function takeCurve(free: FreeSpace, from: Placed, to: Placed): void {
   const middle = (from.y + to.y) / 2;
   for (let step = 1; step < CURVE_STEPS; step += 1) {

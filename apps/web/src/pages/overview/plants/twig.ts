@@ -56,7 +56,7 @@ function counterOf({ path }: PlantNode): number {
   return Number(/\D(\d{10})$/.exec(path)?.[1] ?? -1);
 }
 
-/** Shortens a name: `mails-claims` beside `mails` is `…claims`. */
+/** Shortens a name that starts with a sibling's name: if `mails` exists, `mails-claims` becomes `…claims`. */
 function shortName(name: string, siblings: readonly string[]): string {
   const text = recipeName(name);
   const shared = siblings.find((each) => each.length >= SHARED_MIN && each !== name && name.startsWith(each));

@@ -22,7 +22,7 @@ import { aclText, isMasked, PERMS, permsFor } from './perms.ts';
 /** Error codes for an ACL that would lock someone out. The user may override them. */
 const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD'];
 
-/** Shows the ACL and the permissions it gives the dashboard, and edits it, also for all nodes below. */
+/** Shows a znode's ACL and the dashboard's permissions under it. The user can edit the ACL, optionally recursively. */
 export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const nt = useNodeTexts();
   const [draft, setDraft] = useState<AclView[] | null>(null);

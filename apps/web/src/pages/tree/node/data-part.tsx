@@ -32,7 +32,10 @@ export interface DataPartProps {
   readonly isPast?: boolean;
 }
 
-/** Shows the data as editable text, decoded, or as bytes. Views that would change the bytes are read-only. */
+/**
+ * Shows a znode's data as editable text, in decoded form, or as raw bytes. A view is read-only if converting its text
+ * back would not give the original bytes.
+ */
 export function DataPart({ node, canWrite, isPast = false }: DataPartProps) {
   const t = useTranslate();
   const nt = useNodeTexts();

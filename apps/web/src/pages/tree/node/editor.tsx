@@ -172,7 +172,7 @@ function Sending({ isBusy, maySend, guard, send, onBack }: SendingProps) {
   );
 }
 
-/** Formats the JSON in the editor as a normal edit. */
+/** Button that pretty-prints the JSON in the editor. The result is treated like any other edit. */
 function LayOut({ text, onDone }: { readonly text: string; readonly onDone: (text: string) => void }) {
   const nt = useNodeTexts();
   const laidOut = useMemo(() => layOutJson(text), [text]);

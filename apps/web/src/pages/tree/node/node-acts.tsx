@@ -10,7 +10,7 @@ import { useNodeTexts } from '../en.ts';
 /** Actions in the menu of a node. */
 export type NodeAct = 'copy' | 'move' | 'rename' | 'export' | 'import';
 
-/** Id of the menu button, which the tree's shortcuts open. */
+/** DOM id of the button that opens a node's menu. The tree's keyboard shortcut opens the menu by clicking it. */
 export const NODE_ACTS_ID = 'node-acts';
 
 export interface NodeActsProps {

@@ -31,7 +31,7 @@ export function isMasked(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
 }
 
-/** Returns whether an entry contains a password, which the server hashes before it sends the ACL. */
+/** Whether an ACL entry has a plain password. The Vivarium server hashes it before sending the ACL to ZooKeeper. */
 export function hasPassword({ scheme, id }: AclView): boolean {
   return scheme === 'digest' && isPlainDigest(id);
 }

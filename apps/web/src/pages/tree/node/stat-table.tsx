@@ -26,7 +26,7 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
   const zxid = (value: string) =>
     isKeeper ? null : nt('stat.epoch', { epoch: epochOfHex(value), counter: counterOfHex(value) });
   const time = (ms: number) => (ms === 0 ? '—' : <Moment ms={ms} ageMs={nowMs - ms} />);
-  // Apache starts the counters of /zookeeper below zero.
+  // In Apache ZooKeeper, version counters of /zookeeper can be negative; show a dash for those.
   const times = (n: number) => (n < 0 ? '—' : nt('stat.times', { n }));
   const rows: readonly (readonly [string, string, ReactNode, string | number])[] = [
     ['czxid', nt('stat.czxid'), zxid(stat.czxid), stat.czxid],

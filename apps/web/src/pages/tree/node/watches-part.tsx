@@ -9,7 +9,8 @@ import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 
 /**
- * Shows the owner and the watching sessions. Read only when opened, because `wchc` is costly for the members.
+ * Shows the sessions that own or watch a znode. They are fetched only when the user opens this part, because `wchc` is
+ * costly for the members.
  */
 export function WatchesPart({ node }: { readonly node: NodeView }) {
   const nt = useNodeTexts();

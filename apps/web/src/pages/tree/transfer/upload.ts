@@ -3,7 +3,7 @@ import { apiAddress } from '../../../shared/wire/address.ts';
 import { ApiFault } from '../../../shared/wire/call.ts';
 import { keyHeaders } from '../../../shared/wire/key.ts';
 
-/** Uploads a file and reports its progress, which fetch cannot do. Rejects with `ApiFault`. */
+/** Uploads a file with XMLHttpRequest, because `fetch` cannot report upload progress. Rejects with `ApiFault`. */
 export function upload(file: Blob, onShare: (share: number) => void): Promise<UploadResult> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();

@@ -72,7 +72,7 @@ export function CodeArea(props: CodeAreaProps) {
           EditorView.updateListener.of((update) => {
             if (!update.docChanged) return;
             const typed = update.state.sliceDoc();
-            // Render at once: a key such as Ctrl+S may follow before React would render, and must find the typed text.
+            // Render synchronously, so that a shortcut such as Ctrl+S, pressed right after typing, sees the new text.
             if (typed !== first.current) flushSync(() => told.current(typed));
           }),
         ],

@@ -27,8 +27,8 @@ export const utf8: Charset = {
 };
 
 /**
- * Maps each byte to the character with the same number, so it never loses data. The browser's "latin1" is a
- * different set.
+ * ISO 8859-1: maps each byte to the code point with the same number, so it never loses data. The browser's "latin1"
+ * decoder cannot be used, because it is windows-1252.
  */
 export const latin1: Charset = {
   decode: (bytes) => {
@@ -79,7 +79,7 @@ export const gbk: Charset = {
 
 let inverted: ReadonlyMap<string, number> | undefined;
 
-/** The browser decodes GBK but cannot encode it, so decode all pairs once and invert the table. */
+/** Returns the GBK encoding table. Browsers can only decode GBK, so it is built by decoding every byte pair once. */
 function gbkTable(): ReadonlyMap<string, number> {
   if (inverted !== undefined) return inverted;
   const decoder = new TextDecoder('gbk', { fatal: true });
@@ -88,8 +88,8 @@ function gbkTable(): ReadonlyMap<string, number> {
     for (let trail = 0x40; trail <= 0xfe; trail += 1) {
       try {
         const char = decoder.decode(new Uint8Array([lead, trail]));
-        // Skip pairs that decode to two characters. Some characters have two pairs; keep the first, usual
-        // one.
+        // Skip byte pairs that decode to two characters. If two pairs decode to the same character, keep the first
+        // pair, which is the usual encoding.
         if ([...char].length === 1 && !table.has(char)) table.set(char, lead * 256 + trail);
       } catch {
         // This pair has no character.

@@ -54,7 +54,7 @@ function ofLines(text: string): Guess {
   return 'text';
 }
 
-/** Report base64 only if it contains text or compressed data; short words can look like base64, too. */
+/** Whether base64 `text` decodes to text or gzip data. Syntax alone is not enough: short words can be valid base64. */
 function isBase64OfSomething(text: string): boolean {
   if (!/[0-9+/=]/.test(text) || !/[A-Z]/.test(text) || !/[a-z]/.test(text)) return false;
   const bytes = Uint8Array.from(atob(text), (char) => char.charCodeAt(0));

@@ -1,4 +1,4 @@
-/** Maximum size of unpacked data: a small node can contain a very large file. */
+/** Maximum size of decompressed data, in bytes. A small compressed value can expand to a very large one. */
 export const UNPACKED_MAX = 4 * 1_048_576;
 
 export interface Unpacked {
@@ -10,8 +10,8 @@ export interface Unpacked {
 export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 
 /**
- * RFC 1950: method 8, a window of up to 32 KiB, no dictionary, and a valid header checksum. Solr writes this
- * format.
+ * Detects zlib data, which Solr writes, by its header (RFC 1950): method 8, a window of up to 32 KiB, no dictionary,
+ * and a valid header checksum.
  */
 export const isZlib = ([cmf = 0, flags = 0]: Uint8Array): boolean =>
   (cmf & 0x0f) === 8 && cmf >> 4 <= 7 && (flags & 0x20) === 0 && (cmf * 256 + flags) % 31 === 0;
