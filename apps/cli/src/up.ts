@@ -132,8 +132,8 @@ function checkConnect(
 }
 
 /**
- * Returns the ensemble size from `--members` and `--observers`. If only one is given, the other defaults to 3 members
- * or 1 observer (no observer for a single member).
+ * Returns the ensemble size from `--members` and `--observers`. If one of them is missing, `--members` defaults to 3,
+ * and `--observers` to 1 (or to 0 with `--members 1`).
  */
 function sizeOf(members: string | undefined, observers: string | undefined): Pick<DashboardOptions, 'size'> {
   if (members === undefined && observers === undefined) return {};

@@ -25,7 +25,7 @@ export function limitAnswers(app: FastifyInstance, otherwiseMs: number): void {
       if (reply.sent || reply.raw.headersSent) return;
       // If the request body is still arriving, close the connection instead of waiting for the rest.
       if (!request.raw.complete) reply.header('connection', 'close');
-      // The handler continues, so what it writes may still take effect.
+      // The handler keeps running after the timeout, so its writes may still take effect.
       reply.send(refuse(isWrite(right) ? 'UNKNOWN_OUTCOME' : 'OPERATIONTIMEOUT'));
     };
     timers.set(request, setTimeout(late, answerLimitMs).unref());

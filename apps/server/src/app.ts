@@ -89,7 +89,7 @@ function tellRefusal(
   deps.tell('refused', { code, status, method, path, who: principal.person?.id ?? principal.who, ip });
 }
 
-/** The dashboard of one ensemble as a Fastify plugin. The server listens with it; tests inject requests. */
+/** The dashboard of one ensemble as a Fastify plugin. The server serves it over HTTP; tests use Fastify's `inject`. */
 export const dashboard =
   (deps: Deps, answerLimitMs = HANDLER_TIMEOUT_MS): FastifyPluginAsync =>
   async (app) => {
@@ -130,7 +130,7 @@ export const dashboard =
     await app.register(pageRoutes(deps));
   };
 
-/** Maps Fastify's own errors: schema, size, content type. */
+/** Converts Fastify's own errors (invalid input, body too large, wrong content type) to a `FaultError`. */
 function ofFastify(error: FastifyError | ZooKeeperError | FaultError): FaultError | null {
   if (error instanceof FaultError || error instanceof ZooKeeperError) return null;
   if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') return refuse('TOO_LARGE');

@@ -42,7 +42,7 @@ export interface AssembleOptions
   /** Name of the ensemble in URLs. Default: `state.name`. */
   readonly name?: string;
   readonly separate?: Separate;
-  /** Alerts that a configuration file declares. Without them the default rules apply, and nothing is sent. */
+  /** Alert settings from a configuration file. If missing, the default rules apply and no notifications are sent. */
   readonly alerts?: DeclaredAlerts;
   /** Name to show in the list of all ensembles. Default: the label of the connection. */
   readonly title?: string;

@@ -7,13 +7,16 @@ import type { DemoSize } from './demo/demo-desk.ts';
 export interface DashboardOptions {
   /** Port of the page. With 0 the page and the members use any free ports. Default: 8080 or the next free one. */
   readonly port?: number;
-  /** Listens on every address. Only for a container whose port is published on the loopback address. */
+  /**
+   * Whether to listen on all network interfaces. Use it only inside a container whose port is published on the host's
+   * loopback address alone.
+   */
   readonly isPublishedOnLoopback?: boolean;
   /** Default: `.vivarium` in the working folder. */
   readonly dataDir?: string;
   /**
-   * Number of voters and observers to start in this process. Default: those in the data directory, or 3 and 1
-   * for a new one. 1 and 0 give a standalone server.
+   * Number of voters and observers to start in this process. Default: as many as the data directory has, or 3 voters
+   * and 1 observer if the directory is new. 1 voter and 0 observers give a standalone server.
    */
   readonly size?: EnsembleSize;
   /** Client port of the first started member; the others use the next ones. Default: free ports from 2181 on. */
@@ -28,8 +31,8 @@ export interface DashboardOptions {
   /** zoo.cfg keys for all started members, checked by `checkChosenSettings`. */
   readonly settings?: Readonly<Record<string, string>>;
   /**
-   * `host:port,host:port/chroot` of running servers. Without it and `connectConfig`, members are started
-   * here.
+   * Connect string of an external ensemble: `host:port,host:port/chroot`. If neither this nor `connectConfig` is given,
+   * an embedded ensemble is started.
    */
   readonly connect?: string;
   /** File that declares a running ensemble with its TLS and logins; instead of `connect`. */
@@ -45,7 +48,7 @@ export interface DashboardOptions {
    * 0 disables this fallback. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.
    */
   readonly adminPort?: number;
-  /** Demo that runs on embedded members; `true` is the small one. Default: off. */
+  /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**
    * Name under which the state of the `connect` ensemble is stored. If missing, the stored state is found by the

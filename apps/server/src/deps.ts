@@ -90,7 +90,7 @@ export interface Deps extends ServerDeps {
   } & MemberActions;
   /** Data sources of the ensemble, and its observed transactions. */
   readonly observation: Observation;
-  /** Creates clients of the ensemble that the page shows. */
+  /** Creates ZooKeeper clients for this ensemble. */
   readonly clients: EnsembleClients;
   /** The name of the connection in audit records. */
   readonly connection: string;

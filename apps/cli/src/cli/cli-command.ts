@@ -9,8 +9,8 @@ import { type CliTarget, targetOf } from './cli-target.ts';
 import { Terminal } from './terminal.ts';
 
 /**
- * Runs `vivarium cli`: the commands of zkCli.sh, one from the arguments or all from standard input.
- * @returns the exit code of the last command, as in zkCli.sh: 1 failed, 127 unknown
+ * Runs `vivarium cli`. It runs the zkCli.sh command in the arguments, or else the commands from standard input.
+ * @returns the exit code of the last command, as in zkCli.sh: 1 if it failed, 127 if it is unknown
  */
 export async function cliCommand(args: readonly string[]): Promise<number> {
   const parsed = parseCliArguments(args);
@@ -136,7 +136,7 @@ class CliSession {
     lines.close();
   }
 
-  /** Prints the outcome; returns whether the shell must end. */
+  /** Prints a command's outcome. Returns whether the shell must exit. */
   #ended(outcome: Outcome): boolean {
     this.#output.outcome(outcome);
     this.#exitCode = outcome.command === null ? this.#exitCode : outcome.exitCode;

@@ -5,7 +5,7 @@ export interface CliOutput {
   print(line: Line): void;
   event(event: ShellEvent): void;
   outcome(outcome: Outcome): void;
-  /** Prints a line that belongs to no command. */
+  /** Prints a message that is not the output of a command. */
   say(text: string): void;
 }
 

@@ -12,7 +12,7 @@ export class HistoryFile {
     this.#lines = lines;
   }
 
-  /** Reads the history; a missing or unreadable file is an empty one. */
+  /** Reads the history. If the file is missing or unreadable, the history is empty. */
   static async open(path: string): Promise<HistoryFile> {
     const text = await readFile(path, 'utf8').catch(() => '');
     const lines = text.split('\n').filter((line) => line !== '');

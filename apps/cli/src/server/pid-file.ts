@@ -1,7 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Returns the pid in a pid file; null unless it belongs to a running Vivarium server, because pids are reused. */
+/**
+ * Returns the pid in a pid file. Returns null if that process is not running or is not a Vivarium server, because the
+ * pid may have been reused.
+ */
 export function runningProcess(pidFile: string): number | null {
   if (!existsSync(pidFile) || !statSync(pidFile).isFile()) return null;
   const pid = Number(readFileSync(pidFile, 'utf8').trim());
@@ -27,7 +30,7 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** Whether a process is a server. Without /proc, assume that it is. */
+/** Whether a process is a Vivarium server. Returns true if /proc cannot be read. */
 function isServer(pid: number): boolean {
   try {
     const commandLine = readFileSync(`/proc/${pid}/cmdline`, 'utf8');

@@ -19,7 +19,7 @@ export interface ServerPlace {
   readonly env: Environment;
 }
 
-/** Runs `vivarium server …` with the verbs, output and exit codes of zkServer.sh. */
+/** Runs `vivarium server …` with the subcommands, output and exit codes of zkServer.sh. */
 export async function serverCommand(args: readonly string[]): Promise<number> {
   const { verb, config, configFolder, jvmFlags } = parseServerArguments(args);
   if (verb === 'version') {
@@ -91,7 +91,7 @@ async function status({ config, env }: ServerPlace): Promise<number> {
   return mode === undefined ? 1 : 0;
 }
 
-/** Prints the `Fault:` lines of the server's answer. Without an answer, prints any error in its zoo.cfg instead. */
+/** Prints the `Fault:` lines of the server's answer. If the server did not answer, prints any error in its zoo.cfg. */
 function tellFaults(answer: string | null, config: string, env: Environment): void {
   const lines = answer === null ? faultsOf(config, env) : answer.split('\n');
   for (const line of lines) if (line.startsWith('Fault: ')) process.stderr.write(`${line}\n`);

@@ -4,7 +4,7 @@ import { UsageError } from '../usage-error.ts';
 
 const EXPLAIN = 'write "vivarium access explain USER [RIGHT] [ENSEMBLE] [PATH] --config vivarium.yaml"';
 
-/** Runs `vivarium access explain`. @returns 0 if the user has the given right or none was given, otherwise 1 */
+/** Runs `vivarium access explain`. Returns exit code 1 if `args` name a right that the user lacks, otherwise 0. */
 export async function accessCommand(args: readonly string[]): Promise<number> {
   const { positionals, values } = read(args);
   const [verb, user, right, ensemble, path, ...more] = positionals;

@@ -5,7 +5,7 @@ import { UsageError } from '../usage-error.ts';
 /** Timeout for a graceful shutdown, ms. */
 const STOP_MS = 10_000;
 
-/** Runs `vivarium serve`: the pages of all ensembles of a file, until SIGTERM or SIGINT. */
+/** Runs `vivarium serve`: serves the dashboards of all ensembles in a configuration file, until SIGTERM or SIGINT. */
 export async function serveCommand(args: readonly string[]): Promise<number> {
   const file = configIn(args);
   const told = new Promise<void>((resolve) => {

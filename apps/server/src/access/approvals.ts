@@ -38,7 +38,8 @@ export class Approvals {
   /**
    * Resolves once the job may write.
    *
-   * @throws APPROVAL_LATE after 30 minutes; SUBTREE_CHANGED if its znodes were changed since it was started
+   * @throws APPROVAL_LATE after 30 minutes without approval; SUBTREE_CHANGED if the job's znodes changed while it
+   * waited
    */
   async wait(job: Job): Promise<void> {
     if (!this.#options.rules().needsApproval || !SUBTREE_KINDS.includes(job.spec.kind)) return;

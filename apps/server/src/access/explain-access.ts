@@ -8,9 +8,9 @@ import { type KnownPerson, readPeople } from './people.ts';
 export interface AccessQuestion {
   /** The configuration file. */
   readonly file: string;
-  /** `local:ada`, `user:ada@example.com`, or only what follows the colon. */
+  /** The person's id, such as `local:ada` or `user:ada@example.com`. The prefix up to the colon may be omitted. */
   readonly user: string;
-  /** Groups in addition to those of the last sign-in. */
+  /** Groups to assume in addition to those that the user had at their last sign-in. */
   readonly groups: readonly string[];
   readonly right?: Right;
   /** Default: the first ensemble. */

@@ -44,7 +44,8 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
 }
 
 /**
- * Returns the path to check for a write; undefined for other rights, because access rules limit only writes to paths.
+ * Returns the path to check if the question is about a write, otherwise undefined. Access rules can restrict writes to
+ * certain paths, but no other rights.
  */
 export function pathOf({ right, path }: Question): string | undefined {
   return isWrite(right) ? path : undefined;
@@ -95,7 +96,7 @@ export function helpersFor(
 const linesOn = (team: DeclaredTeam, person: Person, ensemble: string): DeclaredAccess[] =>
   linesOf(team, person).filter((line) => isOn(line, team, ensemble));
 
-/** Returns what somebody may do. Ensembles with the same rights share a row. */
+/** Returns a table of the person's rights on each ensemble. Ensembles on which the rights are equal share a row. */
 export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
   const names = namesOf(person);
   const rows = new Map<string, AccessRow>();

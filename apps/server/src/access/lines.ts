@@ -63,7 +63,7 @@ export function mayByLines(team: TeamSettings, people?: People): May {
   };
 }
 
-/** Whether a person has a right on an ensemble, and for writes at and below a path. */
+/** Whether a person has a right on an ensemble. For a write, the right must also cover `path` and its subtree. */
 export function isAllowed(
   team: DeclaredTeam,
   person: Person,

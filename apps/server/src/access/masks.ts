@@ -27,7 +27,12 @@ export async function isHidden(
   return false;
 }
 
-/** Checks whether somebody may copy a subtree to where its values are not masked. @throws NO_RIGHT */
+/**
+ * Refuses to copy a subtree with masked values unless the user has the right `reveal`, because the copy might not be
+ * masked.
+ *
+ * @throws NO_RIGHT
+ */
 export function permitCopy({ rules, may }: Ports, path: string, principal: Principal): void {
   if (rules().hidesBelow(path) && !may(principal, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
 }

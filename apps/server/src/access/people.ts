@@ -35,7 +35,7 @@ export async function readPeople(dataDir: string): Promise<KnownPerson[]> {
   }
 }
 
-/** Remembers who signed in and when they were last online, so that others know whom to ask. */
+/** Remembers who signed in and when they were last online, so that a user who lacks a right can see whom to ask. */
 export class People {
   readonly #dataDir: string;
   readonly #wallMs: () => number;

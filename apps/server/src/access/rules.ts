@@ -9,7 +9,7 @@ export const GUARDED_TAG = 'PROD';
 /** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
 export interface EnsembleRules {
   readonly tag: string | null;
-  /** The least strict mode that the page may select; null if it may select any. */
+  /** The least strict safe mode that users may select; null if they may select any. */
   readonly least: SafeMode | null;
   /** Whether each person must unlock writes separately and state a reason. */
   readonly isPersonal: boolean;
@@ -23,7 +23,7 @@ export interface EnsembleRules {
   readonly hidesBelow: (path: string) => boolean;
 }
 
-/** Returns the rules of an ensemble of `vivarium up`, where one person may do everything. */
+/** Returns the rules for single-user mode (`vivarium up`), where the user may do everything. */
 export function rulesOfOne(tag: string | null): EnsembleRules {
   return {
     tag,

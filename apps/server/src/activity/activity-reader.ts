@@ -127,7 +127,7 @@ export class ActivityReader {
     };
   }
 
-  /** Returns single writes, oldest first. */
+  /** Returns individual writes, not collapsed into folds, oldest first. */
   async writes({ from, to, op, newest, joined, ...query }: WritesQuery): Promise<ActivityWrites> {
     const filters = { ...this.#filtersOf(query), hasJoined: joined === 'true' };
     let found: ToldWrite[] = [];

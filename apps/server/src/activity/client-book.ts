@@ -56,7 +56,7 @@ export class ClientBook {
     if (this.#addresses.size > ADDRESSES_MAX && oldest !== undefined) this.#addresses.delete(oldest);
   }
 
-  /** Whether this dashboard opened the session, also before its last restart. */
+  /** Whether this dashboard opened the session, in this run or an earlier one. */
   isOwn(id: bigint): boolean {
     if (this.#own.has(id)) return true;
     if (!this.#ports.isOwn(id)) return false;

@@ -8,8 +8,8 @@ export interface ZxidMark {
 }
 
 /**
- * Inserts a `Fold` between events when the tap is off. Its number of writes is estimated from periodically recorded
- * zxids.
+ * Inserts a `Fold` (a collapsed run of writes) between events when the observer tap is off. The number of writes in the
+ * fold is estimated from periodically recorded zxids.
  */
 export function countFolds(
   marks: readonly ZxidMark[],

@@ -17,7 +17,7 @@ export type LoggedFacts =
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   | { readonly kind: 'alert'; readonly alert: AlertView }
-  /** The address of a session, its role in an application, or that this dashboard opened it. */
+  /** A fact about a session: its client's address, its role in an application, or that it is the dashboard's own. */
   | {
       readonly kind: 'client';
       readonly session: string;
@@ -32,7 +32,7 @@ export type LoggedFacts =
 
 export type LoggedEvent = LoggedFacts & { readonly v: number; readonly atMs: number };
 
-/** Events of one ensemble, one JSON line each, in a file that only grows until it reaches its limit. */
+/** Stores the events of one ensemble as JSON lines. When the file reaches its size limit, old lines are dropped. */
 export class EventLog {
   readonly #file: string;
   readonly #wallMs: () => number;
@@ -61,7 +61,7 @@ export class EventLog {
     const file = join(directory, 'events.jsonl');
     const text = await readFile(file, 'utf8').catch(() => '');
     const log = new EventLog(file, text, wallMs, onFault);
-    // A crash can cut off the last line; the next one must not continue it.
+    // A crash can leave the last line incomplete, so start the next event on a new line.
     if (text !== '' && !text.endsWith('\n')) log.#waiting = '\n';
     return log;
   }
@@ -96,7 +96,7 @@ export class EventLog {
         if (this.#bytes > BYTES_MAX) await this.#shorten();
         this.#hasFailed = false;
       } catch (error) {
-        // Without a writable folder the events last until the end of this process.
+        // If the folder is not writable, the events are only kept in memory until this process exits.
         if (!this.#hasFailed) this.#onFault(error instanceof Error ? error.message : String(error));
         this.#hasFailed = true;
       }

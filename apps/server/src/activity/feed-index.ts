@@ -5,7 +5,8 @@ import type { Inside } from '../ensemble/inside.ts';
 const WAIT_MS = 250;
 
 /**
- * Indexes the transactions since the last run, and then every transaction that the tap sees.
+ * Adds transactions to the index: first those in the stored history that are not indexed yet, then each new one that
+ * the observer tap sees.
  *
  * @returns a function that stops indexing and resolves when it has stopped
  */

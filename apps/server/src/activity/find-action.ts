@@ -7,7 +7,7 @@ export const QUOTAS = '/zookeeper/quota';
  */
 const SHELL_MS = 1_000;
 
-/** Finds the person behind a transaction, by path, operation and time of the records in the audit log. */
+/** Finds the person who caused a transaction, by matching its path, operation and time against the audit log. */
 export class ActionFinder {
   readonly #byPath = new Map<string, PersonAction[]>();
   /** Timestamps, in whole seconds, close enough to an audited write that a transaction could match it. */

@@ -55,7 +55,7 @@ export class FoldMaker {
     fold.clients.push(client);
   }
 
-  /** Returns the writes since the last call; null if there were none. */
+  /** Ends the current fold and returns it; null if no writes were added since the last call. */
   end(): Fold | null {
     const fold = this.#fold;
     if (fold !== null) this.#settle(fold, -1);

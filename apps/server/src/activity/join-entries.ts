@@ -1,8 +1,8 @@
 import type { Fold, Told, ToldWrite } from './story-parts.ts';
 
-/** Writes of one session within this time are one entry, ms. */
+/** Writes that one session makes within this time are merged into one activity entry, ms. */
 const TOGETHER_MS = 5_000;
-/** Similar entries that follow each other within this time are one entry, ms. */
+/** Similar entries that follow each other within this time are merged into one, ms. */
 const REPEAT_MS = 600_000;
 /** A fold between two events is merged into the next fold if it is shorter than this, ms. */
 const MOMENT_MS = 2_000;

@@ -1,11 +1,11 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import type { Dated } from './story-parts.ts';
 
-/** A member that returns within this time has one entry for its outage, ms. */
+/** If a member comes back within this time, its going down and coming back share one entry, ms. */
 const ONE_ENTRY_MS = 60_000;
 /** An outage that begins this soon after a user stopped the member is not listed separately, ms. */
 const CAUSED_MS = 5_000;
-/** Members that stop or return within this time have one entry, ms. */
+/** Members that go down, or come back, within this time of each other share one entry, ms. */
 const TOGETHER_MS = 5_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 

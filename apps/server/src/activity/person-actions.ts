@@ -2,7 +2,7 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { auditFiles } from '../audit/audit-files.ts';
 import { readBack } from '../files/whole-lines.ts';
 
-/** Number of actions in memory. */
+/** Maximum number of actions kept in memory. */
 const KEPT_MAX = 20_000;
 const AGE_MAX_MS = 30 * 86_400_000;
 /** Maximum time by which a transaction may follow its audit record, or precede it because of clock skew, ms. */

@@ -21,7 +21,7 @@ export interface FilterPorts {
   readonly maySee: (path: string) => boolean;
 }
 
-/** Decides which rows of a transaction index segment match a filter, and whose paths may be shown. */
+/** Decides which rows of a transaction index segment match a filter, and which of their paths may be shown. */
 export class RowFilter {
   readonly rows: TxnSegment;
   readonly #ports: FilterPorts;
@@ -52,12 +52,12 @@ export class RowFilter {
     this.#sight = new Uint8Array(rows.table.count);
   }
 
-  /** Whether the segment cannot contain a fitting row. */
+  /** Whether it is certain that no row of the segment matches the filter. */
   get isEmpty(): boolean {
     return (this.#paths !== null && this.#top === -1) || this.#sessions?.includes(1) === false;
   }
 
-  /** Whether a row fits the path, the session and the client. */
+  /** Whether a row matches the filter's path, session and client. */
   fits(row: number): boolean {
     const { paths, sessions, flags } = this.rows;
     if (this.#sessions !== null && this.#sessions[sessions[row] as number] === 0) return false;

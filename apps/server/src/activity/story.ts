@@ -19,7 +19,7 @@ export interface StoryQuery extends Filters {
   readonly fromMs: number;
   readonly toMs: number;
   readonly kind?: ActivityKind | undefined;
-  /** Keep the newest entries instead of the first ones. */
+  /** Whether to keep the newest entries rather than the oldest when the list is truncated. */
   readonly isNewest: boolean;
   /** Minimum number of entries to keep when the list is truncated. */
   readonly most: number;

@@ -3,7 +3,7 @@ import type { ActivityPorts } from '../record-ports.ts';
 import type { ClientBook } from './client-book.ts';
 import type { EventLog } from './event-log.ts';
 
-/** Interval of recording the newest zxid while the tap is off, ms. */
+/** Interval of recording the newest zxid while the observer tap is off, ms. */
 const MARK_MS = 30_000;
 /** How often to check whether the newest zxid must be recorded, ms. */
 const LOOK_MS = 1_000;
@@ -14,10 +14,10 @@ export interface EventPorts extends Pick<ActivityPorts, 'watch' | 'members' | 's
 }
 
 /**
- * Records member events and client addresses in the event log. Without the tap it also records session ends and,
- * periodically, the newest zxid.
+ * Records member events and client addresses in the event log. If the observer tap is off, it also records session ends
+ * and, periodically, the newest zxid.
  *
- * @returns a function that stops it
+ * @returns a function that stops recording
  */
 export function watchEvents({ watch, members, sources, onAlert, log, clients }: EventPorts): () => void {
   const { hub, picture, inside } = watch;
@@ -47,7 +47,7 @@ export function watchEvents({ watch, members, sources, onAlert, log, clients }: 
     ),
     watch.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
-      // With the tap, the index has the ends of sessions.
+      // If the observer tap is on, session ends are already in the transaction index.
       if (event.type === 'sessionClosed' && inside.history === null)
         log.add({ kind: 'sessionEnded', session: event.session, how: event.cause });
     }),

@@ -7,7 +7,7 @@ export const REPEAT_MS = 4 * 3_600_000;
 /** The timer of a pending problem restarts if the problem was not observed for this long. */
 const GAP_MS = 60_000;
 
-/** A rule with its limits. */
+/** An alert rule with its thresholds. */
 export interface ActiveRule {
   readonly rule: AlertRule;
   readonly forMs: number;
@@ -20,7 +20,7 @@ export const DEFAULT_RULES: readonly ActiveRule[] = Object.entries(RULES).map(([
   limit,
 }));
 
-/** Names of all rules, with whether each has a limit. */
+/** Maps the name of each alert rule to whether the rule has a threshold (`limit`). */
 export const KNOWN_RULES: ReadonlyMap<string, boolean> = new Map(
   DEFAULT_RULES.map(({ rule, limit }) => [rule, limit !== null]),
 );

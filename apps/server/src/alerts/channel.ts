@@ -31,7 +31,7 @@ export class Channel {
     this.#attemptsAfterMs = attemptsAfterMs;
   }
 
-  /** Host and port of the destination; its location in the configuration file if the URL cannot be read. */
+  /** Host and port of the destination. If its URL cannot be read, the destination's place in the configuration file. */
   get host(): string {
     try {
       return destinationAddress(this.#destination).host;
@@ -40,7 +40,7 @@ export class Channel {
     }
   }
 
-  /** Reason why the last attempt failed; null if it did not. */
+  /** Reason why the last delivery attempt failed; null if it did not fail. */
   get fault(): DeliveryReason | null {
     return this.#fault;
   }

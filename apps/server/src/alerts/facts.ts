@@ -4,7 +4,7 @@ import type { MemberSample } from '../series/member-sample.ts';
 export interface Facts {
   readonly nowMs: number;
   readonly members: readonly MemberFacts[];
-  /** Whether a leader or a standalone server serves; null while unknown. */
+  /** Whether the ensemble has a leader, or is a standalone server that serves requests; null while unknown. */
   readonly isLed: boolean | null;
   /** Times of the elections of new leaders, oldest first. The first election after a start does not count. */
   readonly elections: readonly number[];

@@ -11,7 +11,7 @@ export interface Sender {
   readonly pageUrl: string;
 }
 
-/** Time for which Alertmanager keeps a problem that is not sent again, ms. */
+/** Time after which Alertmanager drops an alert unless the alert is sent again, ms. */
 const ALERTMANAGER_KEEPS_MS = 300_000;
 /** Time range that an alert's link to the Metrics page shows before and after the alert's start, ms. */
 const BEFORE_MS = 1_800_000;

@@ -27,7 +27,10 @@ const MESSAGES_KEPT = 50;
 export interface Alerts {
   /** Returns the rules, the present problems and the last messages. */
   view(): AlertsView;
-  /** Sends a test message to destination `to`. Returns why it failed, null on success, undefined for a bad `to`. */
+  /**
+   * Sends a test message to the destination with index `to`. Returns the reason for a failure, null on success, or
+   * undefined if there is no such destination.
+   */
   test(to: number): Promise<DeliveryReason | null | undefined>;
   /** Sends a one-off alert for an event that has no duration, such as a skipped approval. */
   report(rule: AlertRule, about: string): void;

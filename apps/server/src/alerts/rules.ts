@@ -42,7 +42,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
     limit: null,
     check: ({ isLed }) => (isLed === null ? [] : [{ about: null, holds: !isLed, value: null }]),
   },
-  // A leader that was cut off gives up after syncLimit, 10 s by default.
+  // A leader that is cut off from its followers steps down after syncLimit, 10 s by default.
   'two-leaders': {
     forMs: 15 * S,
     calmMs: 15 * S,
@@ -120,7 +120,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
     limit: null,
     check: ({ canAudit }) => [{ about: null, holds: !canAudit, value: null }],
   },
-  // Reported when it happens, see `Alerts.report`.
+  // This rule has no periodic check: `Alerts.report` sends the alert when an approval is skipped.
   'no-approval': { forMs: 0, calmMs: 0, limit: null, check: () => [] },
 };
 

@@ -21,14 +21,14 @@ const SEARCH_MS = 30_000;
 const READS_MAX = 600;
 /** Maximum depth below `/` at which an application's root znode is searched for. */
 const DEPTH_MAX = 3;
-/** Number of children per znode that are searched. */
+/** Maximum number of children of each znode that are searched. */
 const WIDTH_MAX = 100;
 const LOOKS_IN_FLIGHT = 8;
 const CLIENTS_MAX = 200;
-/** Number of clients whose role is remembered after they have gone. */
+/** Maximum number of clients whose role is remembered after their session has ended. */
 const REMEMBERED_MAX = 5_000;
 
-/** Nodes of the servers and of the dashboard. */
+/** Internal znodes of ZooKeeper and of the dashboard. */
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
 
 export interface Found {
@@ -49,13 +49,13 @@ interface Looked {
 }
 
 export interface ApplicationBookPorts {
-  /** `client` returns the connected client, and throws CONNECTIONLOSS without one. */
+  /** `client` returns the connected client, and throws CONNECTIONLOSS if there is no connection. */
   readonly ensemble: Pick<EnsembleWatch, 'client' | 'replica' | 'hub'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
 }
 
-/** Lists the applications that use the ensemble. Reads only when somebody asks. */
+/** Lists the applications that use the ensemble. It reads znodes only on demand, not in the background. */
 export class ApplicationBook {
   readonly #ports: ApplicationBookPorts;
   readonly #list: Kept<ApplicationList>;
@@ -213,7 +213,7 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
     applications.push({ root, certainty, facts, clients: named });
   }
   const isGeneral = found.some((recogniser) => GENERAL_RECOGNISERS.includes(recogniser));
-  // Several applications can share `/`; any other root belongs to one.
+  // Several applications can share `/`; any other root belongs to a single application.
   if (found.length > 0 && root !== '/')
     return { applications, owned: isGeneral ? [] : [root], below: [], isCut: false };
   const parts = new Set(found.flatMap((recogniser) => recogniser.parts));

@@ -5,14 +5,14 @@ import type { NamedClient, Recogniser } from './recogniser.ts';
 /** Limits of the search for tables. */
 export interface TableLimits {
   readonly tables: number;
-  /** Number of znodes that are listed to find the tables. */
+  /** Maximum number of znodes whose children are listed to find the tables. */
   readonly lists: number;
 }
 
-/** With three replicas for each table, this costs about 100 reads. */
+/** Low search limits. With three ClickHouse replicas per table, a search costs about 100 reads. */
 const FEW: TableLimits = { tables: 20, lists: 60 };
 const REPLICAS_MAX = 20;
-/** Levels between `tables` and a table: usually /clickhouse/tables/SHARD/DATABASE/TABLE or /UUID/SHARD. */
+/** Maximum depth of a table below /clickhouse/tables. Usual layouts there are SHARD/DATABASE/TABLE and UUID/SHARD. */
 const DEPTH_MAX = 4;
 
 /** Children that every replicated table has, from createTableIfNotExists in StorageReplicatedMergeTree.cpp. */

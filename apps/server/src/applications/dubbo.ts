@@ -4,7 +4,7 @@ import { below } from '../znodes/znode-path.ts';
 import { type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 import { servicesAt } from './service-discovery.ts';
 
-/** Interfaces whose providers and consumers are read. */
+/** Maximum number of service interfaces whose providers and consumers are read. */
 const INTERFACES_MAX = 50;
 const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
@@ -79,7 +79,7 @@ async function clientsIn(
       const url = urlIn(encoded);
       if (url === null) continue;
       const application = url.searchParams.get('application') ?? '';
-      // Consumers have no port, so that two on one host differ only in their process id.
+      // Consumers have no port, so two consumers on one host differ only in their process id.
       const key = `${application} ${url.host} ${url.port === '' ? url.searchParams.get('pid') : ''}`;
       if (!clients.has(key))
         clients.set(key, { path: below(path, encoded), role, name: application || url.host });

@@ -5,14 +5,14 @@ import { protobufFields } from './protobuf.ts';
 import { ownersOf, type Recogniser } from './recogniser.ts';
 
 const LOCK = 'ActiveStandbyElectorLock';
-/** Remains after the lock is gone, so that the next active node can fence the last one. */
+/** Znode that outlives the lock, so that the next active Hadoop server can fence the previous one. */
 const BREADCRUMB = 'ActiveBreadCrumb';
 
 /**
- * High availability of Hadoop: the node below `/hadoop-ha` for each HDFS name service, and the one below
- * `/yarn-leader-election` for each YARN cluster. Both parents are configurable. ActiveStandbyElector.java defines the two
- * children. Their data are ActiveNodeInfo of HAZKInfo.proto for HDFS, and ActiveRMInfoProto of yarn_server_common_protos.proto
- * for YARN. Standby nodes own no znodes.
+ * Recognises Hadoop high availability: a znode below `/hadoop-ha` for each HDFS name service, and one below
+ * `/yarn-leader-election` for each YARN cluster. Both parent paths are configurable. Each such znode has the two
+ * children that ActiveStandbyElector.java defines. The children's data are ActiveNodeInfo (HAZKInfo.proto) for HDFS,
+ * and ActiveRMInfoProto (yarn_server_common_protos.proto) for YARN. Standby servers own no znodes.
  */
 export const hadoop: Recogniser = {
   parts: [],
@@ -40,7 +40,7 @@ interface ActiveInfo {
   readonly name: string;
 }
 
-/** Reads the id of the active node and, for HDFS, its host. Only the HDFS message has a field 3. */
+/** Reads the id of the active Hadoop server and, for HDFS, its host. Only HDFS's protobuf message has a field 3. */
 function infoIn(node: SampledNode | Unread): ActiveInfo | null {
   if (typeof node === 'string' || node.data === null) return null;
   const fields = protobufFields(node.data);

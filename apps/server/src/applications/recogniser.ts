@@ -70,7 +70,7 @@ export async function clientsBelow(
   );
 }
 
-/** Adds the sessions that own these nodes, and leaves out nodes that are not ephemeral. */
+/** Returns the given znodes, each with the session that owns it. Znodes that are not ephemeral are left out. */
 export async function ownersOf(
   tree: TreeSample,
   nodes: readonly Omit<NamedClient, 'session'>[],

@@ -46,7 +46,7 @@ function overseerIn(data: Uint8Array): string | null {
   return node === undefined ? null : addressOf(node);
 }
 
-/** Nodes are named `HOST:PORT_CONTEXT`, usually with the context `solr`. */
+/** Extracts the address from a Solr node's name, `HOST:PORT_CONTEXT`. The context is usually `solr`. */
 function addressOf(node: string): string {
   return node.replace(/_solr$/, '');
 }

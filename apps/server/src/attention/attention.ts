@@ -4,7 +4,7 @@ import type { Check } from './check.ts';
 
 /** Interval of the timer that starts due checks, ms. */
 const TICK_MS = 1_000;
-/** A result that cannot be renewed is dropped after this many intervals of its check. */
+/** If a check keeps failing, its last result is dropped after this many of the check's intervals. */
 const STALE_AFTER = 3;
 
 /** Most urgent first: what is about to break, then what will break if nothing changes. */
@@ -28,7 +28,7 @@ interface Running {
   items: readonly AttentionItem[];
 }
 
-/** Runs all checks, each at its own interval, and sends what needs attention to pages that show it. */
+/** Runs all checks, each at its own interval, and sends the problems found to the pages that show them. */
 export class Attention {
   readonly #hub: Hub;
   readonly #checks: readonly Running[];

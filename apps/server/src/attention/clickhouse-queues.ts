@@ -5,7 +5,7 @@ import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
 import type { ApplicationReads } from './kafka-isr.ts';
 
-/** A queue of this length needs attention at once; a shorter one if it does not shrink for several minutes. */
+/** A queue of this length is reported at once. A shorter queue is reported if it does not shrink for minutes. */
 const LONG = 1_000;
 const NOT_SHORT = 100;
 const LIMITS = { tables: 200, lists: 200 };

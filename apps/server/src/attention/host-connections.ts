@@ -8,7 +8,7 @@ export interface HostConnectionPorts {
   readonly nameOf: (member: number) => string;
 }
 
-/** Finds hosts with almost as many connections to one member as it allows. */
+/** Finds client hosts that are close to a member's limit of connections per host. */
 export function hostConnectionCheck({ sessions, nameOf }: HostConnectionPorts): Check {
   return {
     everyMs: 30_000,

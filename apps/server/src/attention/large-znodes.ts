@@ -5,8 +5,8 @@ import type { Check } from './check.ts';
 const SHOWN_MAX = 5;
 
 /**
- * Finds znodes and lists of children that approach the size that ZooKeeper refuses.
- * @param limitBytes `jute.maxbuffer` of embedded members; null for others, which do not report it
+ * Finds znodes whose data or list of children is close to ZooKeeper's size limit.
+ * @param limitBytes `jute.maxbuffer` of embedded members; null for external members, which do not report it
  */
 export function largeZnodeCheck(
   counted: () => Pick<SubtreeCounts, 'ready' | 'large'> | null,

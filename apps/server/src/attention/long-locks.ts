@@ -1,7 +1,7 @@
 import type { AttentionItem, RecipeView } from '@vivarium/contract';
 import type { Check } from './check.ts';
 
-/** A lock that is held for longer needs attention if others wait for it, ms. */
+/** A lock is reported if it has been held for longer than this while other clients wait for it, ms. */
 const HELD_MS = 300_000;
 /** The lock must also have been held this many times longer than its previous holder held it. */
 const UNUSUAL = 10;

@@ -8,8 +8,8 @@ const DOWN_MS = 5_000;
 /** Longer grace period for a member that times out, ms: the machine may be busy or just back from sleep. */
 const SLOW_MS = 15_000;
 /**
- * A member may lag by the writes of this much time, ms. Members are polled at different moments, so even a healthy one
- * seems to lack the latest writes.
+ * A member may be behind by as many writes as are committed in this time, ms. Members are polled at different moments,
+ * so even a healthy one seems to lack the latest writes.
  */
 const POLL_SKEW_MS = 10_000;
 const BEHIND_TXNS = 500;

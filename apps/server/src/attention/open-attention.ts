@@ -17,7 +17,7 @@ import { memberCheck } from './members.ts';
 import { silentSessionCheck } from './silent-sessions.ts';
 import { surveyCheck } from './survey-check.ts';
 
-/** Read budgets for one run of a check: when reading the replica, and when reading the ensemble. */
+/** Read budgets for one run of a check: when reading the local copy of the tree, and when reading the ensemble. */
 const FREE_READS = 50_000;
 const ASKED_READS = 200;
 /** Time for which the session list is cached and shared between checks, ms. */
@@ -47,7 +47,7 @@ export function openAttention(ports: AttentionPorts): Attention {
   const survey = recipes.survey(LARGE_ZNODE_SHARE * (maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES));
   const surveying = surveyCheck((nowMs) => {
     if (isFree()) return null;
-    // Fail before the survey starts if there is no connection; a failed search is not repeated for ten minutes.
+    // `client()` throws if there is no connection. Fail here, because a failed survey is not retried for ten minutes.
     watch.client();
     return survey.read(nowMs, ASKED_READS);
   });

@@ -7,8 +7,9 @@ const KEPT_MS = 3 * EVERY_MS;
 const NOTHING: Surveyed = { locks: [], queues: [], large: [] };
 
 /**
- * Renews a survey while a page is open. It reports nothing itself: other checks judge its findings.
- * @param read returns null if no survey is needed
+ * Creates a check that periodically refreshes the findings of a `RecipeSurvey` (locks, queues and large znodes) while a
+ * page is open. It reports no problems itself: other checks evaluate the findings.
+ * @param read runs the survey; returns null if no survey is needed
  */
 export function surveyCheck(
   read: (nowMs: number) => Promise<Surveyed> | null,

@@ -114,7 +114,7 @@ async function endsLine(handle: FileHandle, size: number): Promise<boolean> {
   return buffer[0] === 0x0a;
 }
 
-/** Windows cannot sync a directory. */
+/** Ignores the error that occurs on Windows, which cannot fsync a directory. */
 function ignoreUnsupported(error: NodeJS.ErrnoException): void {
   if (!['EISDIR', 'EPERM', 'EINVAL', 'EACCES'].includes(error.code ?? '')) throw error;
 }

@@ -39,11 +39,14 @@ export interface ControlEntry extends Origin {
   /** Server ids: one, or the two ends of a link. */
   readonly members: readonly number[];
   readonly forMs: number | null;
-  /** Subject of the action if it is no member, such as the alias of a session. */
+  /** Target of the action if the target is not a member, for example a session's alias. */
   readonly about?: string;
 }
 
-/** A change of the guard or of the dashboard's identity: a mode, a protected path, a login. */
+/**
+ * A security-related action: a change of the safe mode, the protected paths or the dashboard's ZooKeeper login; an
+ * approval; revealing masked values; signing in or out.
+ */
 export interface GuardEntry extends Origin {
   readonly op: string;
   readonly about: string;
@@ -58,7 +61,7 @@ export interface JobEntry extends Origin {
   readonly about: string | null;
 }
 
-/** Actions made from the dashboard, from its audit records. */
+/** An action taken in the dashboard, as its audit record describes it. */
 export type AuditedAction =
   | (WriteEntry & { readonly kind: 'write' })
   | (ControlEntry & { readonly kind: 'control' })
@@ -135,7 +138,7 @@ export class AuditLog {
     return this.#append([{ kind: 'control', ...entry }]);
   }
 
-  /** Like `begin`, for changes of the guard. */
+  /** Like `begin`, for the security-related actions that `GuardEntry` lists. */
   beginGuard(entry: GuardEntry): Promise<number> {
     return this.#append([{ kind: 'guard', ...entry }]);
   }
@@ -145,7 +148,9 @@ export class AuditLog {
     return this.#append([{ kind: 'job', ...entry }]);
   }
 
-  /** Records results: `ok` or an error code. If a crash loses them, their writes have an unknown outcome. */
+  /**
+   * Records the outcomes of actions: `ok` or an error code. If a crash loses these records, the outcomes are unknown.
+   */
   end(outcomes: readonly (readonly [of: number, outcome: string])[]): Promise<void> {
     for (const [of, outcome] of outcomes) {
       const action = this.#begun.get(of);

@@ -38,8 +38,8 @@ export async function findOutcomes(
 }
 
 /**
- * Reads forward until the outcome of `place` is found. Returns a record number below which searching for further
- * outcomes is pointless.
+ * Reads forward until the outcome of the record at `place` is found, and adds all wanted outcomes that it passes to
+ * `found`. Returns a sequence number: records before it that still lack an outcome will never have one.
  */
 async function follow(
   files: readonly string[],

@@ -3,12 +3,12 @@ import { readOn } from '../files/whole-lines.ts';
 import { chained } from './chain-check.ts';
 
 const NEWLINE = 0x0a;
-/** Within this distance the binary search ends and lines are read one by one. */
+/** Once the binary search has narrowed the range to this size, the remaining lines are read one by one. */
 const NEAR_BYTES = 262_144;
 
 /**
- * Start position for reading backwards: an index in the list of files and an offset; the end of the file if
- * undefined.
+ * Position from which to read backwards: an index in the list of files, and an offset in that file. An undefined offset
+ * means the end of the file.
  */
 export interface Start {
   readonly file: number;

@@ -13,7 +13,7 @@ import { findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck } from './chain-check.ts';
 
-/** Number of bytes that one `partial` query reads: about a tenth of a second. */
+/** Number of bytes that one `partial` query reads. Reading them takes about a tenth of a second. */
 const PART_BYTES = 33_554_432;
 
 type Line = Readonly<Record<string, unknown>>;
@@ -104,7 +104,7 @@ function oldestIn(lines: readonly string[]): Line | undefined {
 }
 
 interface Filter {
-  /** Text that every matching line contains. Most other lines need not be parsed then. */
+  /** Strings that every matching line contains. Lines that lack one can be skipped without parsing. */
   readonly marks: readonly string[];
   readonly fits: (line: Line) => boolean;
 }

@@ -19,8 +19,8 @@ REFUSED.addSubnet('fec0::', 10, 'ipv6');
 REFUSED.addSubnet('ff00::', 8, 'ipv6');
 REFUSED.addAddress('fd00:ec2::254', 'ipv6');
 REFUSED.addAddress('fd20:ce::254', 'ipv6');
-// IPv4 addresses inside of IPv6, by translation or a tunnel. Nobody needs them here, and the inner address is not
-// checked.
+// IPv6 ranges that embed an IPv4 address, for translation or tunnelling. They are refused because the dashboard does
+// not need them and does not check the embedded address.
 REFUSED.addSubnet('64:ff9b::', 96, 'ipv6');
 REFUSED.addSubnet('64:ff9b:1::', 48, 'ipv6');
 REFUSED.addSubnet('2001::', 32, 'ipv6');
@@ -28,7 +28,7 @@ REFUSED.addSubnet('2002::', 16, 'ipv6');
 REFUSED.addSubnet('::ffff:0:0:0', 96, 'ipv6');
 REFUSED.addSubnet('::', 96, 'ipv6');
 
-/** Loopback addresses, which are allowed. This includes `::1`, although a rule above covers it. */
+/** Loopback addresses, which are allowed. This includes `::1`, even though it is in the refused range `::/96`. */
 const LOOPBACK = new BlockList();
 LOOPBACK.addSubnet('127.0.0.0', 8, 'ipv4');
 LOOPBACK.addAddress('::1', 'ipv6');
@@ -51,7 +51,7 @@ export function isDiallable(address: string): boolean {
   return matches(LOOPBACK, address) || (isIP(address) !== 0 && !matches(REFUSED, address));
 }
 
-/** Whether an address belongs to this machine, where the dashboard must not connect to its own ports. */
+/** Whether an address belongs to this machine. Used to keep the dashboard from connecting to its own ports. */
 export function isOwnAddress(address: string): boolean {
   if (matches(LOOPBACK, address)) return true;
   const own = new BlockList();

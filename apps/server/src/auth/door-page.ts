@@ -150,7 +150,7 @@ function documentOf(fault: Fault, isChinese: boolean, nonce: string, basePath: s
 <p class="code"><code>${inert(fault.code)}</code></p></main></body></html>`;
 }
 
-/** Returns the API's text for errors that are not expected here. */
+/** Returns the API's own text for an error. It is the fallback for errors that have no text in this file. */
 function wordsOf({ meaning, next }: Fault): Words {
   return { title: 'Vivarium', says: inert(meaning), next: inert(next) };
 }

@@ -75,8 +75,8 @@ export function installGuard(app: FastifyInstance, deps: ServerDeps): void {
 }
 
 /**
- * Closes the sockets of refused handshakes. Fastify does not own them, so they would outlive the server's
- * stop.
+ * Closes the sockets of refused WebSocket handshakes. Fastify does not manage these sockets, so they would stay open
+ * after the server stops.
  */
 function endRefusedHandshakes(app: FastifyInstance): void {
   app.addHook('onResponse', async (request, reply) => {

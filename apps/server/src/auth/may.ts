@@ -24,8 +24,8 @@ export function idOf({ person, who }: Pick<Principal, 'person' | 'who'>): string
 }
 
 /**
- * Decides whether somebody has a right on an ensemble, and for writes at and below a path. The ensemble is null for
- * the server itself. Every route and every write calls it.
+ * Decides whether somebody has a right on an ensemble. For a write, the right must also cover `path` and its subtree.
+ * `ensemble` is null for a right on the server itself. Every route and every write calls this function.
  */
 export type May = (principal: Principal, right: Right, ensemble: string | null, path?: string) => boolean;
 
@@ -33,8 +33,8 @@ export type May = (principal: Principal, right: Right, ensemble: string | null, 
 export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
 
 /**
- * Maps a right to the broader right that it was split from. A session opened by a printed URL with the broader right
- * has both rights.
+ * Maps a right to a broader right that includes it. A session opened by a printed sign-in URL has the narrower right if
+ * it has the broader one.
  */
 const INCLUDED_IN: Partial<Record<Right, Right>> = {
   export: 'view',

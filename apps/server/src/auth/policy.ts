@@ -11,7 +11,7 @@ export const HEADERS = {
 /**
  * Returns the Content-Security-Policy.
  *
- * @param nonce nonce of the one style element that the editor may add; null for responses that are no page
+ * @param nonce nonce of the one style element that the editor may add; null if the response is not an HTML page
  */
 export function contentPolicy(nonce: string | null): string {
   return [

@@ -62,7 +62,7 @@ function isLocal(url: URL | null): boolean {
   return url === null || LOOPBACK_NAMES.includes(url.hostname);
 }
 
-/** Returns a host as browsers write it in an address: in lower case, and without the usual port. */
+/** Returns a host as browsers write it in a URL: in lower case, and without the protocol's default port. */
 function hostAt({ protocol }: URL, host: string): string | null {
   const text = `${protocol}//${host}`;
   return /^[\w.:[\]-]+$/.test(host) && URL.canParse(text) ? new URL(text).host : null;

@@ -93,7 +93,7 @@ export class Secrets {
     return isApiToken(secret) ? this.#program(secret) : (this.details(secret)?.principal ?? null);
   }
 
-  /** Returns the session of a page; null if there is none. */
+  /** Returns the session with this secret, including when it expires; null if there is no such session. */
   details(secret: string): (OpenSession & { readonly untilMs: number }) | null {
     const found = this.#sessions.find(digest(secret));
     return found === null ? null : { ...found, untilMs: this.#sessions.untilMs(found) };

@@ -50,10 +50,10 @@ export interface ConnectedEnsemble {
 }
 
 /**
- * Reads a connect string, or the file that declares an ensemble; flags take precedence over the file. Null if
- * neither is given.
+ * Returns the external ensemble that a connect string or a configuration file describes; null if neither is given.
+ * Command-line flags take precedence over the file.
  *
- * @throws TypeError for the connect string, ConfigError for the file
+ * @throws TypeError for an invalid connect string, ConfigError for an invalid file
  */
 export async function connectedEnsemble(options: ConnectedOptions): Promise<ConnectedEnsemble | null> {
   const { connect, connectConfig, name, probe = false, tap = false, safeMode } = options;

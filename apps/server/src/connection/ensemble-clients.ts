@@ -60,7 +60,7 @@ export class EnsembleClients {
     return this.#remember(new ZooKeeper(this.connectString, { ...options, ...this.login }));
   }
 
-  /** Whether one of these clients opened a session, given as an unsigned id. Shells are not included. */
+  /** Whether one of these clients opened `session`, an unsigned session id. Sessions of shells do not count. */
   hasOpened(session: bigint): boolean {
     return this.#opened.has(session);
   }

@@ -6,7 +6,7 @@ import { checkSession, readRoot } from './session-check.ts';
 
 /** Delay before diagnosing a lost connection, so that the client can first fail over to another member. */
 const PATIENCE_MS = 500;
-/** Interval of checks while a problem lasts: each one connects to every server. */
+/** Interval between checks while a problem lasts. Each check connects to every server. */
 const AGAIN_MS = 10_000;
 const SERVERS_MAX = 5;
 

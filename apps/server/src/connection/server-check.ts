@@ -42,7 +42,7 @@ const KINDS: Readonly<Record<ConnectionFaultCode, ProblemKind>> = {
   other: 'other',
 };
 
-/** The steps of a check so far, each with the time since its start. */
+/** Collects the completed steps of a connection check, each with the time elapsed since the check began. */
 export class CheckSteps {
   readonly done: ReachStep[] = [];
   readonly #startMs = performance.now();

@@ -21,7 +21,7 @@ export async function checkSession(
   });
   try {
     await client.connect();
-    // A server that enforces a login refuses the first request, not the session.
+    // A server that requires a login still accepts the session, and only refuses the first request.
     const problem = await readRoot(client, clients.chroot);
     steps.passed('login', await identitiesOf(client));
     if (problem === null) steps.passed('permissions');

@@ -19,7 +19,7 @@ import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const TELL_MS = 500;
-/** Writes per second kept free in the demo's rate limit, for servers deleting the nodes of expired sessions. */
+/** Part of the demo's rate limit that is reserved for deletions of expired sessions' nodes, writes per second. */
 const WRITES_SPARED = 1;
 const NO_DEMO: DemoView = {
   isAvailable: false,

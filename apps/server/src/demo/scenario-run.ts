@@ -6,7 +6,7 @@ const DEADLINE_MS = 180_000;
 /** Shortest time between two updates to pages, ms. */
 const TELL_MS = 250;
 
-/** One run of a scenario below a node of its own, which is deleted at the end. */
+/** One run of a demo scenario. It works below its own znode, which is deleted at the end. */
 export class ScenarioRun {
   readonly #scenario: ScenarioId;
   readonly #id: number;

@@ -36,9 +36,10 @@ export class MemberChanges {
   }
 
   /**
-   * Adds, changes and removes members with `reconfig`. Rejects with BADVERSION if they were changed meanwhile.
+   * Adds, changes and removes members with `reconfig`. Rejects with BADVERSION if the configuration has changed since
+   * `version`.
    *
-   * @throws the errors of the guard, and those of `reconfig`
+   * @throws the errors of `GuardedWrites`, and those of `reconfig`
    */
   async make({ joining, leaving, version }: MembersBody, author: Author): Promise<MembersView> {
     const { client, writes } = this.#options;

@@ -16,7 +16,7 @@ export interface Connected {
   readonly pollIntervalMs: number;
   /** Why a data source is off. */
   readonly off: Readonly<Partial<Record<MeansName, Reason>>>;
-  /** Whether members of this process report their events. */
+  /** Whether the members run in this process and report their events directly. */
   readonly fed: boolean;
 }
 

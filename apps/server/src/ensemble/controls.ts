@@ -7,7 +7,7 @@ import { FaultError, refuse } from '../faults.ts';
 import type { Author } from '../guard/author.ts';
 import type { EnsemblePicture } from './picture.ts';
 
-/** Carries out actions on members of the embedded ensemble. Each is recorded first. */
+/** Carries out actions on members of the embedded ensemble. Each action is first written to the audit log. */
 export class EnsembleControls {
   readonly #ensemble: EmbeddedEnsemble;
   readonly #picture: EnsemblePicture;
@@ -69,7 +69,7 @@ export class EnsembleControls {
     };
   }
 
-  /** Returns the longest time without an acknowledged write, ms. */
+  /** Hands over leadership. Returns the longest time during the handover in which no write was acknowledged, ms. */
   async #handOver(leader: number, to: number | null): Promise<number> {
     const { isDone, gapMs } = await measureHandOver(this.#client(), () =>
       this.#ensemble.handOver(leader, to),

@@ -18,7 +18,7 @@ export function feedFrom(
   const meter = new LinkMeter(wallMs());
   const sids = new Set(ensemble.members.map(({ sid }) => sid));
   const endEvents = ensemble.subscribe((event) => {
-    // Drop events about our own probe and tap, which members see as unknown server ids.
+    // Drop events about our own election probe and observer tap, which members see as unknown server ids.
     const partner = partnerOf(event);
     if (partner !== 0 && !sids.has(partner)) return;
     if (event.type === 'voteSent') meter.add(event.member, event.to, 'votes');

@@ -114,8 +114,8 @@ export const resolves = (host: string): Promise<boolean> =>
   );
 
 /**
- * Returns the members to poll, with server ids as their ids: the given ones, plus any other whose `server.N` line has a
- * client port.
+ * Returns the members to poll, using each member's server id as its `id`. These are `members`, plus any other member
+ * whose `server.N` line has a client port.
  */
 export function named(members: readonly PolledMember[], { members: known, sids }: Discovery): PolledMember[] {
   const polled: PolledMember[] = [];

@@ -60,7 +60,7 @@ export class Inside {
   #counts: SubtreeCounts | null = null;
   #isStreaming = false;
   #lostAtMs = Number.NEGATIVE_INFINITY;
-  /** When the replica was last in sync, by the wall clock; null before the first stream. */
+  /** Wall-clock time at which the replica was last in sync; null until the tap first receives transactions. */
   #inStepAtMs: number | null = null;
   #fault: Reason | null = null;
   readonly #listeners: TxnListener[] = [];
@@ -150,7 +150,7 @@ export class Inside {
     if (leader !== null) this.#tap?.leaderChanged(leader);
   }
 
-  /** Returns the replica; null if there is none that is up to date. */
+  /** Returns the replica, the tap's local copy of the tree; null if it is missing or out of date. */
   replica(): Replica | null {
     const isFresh = this.#isStreaming || performance.now() - this.#lostAtMs < STALE_AFTER_MS;
     return this.#replica !== null && isFresh ? this.#replica.reader : null;
@@ -188,7 +188,7 @@ export class Inside {
     return this.#replica?.history ?? null;
   }
 
-  /** The tree without access checks, for comparing it with the ensemble's. */
+  /** The replica's tree, without ACL checks. Used to compare it with the ensemble's tree. */
   get tree(): TreeReplica['tree'] | null {
     return this.#replica?.tree.tree ?? null;
   }

@@ -1,4 +1,4 @@
-/** A member of a ClickHouse Keeper cluster, as another one reports it. */
+/** A member of a ClickHouse Keeper cluster, as listed in a member's report of the cluster. */
 export interface KeeperMember {
   readonly id: number;
   /** host:port of its Raft port, which does not accept clients. */
@@ -14,8 +14,8 @@ export interface KeeperMember {
 }
 
 /**
- * Reads the members from the data of Keeper's own dashboard at /dashboard/content, release 26.8 and later.
- * Null if it does not contain them.
+ * Extracts the members from the JSON that ClickHouse Keeper 26.8 and later serves at /dashboard/content. Returns null
+ * if the JSON has no list of members.
  */
 export function keeperMembers(json: Readonly<Record<string, unknown>>): KeeperMember[] | null {
   const { members } = (json.cluster ?? {}) as { readonly members?: unknown };

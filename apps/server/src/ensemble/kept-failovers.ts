@@ -9,7 +9,7 @@ const VERSION = 1;
 /** Time to wait for late events of an election after it has ended, ms. */
 const SETTLE_MS = 2_000;
 
-/** Persists election records across restarts, one JSON line each, up to the number that a view holds. */
+/** Persists the latest `FAILOVERS_KEPT` election records across restarts, one JSON line each. */
 export class KeptFailovers {
   /** Election records of earlier runs, oldest first, with times converted to this process's monotonic clock. */
   readonly earlier: readonly FailoverRecord[];
@@ -80,7 +80,7 @@ export class KeptFailovers {
     this.#written = isLong ? this.#lines.length : this.#written + fresh.length;
     const text = (isLong ? this.#lines : fresh).map((line) => `${line}\n`).join('');
     this.#writing = this.#writing.then(async () => {
-      // Without a writable folder the records last until the end of this process.
+      // If the folder is not writable, the records are only kept in memory until this process exits.
       await makeFolder(join(file, '..')).catch(() => undefined);
       await (isLong ? replaceFile(file, text) : appendFile(file, text, { mode: 0o600 })).catch(
         () => undefined,

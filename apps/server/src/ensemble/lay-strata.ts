@@ -6,9 +6,10 @@ import type { EnsemblePicture } from './picture.ts';
 const TAPPED_MS = 250;
 
 /**
- * Adds bars to the transaction timeline: from the tap while it streams, else from the polled zxids.
+ * Periodically adds a bar to the transaction timeline. The zxids come from the observer tap while it is streaming,
+ * otherwise from the status poll.
  *
- * @returns a function that stops it
+ * @returns a function that stops adding bars
  */
 export function layStrata(
   hub: Hub,

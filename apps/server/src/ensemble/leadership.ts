@@ -55,7 +55,7 @@ export class Leadership {
       oldSha256: null,
       newSha256: null,
     } as const;
-    // Mark the write as reviewed and confirmed: the page has already asked, and the membership does not change.
+    // Mark the write as reviewed and confirmed: the user has confirmed on the page, and the membership is unchanged.
     const confirm = writes.safeMode.protecting(CONFIG_PATH);
     const guard = { ...author.guard, reviewed: true, ...(confirm === null ? {} : { confirm }) };
     try {

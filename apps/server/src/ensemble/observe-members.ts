@@ -7,7 +7,7 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 /** Timeout of the session held at each member. It is longer than an election, so that the session survives one. */
 const LINK_SESSION_MS = 30_000;
 
-/** Creates the observer of an ensemble. With `busyPollMs` it also holds a session at each member. */
+/** Creates the `EnsembleObserver` that polls the members. If `busyPollMs` is set, it keeps a session open to each. */
 export function observeMembers(
   watched: WatchedEnsemble,
   members: readonly PolledMember[],

@@ -10,7 +10,10 @@ const OLD: Reason = { code: 'oldProtocol' };
 /** Before 3.5.4 an observer counts towards the quorum that agrees on an epoch (ZOOKEEPER-2959). */
 const COUNTED: Reason = { code: 'observersCounted' };
 
-/** @param versions from `srvr`; null for members that have not reported theirs */
+/**
+ * Returns why the election probe or the observer tap is unsafe with these ZooKeeper versions.
+ * @param versions from `srvr`; null for members that have not reported theirs
+ */
 export function unsafeOn(versions: readonly (string | null)[]): Unsafe {
   const oldest = versions.flatMap(numberOf).reduce((least, each) => Math.min(least, each), Number.MAX_VALUE);
   if (oldest < number(3, 5, 0)) return { probe: OLD, tap: OLD };

@@ -15,8 +15,8 @@ const CONNECT_MS = 3_000;
 const unasked: Ask = async () => ({ outcome: 'text', text: '' });
 
 /**
- * Finds the server ids of observed members. If the configuration is ambiguous, asks the members with `conf`, and then
- * opens a session at each that is still unknown: session ids begin with the server id.
+ * Finds the server ids of observed members. If the configuration is ambiguous, asks the members with `conf`. If a
+ * member's id is still unknown, opens a session there, because the first byte of a session id is the server id.
  */
 export class ServerIds {
   readonly #clients: EnsembleClients;

@@ -21,10 +21,10 @@ export interface SetUpWatchOptions {
 }
 
 /**
- * Checks the configuration of an ensemble whose members do not report problems themselves: with `conf` if it
- * is allowed, else with the configuration in the tree.
+ * Periodically checks the members' configuration for problems, for ensembles whose members do not report problems
+ * themselves. Uses the four-letter command `conf` if it is allowed, otherwise /zookeeper/config.
  *
- * @returns a function that stops it
+ * @returns a function that stops the checks
  */
 export function watchSetUp({ members, client, onReasons }: SetUpWatchOptions): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;

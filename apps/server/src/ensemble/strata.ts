@@ -20,7 +20,7 @@ export class Strata {
     return this.#layers.slice(-most);
   }
 
-  /** Ends an interval and returns its count. */
+  /** Ends the current interval and returns its bar of the transaction timeline. */
   lay(view: EnsembleView, wallMs: number, tapped: number | null = null): Stratum {
     const zxid = tapped ?? zxidOf(view);
     const last = this.#layers.at(-1);

@@ -55,7 +55,7 @@ export class TreeFeed {
       return;
     }
     const { change, what } = CHANGES[told.type];
-    // Do not list the canary's own writes.
+    // Leave the canary's periodic test writes out of the event list.
     if (path !== CANARY_PATH) this.#hub.tell(what, { path });
     this.#hub.publish({ kind: 'znode', change, path, stat: null });
     if (told.type !== 'deleted') this.#soil(path, zxid);
@@ -104,7 +104,7 @@ export class TreeFeed {
         return;
       }
     } catch (error) {
-      // Without a connection there is no stat. After a reconnect everything on the screen is read again.
+      // If the connection is lost, skip the stat. After a reconnect, pages read everything that they show again.
       if (!(error instanceof ZooKeeperError)) throw error;
     }
   }

@@ -39,9 +39,9 @@ export interface WatchedEnsemble {
   /** HTTP admin ports, used as a fallback for four-letter commands that members refuse. Default: no fallback. */
   readonly adminPorts?: AdminPorts;
   /**
-   * Poll interval during an election, ms. If set, a member gets only one four-letter command per regular poll, and a
-   * session is kept open to each member, because reads over a session are not logged. Missing for embedded members,
-   * which are polled at a constant rate.
+   * Poll interval during an election, ms. Setting it also reduces the members' log output: each regular poll sends only
+   * one four-letter command, and a session is kept open to each member, because reads over a session are not logged.
+   * Missing for embedded members, which are polled at a constant rate.
    */
   readonly busyPollMs?: number;
   /** Length of a bar of the transaction timeline. Default: the poll's interval. */
@@ -80,7 +80,7 @@ export interface EnsembleWatch {
    * Returns the connected client; throws CONNECTIONLOSS without one, so that a page does not have to wait.
    */
   readonly client: () => ZooKeeper;
-  /** Ids ("0x…") of the sessions held at members, which show immediately when a member stops. */
+  /** Ids ("0x…") of the sessions kept open to each member in order to notice immediately when the member stops. */
   readonly linkSessions: () => readonly string[];
   readonly failover: (id: number) => FailoverView | null;
   readonly switchCanary: (enabled: boolean) => Promise<StandingView>;

@@ -26,7 +26,7 @@ export interface TreePorts {
   readonly lastKnown: LastKnownSource;
   readonly onState: (state: ClientState, client: ZooKeeper) => void;
   readonly onIdentities: (identities: readonly Identity[]) => void;
-  /** Called when the connection closes: the member may have ended or lost its leader. */
+  /** Called when the connection closes: the member may have stopped or lost its leader. */
   readonly onLost?: () => void;
 }
 
@@ -85,7 +85,10 @@ export function watchTree(
   };
 }
 
-/** Members before 3.7 do not report identities. Then a replica shows only what everybody may read. */
+/**
+ * Returns the session's identities from `whoAmI`. Servers before 3.7 do not support it; the local copy of the tree then
+ * shows only the znodes that everybody may read.
+ */
 async function askWho(client: ZooKeeper): Promise<readonly Identity[]> {
   try {
     return await client.whoAmI();

@@ -65,7 +65,7 @@ export function connectedWatch(
     canary: false,
     auditLogs,
     embedded: false,
-    // The tap sees the whole tree, so it is off with a chroot.
+    // The observer tap would see the whole tree, so it is turned off if the connection has a chroot.
     inside: { probe, tap: tap && clients.chroot === '', directory: history },
     follows: !isPinned,
     ...(adminPort === 0

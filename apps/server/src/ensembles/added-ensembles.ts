@@ -34,7 +34,7 @@ export interface AddedEnsemblesOptions {
   readonly log: (text: string) => void;
 }
 
-/** The ensembles that one person added on the page. They open again at the next start. */
+/** The ensembles that the user added on the page in single-user mode. They are reopened at the next start. */
 export class AddedEnsembles {
   readonly #options: AddedEnsemblesOptions;
   readonly #file: StoredFile<StoredEnsemble>;

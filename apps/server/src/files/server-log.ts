@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { FoldedLines } from './folded-lines.ts';
 import { RotatingLog } from './rotating-log.ts';
 
-/** The log of errors and of embedded members, in the data folder. */
+/** Log file in the data folder, for errors and for the log output of embedded members. */
 export interface ServerLog {
   readonly add: (line: string) => void;
   /** Resolves when everything is written. */

@@ -62,7 +62,7 @@ export class Front {
     });
   }
 
-  /** Resolves with the port. Rejects with EADDRINUSE if it is taken; it can be called again then. */
+  /** Starts listening and resolves with the port. If the port is taken, rejects with EADDRINUSE and may be retried. */
   listen(host: string, port: number): Promise<number> {
     return new Promise((resolve, reject) => {
       this.#server.once('error', reject);

@@ -61,7 +61,7 @@ export class CanaryPermit {
     if (record !== null) await this.#audit.end([[record, 'ok']]).catch(() => undefined);
   }
 
-  /** Treats every write of the canary as reviewed: they are all the same, and its author switched it on. */
+  /** Checks a canary write. It counts as reviewed, because all are identical and `author` switched the canary on. */
   #check(author: Author): void {
     this.#writes.permit(CANARY_PATH, { ...author, guard: { ...author.guard, reviewed: true } });
   }

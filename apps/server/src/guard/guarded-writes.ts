@@ -51,7 +51,7 @@ export class GuardedWrites {
     this.#may = may;
   }
 
-  /** Checks whether the author may write at and below a path. @throws NO_RIGHT, and see `SafeMode.permit` */
+  /** Checks whether the author may write at and below a path. @throws NO_RIGHT, and the errors of `SafeMode.permit` */
   permit(path: string, author: Author, right: WriteRight = 'edit'): void {
     if (!this.#may(author, right, path)) throw refuse('NO_RIGHT', { about: right });
     this.safeMode.permit(path, author.guard, author);

@@ -19,7 +19,7 @@ export function withHashes(acl: readonly AclView[]): AclView[] {
   );
 }
 
-/** Returns whom this ACL would lock out of further ACL changes: everybody or the dashboard; null if neither. */
+/** Returns who could no longer change the ACL once `acl` is set: everybody or the dashboard; null if neither. */
 export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null {
   // A superuser passes every ACL.
   if (us.identities?.some(({ scheme }) => scheme === 'super') === true) return null;

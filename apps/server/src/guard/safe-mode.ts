@@ -17,7 +17,7 @@ export interface SafeModeOptions {
   readonly root: string;
   /** Default mode, used until somebody chooses one. Ignored if `least` is set. */
   readonly otherwise: Mode;
-  /** Mode given at the start of the server. The page may tighten it but not loosen it. */
+  /** Minimum safe mode, given when the server starts. Users may choose a stricter mode, but not a looser one. */
   readonly least?: Mode | undefined;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly prefixes: readonly string[];
@@ -100,7 +100,7 @@ export class SafeMode {
     };
   }
 
-  /** Checks whether somebody's writes are accepted at all. @throws OTHER_TREE, LOCKED */
+  /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
   accept(asker?: Asker): void {
     if ((this.check?.doubt ?? null) !== null) throw refuse('OTHER_TREE');
     if (this.#isLocked(asker)) throw refuse('LOCKED');

@@ -9,11 +9,11 @@ import { replaceFile } from '../state/replace-file.ts';
 import { type Inverse, inverse } from './inverse.ts';
 import { linesOf, UndoLedger } from './undo-ledger.ts';
 
-/** Size of all stored inverses; the oldest are deleted first. */
+/** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 const STORE_BYTES_MAX = 268_435_456;
 /**
- * Largest file, bytes. Base64 is a third longer than the data that `UNDO_BYTES_MAX` limits; the rest is for paths and
- * ACLs.
+ * Maximum size of one undo file, bytes. It is twice the data limit `UNDO_BYTES_MAX`, because Base64 adds a third, and
+ * paths and ACLs need space too.
  */
 const BYTES_MAX = 2 * UNDO_BYTES_MAX;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;

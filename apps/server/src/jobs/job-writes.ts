@@ -6,7 +6,7 @@ import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from './job.ts';
 import type { Tools } from './works/tools.ts';
 
-/** Number of writes whose records share one fsync. */
+/** Number of writes whose audit records share one fsync. */
 export const WRITES_AT_ONCE = 64;
 
 /** A write of a job, with a way to check whether it happened when its answer was lost. */
@@ -45,7 +45,7 @@ export async function writeAll<T>(
     return code === null;
   });
   while (left.length > 0) {
-    // Wait for a connection first, so that there are no records of writes that could not be sent.
+    // Wait for a connection first, so that no audit records are stored for writes that cannot be sent.
     const connected = await job.patiently(async () => client());
     job.signal.throwIfAborted();
     await ledger.plan(left.flatMap(({ back }) => back(connected.lastZxid) ?? []));

@@ -172,7 +172,7 @@ export class Job {
     this.#cancel.abort(new Cancelled());
   }
 
-  /** Ends the job; `null` for success, else the error. */
+  /** Ends the job. `error` is null if the job succeeded. */
   end(error: unknown): void {
     this.#endedAtMs = this.#wallMs();
     if (error === null) {

@@ -42,7 +42,7 @@ export function writeKept(dir: string, { view, spec }: KeptJob): Promise<void> {
   return replaceFile(join(dir, 'job.json'), JSON.stringify({ version: VERSION, view, spec }));
 }
 
-/** Returns null if there is no job, or if this release does not know its kind. */
+/** Reads the job stored in `dir`; null if none can be read, or if this release does not know the job's kind. */
 export async function readKept(dir: string): Promise<KeptJob | null> {
   try {
     const value = JSON.parse(await readFile(join(dir, 'job.json'), 'utf8'));
@@ -86,7 +86,7 @@ function knownPart(
   );
 }
 
-/** Returns an object without the fields that its closed schema does not have. */
+/** Removes the fields of `value` that `schema` does not declare. */
 function withoutExtras(schema: TSchema, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   const { anyOf = [schema] } = schema as { readonly anyOf?: readonly TSchema[] };

@@ -4,9 +4,9 @@ import type { SearchBody } from '@vivarium/contract';
 export type Matcher = (text: string) => number | null;
 
 /**
- * Matches a substring or a glob. Regular expressions are not supported, because some take practically
- * forever. A glob is split at its stars, and each part is searched behind the previous one, so the time is
- * bounded.
+ * Creates a matcher for a substring or a glob. Regular expressions are not supported, because some take practically
+ * forever. A glob is split at each `*`, and each part is searched for after the previous part's match, which bounds the
+ * running time.
  */
 export function matcherOf({ query, as, matchCase }: Pick<SearchBody, 'query' | 'as' | 'matchCase'>): Matcher {
   const fold = matchCase ? (text: string) => text : (text: string) => text.toLowerCase();

@@ -23,7 +23,7 @@ export class Pace {
     return Math.round((sum * 10_000) / spanMs) / 10;
   }
 
-  /** Returns null if it cannot be estimated: too early, or no progress. */
+  /** Estimates the remaining time, ms; null if the work has only just begun or makes no progress. */
   leftMs(left: number, perSecond: number): number | null {
     const last = this.#marks.at(-1)?.atMs ?? this.#startMs;
     return last - this.#startMs < SETTLED_MS || perSecond <= 0

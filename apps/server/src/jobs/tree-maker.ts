@@ -181,8 +181,8 @@ export class TreeMaker {
   }
 
   /**
-   * Sets the final ACLs. Returns the nodes that somebody else changed meanwhile and that still have the mark, with
-   * their current ACL.
+   * Sets the final ACLs. Returns the nodes that somebody else changed meanwhile and that still have the temporary ACL
+   * entry, each with its current ACL.
    */
   async #finishAll(batch: readonly Unfinished[]): Promise<Unfinished[]> {
     const finals = await inParallel(batch, IN_FLIGHT, (node) =>

@@ -9,7 +9,7 @@ const NAME = /^[a-z0-9][a-z0-9._@+-]{0,62}$/;
 
 export interface Account {
   readonly name: string;
-  /** argon2id; null until the person has chosen a password. */
+  /** argon2id hash of the password; null until the person has chosen a password. */
   readonly hash: string | null;
   /** Time at which the password was set, ISO 8601. Sessions opened before it are invalid. */
   readonly since: string;

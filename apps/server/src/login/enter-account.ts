@@ -6,7 +6,7 @@ import { enter } from './entered.ts';
 import { recordSignIn } from './sign-in-log.ts';
 import type { TeamLogin } from './team-login.ts';
 
-/** Opens a session for the owner of an account. It ends when the password changes. */
+/** Opens a session for the owner of an account. The session ends when the password changes. */
 export async function enterAccount(
   deps: ServerDeps,
   { accounts }: TeamLogin,

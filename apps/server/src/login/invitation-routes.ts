@@ -14,7 +14,7 @@ import type { TeamLogin } from './team-login.ts';
 const OPEN = { right: 'open' } as const;
 const link = Type.Object({ token: Type.String({ maxLength: 128 }) });
 const choice = Type.Object({
-  /** Only there for password managers; the token in the link identifies the account. */
+  /** This field exists only for password managers; the token in the link identifies the account. */
   name: Type.Optional(Type.String({ maxLength: 100 })),
   password: Type.String({ maxLength: 200 }),
   again: Type.String({ maxLength: 200 }),

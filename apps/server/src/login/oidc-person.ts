@@ -13,7 +13,7 @@ export function personOf(claims: Claims, groupsClaim: string): Person {
   return { id: `user:${id.toLowerCase()}`, name, groups: groupsOf(claims, groupsClaim) };
 }
 
-/** Returns the groups in a claim, which may be inside of another one, as `realm_access.roles`. */
+/** Returns the groups listed in a claim. `claim` may name a nested claim, such as `realm_access.roles`. */
 function groupsOf(claims: Claims, claim: string): string[] {
   let found: unknown = claims[claim];
   if (found === undefined) {

@@ -23,7 +23,7 @@ const TIMEOUT_S = 10;
 /** Tolerated clock skew between this server and the provider. */
 const CLOCKS_S = 30;
 
-/** The OpenID provider of the configuration file. Its library is loaded when somebody signs in there. */
+/** The OpenID provider named in the configuration file. `openid-client` is only loaded when it is first needed. */
 export class OidcProvider {
   readonly #team: TeamSettings;
   readonly #nowMs: () => number;

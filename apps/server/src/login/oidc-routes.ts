@@ -14,11 +14,11 @@ import { recordSignIn } from './sign-in-log.ts';
 import { showSignIn } from './sign-in-page.ts';
 
 const OPEN = { right: 'open' } as const;
-/** Time to sign in at the provider, s. */
+/** Time that a user has to complete the sign-in at the provider, s. */
 const ATTEMPT_S = 600;
 
 const start = Type.Object({ to: Type.Optional(Type.String({ maxLength: 2_000 })) });
-/** Providers may add parameters of their own. */
+/** Query string of the provider's redirect back to us. Providers may add parameters of their own. */
 const answer = Type.Object({ state: Type.Optional(Type.String({ maxLength: 200 })) });
 
 /** Routes that lead to an OpenID provider and back. */
@@ -102,7 +102,7 @@ function attemptName({ cookie }: Place, state: string): string {
   return `${cookie}-${state.replace(/[^\w-]/g, '').slice(0, 12)}`;
 }
 
-/** The provider sends people back from its own site, so this cookie must be Lax. */
+/** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
 function attemptCookie(place: Place, { state, nonce, verifier }: Attempt, to: string): string {
   const value = [state, nonce, verifier, Buffer.from(to).toString('base64url')].join('.');
   const secure = place.isSecure ? '; Secure' : '';

@@ -6,7 +6,7 @@ import type { ServerDeps } from '../deps.ts';
 import { proxyPerson } from './proxy-person.ts';
 import { inert, type Say, signInDocument, texts } from './sign-in-document.ts';
 
-/** Message above the ways to sign in. */
+/** Message shown above the sign-in methods. */
 export interface SignInNote {
   readonly text: (say: Say) => string;
   readonly isError: boolean;
@@ -26,7 +26,7 @@ export interface SignInView {
 const ENTER_SIGN =
   '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="m10 17 5-5-5-5M15 12H3M15 3h4a2 2 0 0 1 2 2v14a2 2 0 0 1-2 2h-4"/></svg>';
 
-/** Shows the ways to sign in that the configuration file allows, and nothing about the ensembles. */
+/** Shows the sign-in page with the configured sign-in methods. The page reveals nothing about the ensembles. */
 export function showSignIn(
   deps: ServerDeps,
   request: FastifyRequest,
@@ -43,7 +43,7 @@ export function showSignIn(
   const note = noteOf(view.note ?? null, say);
   const content = [
     `<div><h1>${say('title')}</h1><p>${say('where', { host })}</p></div>`,
-    // The form itself shows mistakes in a name or password.
+    // After a failed password sign-in, the note is shown inside the form instead of here.
     view.name === undefined ? note : '',
     oidc === null
       ? ''

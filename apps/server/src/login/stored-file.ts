@@ -28,7 +28,7 @@ export class StoredFile<Entry> {
     this.#path = path;
   }
 
-  /** Returns the list as it was within the last second. @throws StartError if a newer release wrote it */
+  /** Returns the list, which may be up to a second out of date. @throws StartError if a newer release wrote the file */
   entries(): readonly Entry[] {
     const nowMs = performance.now();
     if (nowMs - this.#readAtMs >= NOTICED_MS) {
@@ -38,7 +38,7 @@ export class StoredFile<Entry> {
     return this.#entries;
   }
 
-  /** Replaces the list by what `change` makes of the current one. */
+  /** Calls `change` with the current list and stores the list that it returns. */
   async change(change: (entries: readonly Entry[]) => readonly Entry[]): Promise<void> {
     // An account may be made before the first start of the server.
     await mkdir(dirname(this.#path), { recursive: true, mode: 0o700 });
@@ -72,7 +72,10 @@ interface Stored<Entry> {
   readonly entries: readonly Entry[];
 }
 
-/** Lets the server read a file that root has written for it, for example with `sudo vivarium account add`. */
+/**
+ * If running as root, as with `sudo vivarium account add`, gives the file to its folder's owner, so that the server can
+ * read it.
+ */
 async function giveToOwner(path: string): Promise<void> {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = await stat(dirname(path));

@@ -7,7 +7,7 @@ interface Count {
   seconds: number;
 }
 
-/** Counts requests by route. The number of routes is limited, unlike that of URLs. */
+/** Counts requests by route rather than by URL, because the number of distinct URLs is unbounded. */
 export class RequestMeter {
   readonly #counts = new Map<string, Count>();
 

@@ -16,7 +16,7 @@ export class MemberNotices {
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
   readonly #elections = new Set<number>();
-  /** The last election if it is not over, because members are still joining or no write has been acknowledged. */
+  /** The latest election while it is unfinished: members are still joining, or no write is acknowledged yet. */
   #running: FailoverSummary | null = null;
   /** Whether the ensemble has had a leader, so that startup is not reported as a lost quorum. */
   #wasLed: boolean;
@@ -37,7 +37,7 @@ export class MemberNotices {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Stops listening, and flushes the pending outage ends and any unfinished election. */
+  /** Stops listening, and immediately reports any unfinished election and any recovery that is not yet reported. */
   close(): void {
     this.#unfollow();
     this.#outages.close();

@@ -46,7 +46,7 @@ export class Outages {
     outage.timer = setTimeout(() => this.#settle(key), STEADY_MS);
   }
 
-  /** Reports the pending outage ends without waiting for `STEADY_MS`. */
+  /** Immediately reports the end of each outage that has ended, without waiting for `STEADY_MS`. */
   close(): void {
     for (const [key, { timer, endMs }] of this.#outages) {
       clearTimeout(timer);

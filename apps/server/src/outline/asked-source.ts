@@ -20,8 +20,8 @@ export interface Asked {
 }
 
 /**
- * Asks the ensemble for sizes if there is no replica. Counts can be five minutes old, and the amount of data is
- * unknown.
+ * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
+ * minutes old, and data sizes are unknown.
  */
 export function askedSource(known: KnownNodes, { count, mayCount, wallMs }: Asked): TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();

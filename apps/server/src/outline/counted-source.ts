@@ -1,7 +1,7 @@
 import type { SubtreeCounts } from '@vivarium/observe';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
-/** Reads sizes from the replica, which costs the ensemble nothing. */
+/** Reads subtree sizes from the local copy of the tree, which puts no load on the ensemble. */
 export function countedSource(counts: SubtreeCounts): TreeSource {
   return {
     async size(path): Promise<PartSize | null> {

@@ -16,7 +16,7 @@ const SEARCHED_MAX = 500;
 /** Above this number of znodes, `getAllChildrenNumber` is not used, because each call scans all paths. */
 const COUNTED_MAX = 200_000;
 
-/** Creates the outline of the tree. It reads the replica if there is one, else the ensemble. */
+/** Creates the outline of the tree. It reads the local copy of the tree if there is one, otherwise the ensemble. */
 export function openOutline(
   watch: EnsembleWatch,
   applications: ApplicationBook,
@@ -56,7 +56,7 @@ export function openOutline(
     onLook(znodes) {
       if (performance.now() - lookedAtMs < LOOK_MS) return;
       lookedAtMs = performance.now();
-      // Without a connection there is nothing to find; the next call tries again.
+      // Ignore errors such as a lost connection, because the next call searches again.
       if ((znodes ?? Number.POSITIVE_INFINITY) <= SEARCHED_MAX) recipes.found(null).catch(() => undefined);
       applications
         .list()

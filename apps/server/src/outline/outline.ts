@@ -9,7 +9,7 @@ import { WritePace } from './write-pace.ts';
 
 /** Shortest time between two outlines, ms. */
 const REDRAW_MS = 1_000;
-/** Update interval while nothing is written, ms. The write counts of the last minute still decay then. */
+/** Update interval while nothing is written, ms. Updates go on because old writes leave the last minute's counts. */
 const IDLE_MS = 3_000;
 
 export interface OutlinePorts {

@@ -44,7 +44,10 @@ export async function compareWithNow(
   return compare(path, node, now, isExact);
 }
 
-/** Whether to report the node in the job's results. A parent that the file only implies is reported only if missing. */
+/**
+ * Whether to report the node in the job's results. An ancestor that the imported file implies but does not list is
+ * reported only if it does not exist yet.
+ */
 export function isNews({ node, difference }: Compared): boolean {
   return !node.isImplied || difference !== 'same';
 }
@@ -104,7 +107,7 @@ function isDataSame(node: UploadNode, now: Found, isExact: boolean): boolean {
 function isAclSame({ acl, isImplied }: UploadNode, now: Found): boolean {
   if (acl === null || isImplied) return true;
   if (now.acl === null) return false;
-  // Servers hide digests without the admin permission. Then only the names can be compared.
+  // Servers hide the hash in digest ids from clients without the admin permission. Then compare only the user names.
   const shown = isMasked(now.acl) ? masked(acl) : acl;
   return JSON.stringify(now.acl) === JSON.stringify(shown);
 }

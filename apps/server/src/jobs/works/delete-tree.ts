@@ -13,7 +13,7 @@ import type { Tools } from './tools.ts';
 
 const LOOK = { data: false, acl: false, isOnlyLook: true };
 
-/** Counts what a delete would remove, and computes the digest that the delete checks. */
+/** Counts what a delete would remove, and computes a digest by which the delete detects changes made since. */
 export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   job.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');
   const digest = createHash('sha256');
@@ -65,7 +65,7 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
     for (const node of chunk) {
       digestNode(digest, node);
       bytes += node.stat.dataLength;
-      // Data that are too large for undo are not kept in memory either.
+      // Once the data exceed the undo limit, stop keeping them in memory, because they cannot be stored for undo.
       nodes.push(bytes > UNDO_BYTES_MAX ? { ...node, data: undefined } : node);
     }
   }

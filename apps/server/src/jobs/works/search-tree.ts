@@ -8,7 +8,7 @@ import type { Tools } from './tools.ts';
 
 const AROUND = 40;
 const HITS_MAX = 100_000;
-/** Size of the beginning of a node's data that is searched, bytes. */
+/** Only this many bytes at the beginning of a node's data are searched. */
 const TEXT_BYTES_MAX = 1_048_576;
 
 /** Searches names and data of a subtree, and reports each match immediately. */

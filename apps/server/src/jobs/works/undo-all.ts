@@ -163,7 +163,7 @@ function isAsBefore(step: Written, now: Walked | null): boolean {
     : JSON.stringify(now.acl) === JSON.stringify(step.acl);
 }
 
-/** Returns the write that undoes a step; null if the node was created again since, or cannot be identified. */
+/** Returns the write that carries out an undo step; null if the node has been recreated or cannot be identified. */
 function takingOf(step: Written, now: Walked): Taking | null {
   const { path } = step;
   const czxid = hex64(now.stat.czxid);

@@ -50,7 +50,7 @@ interface Over {
   readonly after?: (stat: Stat) => void;
 }
 
-/** Overwrites existing nodes that differ, if `isWanted`. Differing nodes that are not written are reported as kept. */
+/** If `isWanted`, overwrites existing nodes that differ. Differing nodes that stay unchanged are reported as `kept`. */
 export async function writeOver(
   job: Job,
   tools: Tools,
