@@ -18,7 +18,7 @@ export interface OverviewPorts extends AttentionPorts {
 
 /** Data that only the Overview shows: the outline of the tree, problems, and important events. */
 export interface Overview {
-  /** Called when a page starts to show it. */
+  /** Called when a page starts to show the Overview. */
   look(): void;
   close(): Promise<void>;
 }

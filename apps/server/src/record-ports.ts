@@ -30,9 +30,9 @@ export interface RecordPorts {
   /** Folders of this ensemble. */
   readonly state: EnsembleState;
   readonly connection: string;
-  /** Tag of the ensemble in its configuration file; null without one. */
+  /** The ensemble's tag in the configuration file; null if there is none. */
   readonly tag: string | null;
-  /** Alerts that a configuration file declares; null without one. */
+  /** Alerts declared in the configuration file; null if there is no such file. */
   readonly alerts: DeclaredAlerts | null;
   /** Returns the address of the page, for links in messages. */
   readonly pageUrl: () => string;

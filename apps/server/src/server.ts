@@ -31,7 +31,7 @@ interface Running extends ServedEnsemble {
 /** Serves the pages of one or more ensembles at one address. */
 export class DashboardServer {
   readonly shared: Shared;
-  /** Lets the page add ensembles; null if it may not. */
+  /** Manages the ensembles that users add in the web UI; null if adding is not allowed. */
   added: AddedEnsembles | null = null;
   readonly #front: Front;
   readonly #home: FastifyInstance;
@@ -93,8 +93,8 @@ export class DashboardServer {
   }
 
   /**
-   * Rejects with EADDRINUSE if the port is taken, and can be called again. A server without sign-in must be reachable
-   * only over loopback.
+   * Starts listening. If the port is taken, rejects with EADDRINUSE; the caller may then try another port. A server
+   * without sign-in must be reachable only over loopback.
    */
   async listen(port: number, host = '127.0.0.1'): Promise<void> {
     this.#port = await this.#front.listen(host, port);
@@ -120,7 +120,7 @@ export class DashboardServer {
     });
   }
 
-  /** Puts the ensembles into this order. The first one answers requests that name none. */
+  /** Sorts the ensembles into the order of `names`. Requests that name no ensemble go to the first one. */
   arrange(names: readonly string[]): void {
     for (const name of names) {
       const running = this.#running.get(name);

@@ -31,7 +31,7 @@ export interface Shared {
   readonly aliases: SessionAliases;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
-  /** Routes of the server itself, for the OpenAPI document of each ensemble. Filled at the start. */
+  /** Routes that belong to no ensemble. Collected at startup, and added to each ensemble's OpenAPI document. */
   readonly serverRoutes: DeclaredRoute[];
   /** Folder of the built page; null if there is none (tests of the API). */
   readonly webRoot: string | null;

@@ -110,8 +110,8 @@ async function startIn(
 }
 
 /**
- * Registers the members' client ports, so that clients in this process never talk to another program that takes one
- * over. Returns the functions that unregister them.
+ * Registers the members' client ports, so that clients in this process never talk to another program that binds the
+ * port of a stopped member. Returns the functions that unregister the ports.
  */
 function claimsOf(ensemble: EmbeddedEnsemble): (() => void)[] {
   return ensemble.members.map(({ clientPort }) => claimPort(clientPort, () => ensemble.holds(clientPort)));
@@ -159,7 +159,7 @@ function prepare(
   });
 }
 
-/** Serves the page of the members of this process. */
+/** Serves the dashboard for the embedded members, which run in this process. */
 async function openEmbedded(
   server: DashboardServer,
   ensemble: EmbeddedEnsemble,

@@ -27,7 +27,7 @@ export interface TestDashboard {
 }
 
 export interface TestDashboardOptions {
-  /** True for a member that the dashboard did not start and that only allows `srvr`. */
+  /** If true, the dashboard treats the member as external, and `srvr` is the only four-letter command allowed. */
   readonly isTheirs?: boolean;
   /** Port of an AdminServer that runs beside the member. */
   readonly adminPort?: number;
@@ -101,9 +101,7 @@ export async function sessionStands(base: string, cookie: string): Promise<void>
     await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
-/**
- * Signs in with a fresh token and returns the Cookie header of the session. It has all rights unless some are given.
- */
+/** Signs in with a fresh token and returns the Cookie header. The session has the given rights, by default all. */
 export async function enter(
   { serving, base }: Pick<TestDashboard, 'serving' | 'base'>,
   rights?: ReadonlySet<Right>,

@@ -80,7 +80,7 @@ export class PageClient {
     return this.ensemble?.members.map(({ mode }) => mode) ?? [];
   }
 
-  /** Waits until every member has a mode and one of them leads. */
+  /** Waits until every member is serving and one of them leads. Returns the leader's id. */
   async settled(): Promise<number> {
     const parts = ['leader', 'follower', 'observer', 'standalone'];
     await this.until(

@@ -15,7 +15,10 @@ import { readSmallTree } from './small-tree.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const BUSIEST_MAX = 3;
-/** Allowance for znodes that `srvr` counts but the outline omits: the root (counted twice) and ZooKeeper's own. */
+/**
+ * Allowance for znodes that `srvr` counts but the outline omits: the root, which `srvr` counts twice, and the nodes in
+ * /zookeeper.
+ */
 const UNDRAWN = 20;
 
 type TimedSum = WriteSum & { readonly writtenAtMs: number | null };
@@ -32,7 +35,7 @@ export interface OutlineSources {
   /** Whether the path is the root znode of a recognised application. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
-  /** Returns the writes of the last minute below a path; null if writes are not reported. */
+  /** Returns the writes of the last minute below a path. The function itself is null if writes are not reported. */
   readonly writes: ((path: string) => TimedSum | null) | null;
 }
 

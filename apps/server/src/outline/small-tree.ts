@@ -16,7 +16,10 @@ export interface SmallTree {
   readonly source: TreeSource;
 }
 
-/** Reads every znode except those of ZooKeeper and Vivarium; returns null if there are more than can be drawn. */
+/**
+ * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more znodes than
+ * the outline can draw.
+ */
 export async function readSmallTree(known: KnownNodes, recency: Recency): Promise<SmallTree | null> {
   const read: { readonly path: string; readonly found: Known }[] = [];
   for (let level = ['/']; level.length > 0; ) {

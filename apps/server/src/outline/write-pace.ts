@@ -39,7 +39,7 @@ export class WritePace {
     }
   }
 
-  /** Returns the writes of the last minute, and the time of the last write; null if there was none. */
+  /** Returns the last minute's write counts for a path and the time of its last write; null if it is not tracked. */
   of(path: string, nowMs: number): (WriteSum & { readonly writtenAtMs: number }) | null {
     const entry = this.#entries.get(path);
     if (entry === undefined) return null;

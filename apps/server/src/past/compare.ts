@@ -47,7 +47,7 @@ export class Comparisons {
     return { tree, reader, zxid: reader.zxid };
   }
 
-  /** Returns a page of the children of a node at both moments, by name. @throws NONODE */
+  /** Returns a page of a node's children that exist at either moment, sorted by name. @throws NONODE */
   children({ then, later }: Both, path: string, after: string | undefined): ChildrenPage {
     const ids = then.reader.identities;
     const difference = this.#of(then, later);

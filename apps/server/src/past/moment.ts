@@ -13,10 +13,10 @@ import { LimitedSample } from '../znodes/tree-sample.ts';
 import { ZnodeReader } from '../znodes/znode-reader.ts';
 import { pastClient } from './past-client.ts';
 
-/** Maximum number of reads to recognise applications. The past tree is local, so no read reaches the ensemble. */
+/** Maximum number of reads spent on recognising applications. They read the local past tree, not the ensemble. */
 const READS_MAX = 5_000;
 
-/** Up to this number of znodes, the outline of a past tree reads all its recipes. */
+/** The outline of a past tree includes the state of recipes only if the tree has at most this many znodes. */
 const SEARCHED_MAX = 500;
 
 /** Readers of znodes, recipes and applications, for either the live tree or a past one. */

@@ -21,7 +21,7 @@ import { planRestore } from './plan-restore.ts';
 /** Longest time to wait for a replica that has not received the newest transactions yet, ms. */
 const CATCH_UP_MS = 2_000;
 
-/** Two moments to compare; the later one is the present if it is missing. */
+/** Two moments to compare. If the later moment is omitted, the present is used. */
 export interface ComparedMoments {
   readonly at: string;
   readonly with?: string;
@@ -35,7 +35,10 @@ export interface Past {
   members(at: string): Promise<PastMembers>;
   /** Returns the readers for the tree as it was at a moment. @throws PAST_NOT_KEPT */
   readersAt(at: string): Promise<PastReaders>;
-  /** Returns a page of the children of either moment, with how each changed. @throws PAST_NOT_KEPT, NONODE */
+  /**
+   * Returns a page of the children that exist at either moment, with how each changed.
+   * @throws PAST_NOT_KEPT, NONODE
+   */
   children(moments: ComparedMoments, path: string, after: string | undefined): Promise<ChildrenPage>;
   /** Returns what changed at and below a path between two moments. @throws PAST_NOT_KEPT */
   changes(moments: ComparedMoments, path: string): Promise<PastChanges>;

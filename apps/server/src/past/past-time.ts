@@ -1,4 +1,4 @@
-/** A moment as the page names it: a zxid, or ms since 1970. */
+/** A point in the past, as requested by the page: a zxid, or ms since 1970. */
 export type Asked = { readonly zxid: number } | { readonly timeMs: number };
 
 /** Parses a moment: a hexadecimal zxid, ms since 1970, or a date string. See `moment` in the API contract. */

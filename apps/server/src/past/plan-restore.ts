@@ -8,9 +8,10 @@ import type { Replica } from '../replica/replica.ts';
 import { kindIn, type PastNode, pastNodes } from './past-nodes.ts';
 
 /**
- * Compares a znode, or with `isWhole` its subtree, with the present replica, and lists what a restore would write.
+ * Compares a past znode (with `isWhole`, its whole subtree) with the current tree in the replica, and lists what a
+ * restore would write.
  *
- * @throws NONODE if it did not exist
+ * @throws NONODE if the znode did not exist at that past moment
  */
 export async function planRestore(
   past: PastTree,

@@ -44,7 +44,7 @@ export class KnownNodes {
     if (kept !== undefined) return kept;
     const stat = await this.#soil.stat(path);
     if (stat === null) return null;
-    // Do not cache it: no watch reports that its ACL has changed.
+    // Do not cache an unreadable node: no watch would report the ACL change that makes it readable.
     if (stat === 'closed') return CLOSED;
     const isListed = stat.numChildren > 0 && stat.numChildren <= LISTED_CHILDREN_MAX;
     const names = isListed ? await this.#soil.childNames(path) : [];

@@ -16,8 +16,8 @@ const LIVELY_MAX = 80;
 const DEPTH_MAX = 8;
 
 /**
- * Selects up to 140 znodes for the background of the overview: those that changed recently or are near the root. Each
- * is read again only after it changed, and only while a page shows the overview.
+ * Selects up to 140 znodes for the tree drawing (the "plant") in the background of the Overview: those that changed
+ * recently or are near the root. A znode is read again only after it changed, and only while a page shows the Overview.
  */
 export class Plant {
   readonly #hub: Hub;
@@ -35,7 +35,7 @@ export class Plant {
     this.#unfollow = hub.follow((changes) => this.#follow(changes));
   }
 
-  /** Called when a page starts to show the background: sends the known state immediately and updates it. */
+  /** Called when a page starts to show the drawing. Sends the last drawing at once and schedules an update. */
   look(): void {
     if (this.#view !== null) this.#hub.publish({ kind: 'plant', plant: this.#view });
     this.#isSoiled = true;

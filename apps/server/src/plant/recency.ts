@@ -1,7 +1,7 @@
 /** Number of remembered paths; those unchanged longest are forgotten first. */
 const PATHS_MAX = 2_000;
 
-/** Remembers when znodes changed last, newest at the end. */
+/** Remembers when each znode last changed, and in which order. */
 export class Recency {
   readonly #changedAtMs = new Map<string, number>();
 

@@ -2,7 +2,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { KindSource } from '../znodes/node-kind.ts';
 import type { PlantSoil } from './known-nodes.ts';
 
-/** Reads nodes for the background over the connected client; `client` throws CONNECTIONLOSS without one. */
+/** Creates the znode reader for the Overview's tree drawing. `client` throws CONNECTIONLOSS while disconnected. */
 export function soilOf(client: () => ZooKeeper, kindOf: KindSource): PlantSoil {
   return {
     kindOf,

@@ -36,8 +36,8 @@ export function holdersOf(line: readonly InLine[]): number {
 }
 
 /**
- * Returns the participant that this one waits for. A reader waits for the nearest writer ahead, all others for the
- * participant directly ahead.
+ * Returns the participant that `line[at]` waits for. A reader waits for the nearest writer ahead of it; any other
+ * participant waits for the one directly ahead.
  */
 export function waitsFor(line: readonly InLine[], at: number): InLine | null {
   const ahead = line.slice(0, at);

@@ -5,13 +5,14 @@ export interface LineName {
   readonly prefix: string;
   readonly number: number;
   /**
-   * Whether it contains `_c_<uuid>-`, by which Curator and our client protect a create against a lost reply.
+   * Whether the name contains `_c_<uuid>-`. Curator and our client add this marker so that they can find their znode if
+   * the reply to the create is lost.
    */
   readonly isProtected: boolean;
 }
 
 const PROTECTED = /^_c_[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}-/;
-/** kazoo puts 32 digits of a UUID before its own prefix. */
+/** Matches the UUID (32 hex digits) that the Python client kazoo puts before prefixes such as `__lock__`. */
 const KAZOO = /^[0-9a-f]{32}(?=__)/;
 
 /**
@@ -25,7 +26,10 @@ const NUMBER_MAX = 2_147_483_647;
  */
 const BEFORE_SIGN = /(^|[-_])$/;
 
-/** Parses a sequential znode's name; null if it has no sequence number. Longer numbers (timestamps) do not count. */
+/**
+ * Parses a sequential znode's name; null if it has no sequence number. A suffix that is too long for a sequence number,
+ * such as a timestamp, does not count as one.
+ */
 export function lineName(name: string): LineName | null {
   const digits = /\d+$/.exec(name)?.[0] ?? '';
   const before = name.slice(0, name.length - digits.length);

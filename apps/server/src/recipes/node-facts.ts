@@ -13,7 +13,7 @@ export interface NodeFacts {
   readonly data: Uint8Array | null;
 }
 
-/** Returns the beginning of the data as text; null if they are not text. */
+/** Returns the beginning of the data as text; null if the data is not text. */
 export function textOf(data: Uint8Array | null): string | null {
   if (data === null || data.length === 0) return null;
   // Leave out a character that is cut off at the end.

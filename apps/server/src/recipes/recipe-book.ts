@@ -24,7 +24,7 @@ import { isInternal, searchRecipes } from './search-recipes.ts';
 const READ_MS = 250;
 /** Refresh interval for recipes that a page shows, ms. Their rates decay even while nothing changes. */
 const REFRESH_MS = 2_000;
-/** Shortest time between two background searches, ms, after the tree changed. */
+/** Shortest time between two background searches, ms. They run only after the tree has changed. */
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
@@ -136,7 +136,7 @@ export class RecipeBook {
     return { ...rest, recipes: wanted.map((recipe) => this.#summarised(recipe)) };
   }
 
-  /** Creates a survey of the same ensemble. The book does not follow the recipes that the survey finds. */
+  /** Creates a `RecipeSurvey` of the same ensemble. This `RecipeBook` does not track the recipes that it finds. */
   survey(largeBytes: number): RecipeSurvey {
     return new RecipeSurvey(this.#reader, largeBytes);
   }

@@ -19,7 +19,7 @@ interface Sample {
 }
 
 const RATES_OVER_MS = 10_000;
-/** How long to keep searching for the transaction that deleted a leader's node, because the tap may lag. */
+/** How long to keep searching for the transaction that deleted a leader's node, because the observer tap may lag. */
 const END_WITHIN_MS = 10_000;
 /** Minimum observation time before a rate is reported, ms. */
 const RATES_LEAST_MS = 1_000;

@@ -39,7 +39,7 @@ interface Listed {
 }
 
 export interface RecipeReaderPorts {
-  /** Returns the connected client; throws CONNECTIONLOSS without one. */
+  /** Returns the ZooKeeper client; throws CONNECTIONLOSS while disconnected. */
   readonly client: () => ZooKeeper;
   readonly replica: ReplicaSource;
   readonly aliasOf: AliasOf;
@@ -64,7 +64,7 @@ export class RecipeReader {
     this.#endOf = endOf;
   }
 
-  /** Whether a search costs the ensemble nothing. */
+  /** Whether the local copy of the tree is available, so that a search sends no requests to the ensemble. */
   get hasReplica(): boolean {
     return this.#replica() !== null;
   }
@@ -92,7 +92,7 @@ export class RecipeReader {
     return attempt(() => this.#client().exists(path), null);
   }
 
-  /** Returns the current recipe at a path, or null if there is no node. `memory` is updated. */
+  /** Reads the recipe at a path and updates `memory`; null if the znode does not exist. `as` forces a recipe kind. */
   async read(path: string, as: RecipeKind | null, memory: RecipeMemory): Promise<RecipeView | null> {
     const listed = await this.#list(path);
     if (listed === null) return null;
@@ -241,7 +241,7 @@ function shapeOf(
   };
 }
 
-/** Sorts by number if there is one, else by name. */
+/** Sorts names by their sequence number if they have one, otherwise alphabetically. */
 function sorted(names: readonly string[]): string[] {
   const numbers = new Map(names.map((name) => [name, lineName(name)?.number ?? null]));
   return [...names].sort((a, b) => {

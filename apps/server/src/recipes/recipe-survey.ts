@@ -38,8 +38,8 @@ interface Large {
 }
 
 /**
- * Finds locks, queues and large znodes in an ensemble without a replica. Unlike `RecipeBook`, which rereads a recipe
- * after each change from then on, it sends requests only during `read()`.
+ * Finds locks, queues and large znodes when there is no local copy of the tree. It sends requests only during `read()`,
+ * unlike `RecipeBook`, which rereads every known recipe after each change.
  */
 export class RecipeSurvey {
   readonly #reader: Pick<RecipeReader, 'look' | 'read' | 'stat'>;
@@ -56,8 +56,9 @@ export class RecipeSurvey {
   }
 
   /**
-   * Searches if that is due, and returns the current state of what was found.
-   * @param reads number of requests, apart from the search, after which no further lock is read
+   * Returns the current state of the locks, queues and large znodes. Searches for them first if the last search is at
+   * least `SEARCH_MS` old.
+   * @param reads request budget, not counting the search; once it is used up, the remaining locks are skipped
    * @throws the errors of a read
    */
   async read(nowMs: number, reads: number): Promise<Surveyed> {
@@ -71,7 +72,7 @@ export class RecipeSurvey {
     }
     const locks: RecipeView[] = [];
     let left = reads - this.#recipes.length - this.#large.length;
-    // Read short lines first, so that one long line cannot use up all requests.
+    // Read locks with few waiters first, so that one heavily contended lock cannot use up the request budget.
     for (const { path, size } of contended.sort((a, b) => a.size - b.size)) {
       const memory = this.#memories.get(path);
       if (left <= 0 || memory === undefined) break;
@@ -94,7 +95,7 @@ export class RecipeSurvey {
   }
 
   async #search(nowMs: number): Promise<void> {
-    // A search that fails counts too, so that a struggling ensemble is not searched again at once.
+    // Set the time first, so that a struggling ensemble is not searched again right after a failed search.
     this.#searchedAtMs = nowMs;
     const large: Large[] = [];
     const look = async (path: string) => {

@@ -8,10 +8,10 @@ import { isIdleLine } from './claims-path.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import type { Recognised } from './shape.ts';
 
-/** Deepest level that a search with a limit examines. */
+/** Maximum depth of a search, unless `isAll` is set. */
 const DEPTH_MAX = 12;
 const LOOKS_IN_FLIGHT = 16;
-/** Number of children per node that a search with a limit examines. */
+/** Maximum number of children examined per node, unless `isAll` is set. */
 const WIDTH_MAX = 200;
 
 /** Internal znodes of ZooKeeper and of the dashboard, which the search skips. */
@@ -60,7 +60,7 @@ export async function searchRecipes(
   return { recipes, looked, isPartial: isPartial || level.length > 0 };
 }
 
-/** Searches one node: the recipe there, and where to continue. */
+/** Examines one node. Returns the recipe found there, if any, and the children to examine next. */
 async function look(
   reader: Pick<RecipeReader, 'look'>,
   path: string,

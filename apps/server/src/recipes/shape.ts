@@ -92,9 +92,9 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
 }
 
 /**
- * Recognizes a queue. Numbered children are not enough: their prefix or the node's name must also be typical of a
- * queue. `areGiven` says whether the numbers fit the parent's sequence counter. With a typical prefix they need not
- * fit, because the items may have been copied.
+ * Recognizes a queue. Numbered children are not enough: their prefix or the parent's name must also be typical of a
+ * queue. `areGiven` is true if the parent's sequence counter can have produced the numbers. That is not required if the
+ * prefix is typical, because the items may have been copied from another parent.
  */
 function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
   const { prefix } = ending[0] as LineName;

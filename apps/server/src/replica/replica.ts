@@ -4,7 +4,7 @@ import type { Acl, Stat } from '@vivarium/jute';
 export type ChildOrder = 'name' | 'ctime' | 'mtime';
 
 export interface ChildrenWanted {
-  /** Last name of the previous page; null for the first page. The name may have been deleted. */
+  /** Last name on the previous page; null for the first page. That child need not exist any more. */
   readonly after: string | null;
   /** Largest number of rows, at least 1. */
   readonly limit: number;
@@ -46,7 +46,7 @@ export interface SearchWanted {
   /** Search only this node and everything below. */
   readonly under: string;
   readonly isCaseSensitive: boolean;
-  /** Largest number of hits. A node whose name and data both match has two. */
+  /** Maximum number of hits. A node whose name and data both match counts as two hits. */
   readonly limit: number;
 }
 
@@ -112,17 +112,17 @@ export interface Replica {
     onProgress?: (done: number) => void,
   ): Promise<SearchEnd>;
   /**
-   * Returns the kind of the node with this creation zxid; null if it does not exist or this identity could not find it
-   * by listing children. The kind of a node never changes, so the age of the replica does not matter.
+   * Returns the kind of the node with this creation zxid. Returns null if the node does not exist, or if ACLs keep the
+   * dashboard from finding it by listing children. A node's kind never changes, so a lagging replica is good enough.
    */
   kindOf(path: string, czxid: number): TrueKind | null;
-  /** Returns one node, with its data if they may be read. @throws NONODE */
+  /** Returns one node, including its data if the ACL allows reading it. @throws NONODE */
   node(path: string): ReplicaNode;
   /** Returns the ACL of a node; null if it does not exist or may not be read. */
   acl(path: string): readonly Acl[] | null;
   /**
-   * Returns a subtree in chunks, level by level, siblings by name.
-   * @throws NONODE, the reason of the signal
+   * Yields a subtree in chunks, level by level, with siblings sorted by name.
+   * @throws NONODE; `signal.reason` if aborted
    */
   walk(path: string, wantsData: boolean, signal?: AbortSignal): AsyncIterable<readonly ReplicaNode[]>;
   /** Waits until the replica has this transaction; resolves to false if it takes longer than `withinMs`. */

@@ -8,8 +8,8 @@ export function authorOf({ principal, ip }: FastifyRequest, guard?: WriteGuard):
 }
 
 /**
- * Returns the confirmations sent with a write. Only pages must confirm an ACL that locks somebody out; API clients are
- * exempt for backward compatibility.
+ * Returns the confirmations sent with a write. Only the web UI must confirm an ACL that locks somebody out; other API
+ * clients are exempt for backward compatibility.
  */
 export function guardOf({ headers }: FastifyRequest, guard?: WriteGuard): WriteGuard | undefined {
   return headers[KEY_HEADER] === undefined ? { ...guard, lockOut: true } : guard;

@@ -32,7 +32,7 @@ import { authorOf, guardOf } from './author-of.ts';
 
 const UPLOAD_BYTES = 268_435_456;
 
-/** Routes /api/bulk and /api/transfer; each starts a job. The guard checks a job that writes before it starts. */
+/** Routes /api/bulk and /api/transfer, which start jobs. A job that writes must first pass the write guard. */
 export const bulkRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

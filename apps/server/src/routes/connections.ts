@@ -29,7 +29,7 @@ export const connectionRoutes =
         const own = new Set(deps.clients.servers.map(formatEndpoint));
         // Use the chroot of the tested connect string if it has one, otherwise the dashboard's own.
         const clients = chroot === '' ? deps.clients : deps.clients.below(chroot);
-        // Send logins only to the servers that were given at the start.
+        // Send credentials only to the servers that the dashboard was started with.
         const reach = (server: Endpoint): Promise<ReachStep[]> =>
           own.has(formatEndpoint(server))
             ? checkServer(clients, server, true)

@@ -67,8 +67,8 @@ export const pageRoutes =
   };
 
 /**
- * Adds two tags to index.html: `<base>` with the server's base path, for relative URLs, and the CSP nonce for the
- * editor's style element, in an attribute that CSS cannot read.
+ * Adds two tags to index.html. `<base>` holds the server's base path, for relative URLs. `<meta>` holds the CSP nonce
+ * for the editor's style element; it uses the `nonce` attribute, which CSS selectors cannot read.
  */
 export function withNonce(document: string, nonce: string, basePath = '/'): string {
   return document

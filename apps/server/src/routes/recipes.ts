@@ -6,8 +6,8 @@ import { PATIENT_TIMEOUT_MS } from '../timeouts.ts';
 import { readersIn } from './readers-in.ts';
 
 /**
- * Routes /api/recipes: locks, elections, queues, groups and configurations, recognized by shape or by the
- * user's choice.
+ * Routes /api/recipes: locks, elections, queues, groups and configurations. The kind is recognized from the layout of
+ * the znodes, unless the user chooses one.
  */
 export const recipeRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

@@ -2,7 +2,7 @@ import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import { growthView, seriesPage, seriesQuery } from '@vivarium/contract';
 import type { Deps } from '../deps.ts';
 
-/** Routes /api/series: figures of the members over time. */
+/** Routes /api/series: metrics of the members over time. */
 export const seriesRoutes =
   ({ records }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

@@ -15,8 +15,8 @@ import { authorOf, guardOf } from './author-of.ts';
 const BODY_BYTES = 2 * 1_048_576;
 
 /**
- * Route /api/shell: runs commands of zkCli.sh. The route needs the right to view. Each command declares its
- * own right, and writes pass the same guard as all others.
+ * Route /api/shell: runs zkCli.sh commands. The route itself needs only the `view` right, but each command declares the
+ * right that it needs. Shell writes pass the same write guard as all other writes.
  */
 export const shellRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

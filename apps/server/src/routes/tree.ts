@@ -32,8 +32,8 @@ import { readersIn } from './readers-in.ts';
 const BODY_BYTES = 2 * 1_048_576;
 
 /**
- * Routes /api/tree: reading and writing znodes. Paths are in the query or the body, never in the path of the
- * URL.
+ * Routes /api/tree: reading and writing znodes. A znode path is passed in the query string or the request body, never
+ * as part of the URL path.
  */
 export const treeRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

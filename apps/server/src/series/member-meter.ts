@@ -32,7 +32,7 @@ export class MemberMeter {
     this.#lag = Math.min(this.#lag ?? lag, lag);
   }
 
-  /** Returns the figures since the last call; none for a member that does not serve. */
+  /** Returns the metrics for the interval since the last call; empty if the member is not serving requests. */
   take(member: MemberView, nowMs: number): SampleValues {
     const lag = this.#lag;
     this.#lag = null;

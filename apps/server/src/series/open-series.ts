@@ -8,7 +8,7 @@ import { dropUnused, Recorder, type Wanted } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
 import { SubtreeGrowth } from './subtree-growth.ts';
 
-/** The figures of all members over time. */
+/** The metrics of all members over time. */
 export interface Series {
   /** Calls `listener` with each new sample, every ten seconds per member. Returns a function that unsubscribes. */
   onSample(listener: (sample: MemberSample) => void): () => void;

@@ -7,10 +7,10 @@ import { RingFile } from './ring-file.ts';
 import { seriesOf } from './series-of.ts';
 
 const ENDING = '.ring';
-/** A former member's metrics file is deleted this long after its last sample: the longest retention time, ms. */
+/** A former member's metrics file is deleted this long after its last sample, ms. Equals the longest retention time. */
 const UNUSED_MS = 90 * 86_400_000;
 
-/** A member and the name under which its figures are kept. */
+/** A member and the name under which its metrics are stored. */
 export interface Recorded {
   readonly id: number;
   readonly name: string;

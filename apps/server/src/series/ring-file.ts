@@ -22,7 +22,7 @@ const VERSION = 1;
 const VERSION_AT = MAGIC.length;
 const SINCE_AT = VERSION_AT + 4;
 
-/** A row that was recorded. One without figures means that the member did not answer. */
+/** A recorded row. A row without metrics means that the member did not answer. */
 export interface Recorded {
   readonly atMs: number;
   readonly row: Buffer;
@@ -43,7 +43,7 @@ export class RingFile {
   /** When the file was begun, ms since 1970. */
   readonly sinceMs: number;
   readonly #growing = new Map<Tier, Growing>();
-  /** Rows that are not written yet, by their place in the file. */
+  /** Rows that are not written yet, keyed by their position in the file. */
   #waiting = new Map<number, Buffer>();
   #writing: Promise<void> | null = null;
 

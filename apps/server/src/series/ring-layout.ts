@@ -49,14 +49,14 @@ export function encodeRow(atMs: number, spans: Spans): Buffer {
   return row;
 }
 
-/** Whether a row belongs to this time and is intact. */
+/** Whether a row has the timestamp `atMs` and a valid checksum. */
 export function isRowOf(row: Buffer, atMs: number): boolean {
   return (
     row.readUInt32LE(0) === atMs / 1_000 && row.readUInt32LE(FLOAT_BYTES) === adler32(row, BEFORE_VALUES)
   );
 }
 
-/** Returns the average or the highest value of a series, by its place in `SERIES`; NaN if nothing was reported. */
+/** Returns a metric's average in a row; NaN if it was not reported. `series` is the metric's index in `SERIES`. */
 export function averageIn(row: Buffer, series: number): number {
   return row.readFloatLE(BEFORE_VALUES + FLOAT_BYTES * (3 * series + 1));
 }

@@ -124,7 +124,7 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
   const grown = Object.entries(now)
     .map(([path, [nodes, bytes]]) => {
       const nodesBefore = mostNodes(before, path);
-      // Without a recorded size, assume that the average size of a znode has not changed.
+      // If the earlier size was not recorded, assume that the average size of a znode has not changed.
       const bytesBefore = before[path]?.[1] ?? (bytes * nodesBefore) / nodes;
       return {
         path,
@@ -143,8 +143,8 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
 }
 
 /**
- * Returns an upper bound for a subtree's znode count in a size record. A record holds only the largest subtrees, so a
- * missing subtree counts as 0 only if the record had room for it.
+ * Returns an upper bound for a subtree's znode count in a size record. A record lists only the largest subtrees, so an
+ * unlisted subtree may still have existed. It counts as 0 only if the record's limits cannot have excluded it.
  */
 function mostNodes(sizes: Sizes, path: string): number {
   const recorded = sizes[path];

@@ -4,16 +4,16 @@ import { isRefusal } from './refusals.ts';
 import { adminPairs } from './word-answer.ts';
 
 /**
- * How long a refusal is remembered, ms: a member allows a command only after a restart, and logs each
- * refusal.
+ * How long a refused command is not retried, ms. The member logs each refusal, and its whitelist changes only with a
+ * restart.
  */
 const REFUSAL_KEPT_MS = 600_000;
 
 const LAID_OUT: Readonly<Record<string, (answer: AdminAnswer) => string | null>> = { srvr, mntr };
 
 /**
- * Sends commands like `ask`. If `srvr` or `mntr` is refused, it asks the member's AdminServer and returns its
- * values in the format of the command.
+ * Wraps `ask` with a fallback: if a member refuses `srvr` or `mntr`, fetches the values from its AdminServer and
+ * formats them like the output of the refused command.
  */
 export function askOrAdmin(ask: Ask, admin: AdminServers): Ask {
   const refusals = new Map<string, { readonly answer: Answer; readonly untilMs: number }>();

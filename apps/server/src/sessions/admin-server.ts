@@ -2,8 +2,8 @@ import type { Where } from '@vivarium/observe';
 import type { JsonAnswer, NamedHosts } from './named-hosts.ts';
 
 /**
- * Commands of Apache's AdminServer with the same content as four-letter commands; only those that change
- * nothing. Source: org.apache.zookeeper.server.admin.Commands.
+ * Read-only commands of Apache's AdminServer that return the same information as a four-letter command. Source:
+ * org.apache.zookeeper.server.admin.Commands.
  */
 const COMMANDS = {
   srvr: 'server_stats',
@@ -41,7 +41,7 @@ export class AdminServers {
     this.#port = port;
   }
 
-  /** Returns null if no AdminServer answers or it does not have the command. Never rejects. */
+  /** Runs the AdminServer's equivalent of `word`; null if there is none or no AdminServer answers. Never rejects. */
   async ask(where: Where, word: string): Promise<AdminAnswer | null> {
     if (!(word in COMMANDS) || !(await this.#belongsTo(where))) return null;
     return this.#get(where.host, COMMANDS[word as Asked]);

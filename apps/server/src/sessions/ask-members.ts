@@ -29,8 +29,8 @@ export interface Told<T> {
 }
 
 /**
- * A member's answer to a four-letter command. If it was refused, includes the configuration line that would allow it,
- * or null if there is none.
+ * A member's answer to a four-letter command. If the command was refused, `line` is the configuration line that would
+ * allow it, or null if no setting would.
  */
 export interface Heard {
   readonly answer: Answer;
@@ -41,7 +41,7 @@ export interface MemberWordsOptions {
   readonly members: readonly PolledMember[];
   /** The AdminServers, which are asked for commands that a member refuses; null for none. */
   readonly admin?: AdminServers | null;
-  /** Whether a member reported that it is a ClickHouse Keeper, which refuses differently. */
+  /** Whether a member reported that it is a ClickHouse Keeper, which refuses commands differently from ZooKeeper. */
   readonly isKeeper?: (id: number) => boolean;
 }
 

@@ -15,9 +15,9 @@ const FRAME_BYTES_MAX = 65_536;
 const XID = 1;
 
 /**
- * Closes a session of an embedded member like its own client would: takes it over with the password that
- * every member derives from its id, and closes it. Resolves to false if the member no longer knows the
- * session.
+ * Closes a session on an embedded member by acting as its client: reconnects to the session, then sends closeSession.
+ * The password for that is derived from the session id, as every member derives it. Resolves to false if the member no
+ * longer knows the session.
  *
  * @throws Error if the member does not answer
  */

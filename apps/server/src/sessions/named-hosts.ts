@@ -6,11 +6,11 @@ import { parseExactJson } from './exact-json.ts';
 const TIMEOUT_MS = 5_000;
 const MAX_BYTES = 16 * 1_048_576;
 /**
- * Pause after a host did not answer. It is long, because another program may listen there, and because a firewall may
- * log each attempt.
+ * Delay before retrying a host that has never answered. It is long, because the port may belong to another program, and
+ * because a firewall may log each attempt.
  */
 const ASK_AGAIN_MS = 600_000;
-/** Pause for a host that has answered before and may only be restarting. */
+/** Delay before retrying a host that has answered before and may only be restarting. */
 const ASK_KNOWN_AGAIN_MS = 10_000;
 
 export interface JsonAnswer {

@@ -28,7 +28,7 @@ export function openSources(
     words: new MemberWords({ members: watch.members, admin, isKeeper }),
     chroot: watch.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
-    // Use the tap only for external ensembles, because embedded members report all of this themselves.
+    // Use the observer tap only for external ensembles: embedded members report their sessions in full.
     tapped: () =>
       ensemble === undefined && watch.replica() !== null ? (watch.inside.reader?.sessions() ?? null) : null,
   });

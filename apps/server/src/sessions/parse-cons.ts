@@ -17,7 +17,7 @@ export interface ConnectionLine {
  */
 const LINE = /^ ?\/?(.+?)(?:\[\d+\])?\(([^)]*)\)$/;
 
-/** ClickHouse Keeper prints this for a connection without a session. */
+/** Session id that ClickHouse Keeper prints for a connection without a session. */
 const NOBODY = 0xffff_ffff_ffff_ffffn;
 
 export function parseCons(text: string): ConnectionLine[] {
@@ -45,7 +45,7 @@ export function parseCons(text: string): ConnectionLine[] {
   return lines;
 }
 
-/** Parses `0x…` as a session id; null if it is none. */
+/** Parses `0x…` as a session id; null if the text is not a session id. */
 export function hexOf(text: string | undefined): bigint | null {
   return text !== undefined && /^0x[0-9a-f]{1,16}$/.test(text) ? BigInt(text) : null;
 }

@@ -15,12 +15,15 @@ export interface Dump {
 
 const BUCKET = /^\d+ expire at (.+):$/;
 const GLOBAL = /^(0x[0-9a-f]+)\t(\d+)ms$/;
-/** Matches the session id above its ephemeral nodes. ClickHouse Keeper omits the colon and the section heading. */
+/**
+ * Matches the line with a session id that precedes the list of its ephemeral nodes. ClickHouse Keeper omits the colon
+ * and the section heading.
+ */
 const OWNER = /^(0x[0-9a-f]+):?$/;
 const EPHEMERALS = /^(?:ephemeral nodes dump:|Sessions with Ephemerals \()/;
 /**
- * Matches a connection without a session, such as the one that sent `dump`. The server closes these after 10 s, rounded
- * up to the next 10 s.
+ * Matches a connection without a session, such as the one that sent `dump`. The server closes such a connection after a
+ * 10 s timeout, with the deadline rounded up to a multiple of 10 s.
  */
 const SESSIONLESS = /^\tip: \S+ sessionId: 0x0$/;
 const SESSIONLESS_WITHIN_MS = 20_000;

@@ -8,8 +8,8 @@ const KEEPER_KNOWS: ReadonlySet<string> = new Set([...KEEPER_DEFAULT.split(','),
 const KEEPER_LISTS = ['dump', 'wchc', 'wchp'];
 
 /**
- * Returns the four-letter commands that a ClickHouse Keeper allows, from its `conf`; null if it does not
- * contain them.
+ * Returns the four-letter commands that a ClickHouse Keeper allows, according to its reply to `conf`; null if the reply
+ * does not list them.
  */
 export function keeperAllows(conf: Answer): readonly string[] | null {
   const settings = conf.outcome === 'text' ? parseConf(conf.text) : null;

@@ -24,13 +24,13 @@ const SLACK_MS = 2_000;
 const BLUR_MAX_MS = 10_000;
 
 /**
- * Converts times of a member's clock to ours without knowing its time zone. Each listed session expires later than now
- * and at most its timeout from now, which limits the difference between both clocks. If a whole zone offset fits, it is
- * used. Otherwise the clocks differ, as on ZooKeeper 3.4, which prints the time since its machine started. Then the
- * middle of the range is used, if the range is narrow.
+ * Converts times from a member's clock to ours without knowing the member's time zone. Each listed session expires
+ * between now and one session timeout from now, which gives a range for the offset between the two clocks. If that
+ * range contains a time zone offset, that offset is used. Otherwise the clocks really differ, as on ZooKeeper 3.4,
+ * which prints the time since its machine started. The middle of the range is then used, if the range is narrow.
  *
  * @param nowMs our clock when the answer arrived
- * @returns a function that converts a printed time to ms of our clock; null if the difference is unknown
+ * @returns a function that converts a printed time to ms on our clock, or to null if the offset is unknown
  */
 export function serverClock(
   coming: readonly ComingTime[],

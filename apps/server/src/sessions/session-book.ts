@@ -66,7 +66,7 @@ export class SessionBook {
     // Do not query in parallel: each command opens a connection, and this host may be near `maxClientCnxns`.
     const limits = await this.#limits.read();
     const { sessions, blind, timeoutsCount } = found;
-    // Our own session is known even if no member reports any.
+    // List the dashboard's own sessions even if no member reports them.
     const missing = ownIds().filter((id) => !sessions.has(id));
     const views = [...sessions.values(), ...missing.map(unseen)].map((facts) => this.#view(facts, withIds));
     views.sort((a, b) => (a.establishedMs ?? 0) - (b.establishedMs ?? 0) || (a.alias < b.alias ? -1 : 1));
@@ -110,8 +110,8 @@ export class SessionBook {
   }
 
   /**
-   * Finds sessions without showing their ids. Compares only whole ids: an answer for the first digits would
-   * let a user without the right to end sessions find out an id digit by digit.
+   * Finds sessions without revealing their ids. Only a complete id matches: with prefix matching, a user without the
+   * right to end sessions could discover an id digit by digit.
    */
   async find({ id, path }: FindSessionsBody): Promise<FoundSessions> {
     const { aliases, sources, ownIds, ownerOf } = this.#options;
@@ -125,7 +125,7 @@ export class SessionBook {
       const known = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
       for (const { id: owner, ephemerals } of known)
         if (ephemerals?.some((each) => isWithin(path === '/' ? '' : path, each))) found.add(owner);
-      // Without any list of ephemeral nodes, the znode itself still names its owner.
+      // If no session's ephemeral nodes are known, fall back to the znode's `ephemeralOwner`.
       const owner = known.length === 0 ? await ownerOf(path) : null;
       if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));
     }

@@ -11,7 +11,7 @@ import { mergeDumps, timedDump } from './timed-dump.ts';
 import { type HeldWatch, WatchIndex } from './watch-index.ts';
 
 const CONNECTIONS: ListReader<ConnectionLine[]> = { word: 'cons', text: parseCons, json: connectionsIn };
-/** Longest time for an answer of an embedded member, ms. A paused one does not answer. */
+/** Timeout for querying an embedded member, ms. It is needed because a paused member does not answer. */
 const OWN_DEADLINE_MS = 2_000;
 const INCOMPLETE = because({ code: 'watchesIncomplete' });
 const STOPPED = because({ code: 'memberStopped' });
@@ -42,7 +42,7 @@ export interface SessionFacts {
 
 export interface SessionsFound {
   readonly sessions: ReadonlyMap<bigint, SessionFacts>;
-  /** Finds the sessions that are notified; null if no member reports watches, or they were not requested. */
+  /** Index of watches, to find the sessions that a change notifies; null if watches were not reported or requested. */
   readonly index: WatchIndex | null;
   readonly blind: readonly BlindSpot[];
   readonly sources: readonly SessionSource[];
@@ -93,7 +93,7 @@ export class SessionSources {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Sends `wchc` only if watches are wanted, because it is expensive for members with many of them. */
+  /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */
   async read(wantsWatches: boolean): Promise<SessionsFound> {
     const [cons, dumps, watches, own] = await Promise.all([
       this.words.askAll(CONNECTIONS),

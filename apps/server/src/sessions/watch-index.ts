@@ -37,8 +37,8 @@ export class WatchIndex {
   }
 
   /**
-   * Returns the sessions that are notified when a node is deleted: through watches on it, on its parent's
-   * children, or recursive ones above.
+   * Returns the sessions that are notified when a node is deleted: those with a watch on the node, a child watch on its
+   * parent, or a recursive watch on an ancestor.
    */
   toldOfEnd(path: string): Set<bigint> {
     const told = this.watching(path);
@@ -47,7 +47,7 @@ export class WatchIndex {
     return told;
   }
 
-  /** Returns the sessions that watch a node, directly or from above. */
+  /** Returns the sessions that watch a node, directly or through a recursive watch on an ancestor. */
   watching(path: string): Set<bigint> {
     const watching = new Set(this.#at(path).map(({ session }) => session));
     for (let at = parentOf(path); at !== null; at = parentOf(at))

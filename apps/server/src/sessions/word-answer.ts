@@ -1,7 +1,10 @@
 import type { Word } from '@vivarium/contract';
 import type { AdminAnswer } from './admin-server.ts';
 
-/** Patterns that find session ids in each command's output. They use context, because zxids look the same. */
+/**
+ * Patterns that find session ids in each command's output. They check the text around an id, because a zxid has the
+ * same format.
+ */
 const IDS: { readonly [W in Word]?: RegExp } = {
   cons: /(?<=\bsid=)0x[0-9a-f]{1,16}\b/g,
   dump: /\b0x[0-9a-f]{1,16}\b(?=:?$|\t\d+ms$)/gm,

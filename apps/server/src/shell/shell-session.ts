@@ -48,7 +48,7 @@ export class ShellSession {
   #cut: ShellResult['cut'] = null;
   /** Whether a command is running, so that new output is part of its result. */
   #busy = false;
-  /** Whether the running line was allowed to write. */
+  /** Whether the running command is allowed to write. */
   #writes = false;
   /** Aborts the running command if it only reads. */
   #running: AbortController | null = null;
@@ -58,7 +58,7 @@ export class ShellSession {
   #turn: Promise<unknown> = Promise.resolve();
   #onLine: (() => void) | null = null;
 
-  /** @param permit throws if the ensemble accepts no more writes, which ends a running command */
+  /** @param permit called before a write; throws if writes are no longer allowed, which ends the running command */
   constructor(
     owner: string,
     clients: EnsembleClients,

@@ -21,7 +21,7 @@ import { hideIdInLine } from '../sessions/hide-ids.ts';
 import type { SessionAliases } from '../sessions/session-aliases.ts';
 import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
 
-/** Number of open shells; each has a client. */
+/** Maximum number of open shells; each has its own ZooKeeper client. */
 const SESSIONS_MAX = 16;
 const LIMITS: ShellLimits = { readMs: SHELL_READ_MS, writeMs: SHELL_WRITE_MS };
 /** An unused session ends after this time, ms. */
@@ -159,7 +159,7 @@ export class ShellSessions {
     return [fresh, shell];
   }
 
-  /** Closes the session that was unused longest. */
+  /** Closes the least recently used shell that is idle. @throws TOO_MANY if all shells are busy */
   #makeRoom(): void {
     const [oldest] = [...this.#sessions].filter(([, shell]) => !shell.isBusy);
     if (oldest === undefined) throw refuse('TOO_MANY');

@@ -5,8 +5,8 @@ import { type FaultError, refuse } from '../faults.ts';
 import { ENSEMBLES, type EnsembleState, ensembleFolder } from './ensemble-state.ts';
 
 /**
- * Returns the error for an undo, job or upload that this ensemble does not have: OTHER_ENSEMBLE with the name of the
- * ensemble that has it, else `otherwise`.
+ * Returns the error for an undo record, job or upload that this ensemble does not have. If another ensemble has it, the
+ * error is OTHER_ENSEMBLE with that ensemble's name; if none does, the error code is `otherwise`.
  */
 export type Missing = (kind: 'undo' | 'jobs' | 'uploads', id: string, otherwise: FaultCode) => FaultError;
 

@@ -12,7 +12,7 @@ const VERSION = 1;
 /** Interval at which the holder touches the lock file, and time without a touch after which it is stale, ms. */
 const TOUCH_MS = 1_000;
 const SILENT_MS = 3_000;
-/** Wait after replacing a stale lock, ms: longer than a competing process needs to find and replace it too. */
+/** Wait this long after replacing a stale lock, ms, so that a competing process has time to replace it too. */
 const SETTLE_MS = 100;
 
 const holderShape = Type.Object({
@@ -69,8 +69,8 @@ export class FolderLock {
           if (await takeFree(own, file)) break;
           continue;
         }
-        // Two processes may have found the same stale lock. The last one to replace it holds it, and the other one must
-        // notice.
+        // Two processes may have found the same stale lock. The last one to replace the file gets the lock; the other
+        // one must detect that it lost.
         await rename(own, file);
         await pause(SETTLE_MS);
         const after = await readHolder(file);

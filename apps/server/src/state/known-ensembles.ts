@@ -77,9 +77,9 @@ export class KnownEnsembles {
   }
 
   /**
-   * Finds the known ensemble that a connection leads to, or registers a new one. A known ensemble with a server address
-   * in common matches unless its tree is clearly a different one. Without a common address, both the tree and the
-   * configured members must match, because a copy of a production tree is another ensemble.
+   * Finds the known ensemble that a connection leads to, or registers a new one. A known ensemble that shares a server
+   * address with the connection matches, unless its tree is clearly a different one. If no address is shared, both the
+   * tree and the configured members must match, so that a copy of a production tree counts as another ensemble.
    */
   async recognise({ hosts, root, tree, name }: Sighting): Promise<Recognised> {
     const addresses = hosts.map(addressKey);
@@ -178,7 +178,7 @@ export class KnownEnsembles {
       ...guards.filter((guard) => guard !== null),
       ...(await firstGuard(this.#dataDir, isMine)),
     ];
-    // Write this before the file that makes the ensemble known: a crash in between must not leave it
+    // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble
     // unprotected.
     if (choices.length > 0) await writeGuard(join(dir, 'guard.json'), mergeChoices(choices));
     await this.#keep({ name, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });

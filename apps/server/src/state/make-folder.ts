@@ -3,10 +3,10 @@ import { sep } from 'node:path';
 import { ENSEMBLES } from './ensemble-state.ts';
 
 /**
- * Creates a folder with its parents, but never the data folder above them. While the data folder is missing,
- * writes to ZooKeeper are refused; a new one would allow them with an empty audit log.
+ * Creates a folder inside the data folder, with its parents, but never creates the data folder itself. Writes to
+ * ZooKeeper are refused while the data folder is missing; recreating it would allow them with an empty audit log.
  *
- * @throws ENOENT without a data folder
+ * @throws ENOENT if the data folder is missing
  */
 export async function makeFolder(folder: string): Promise<void> {
   const end = folder.lastIndexOf(`${sep}${ENSEMBLES}${sep}`);

@@ -89,7 +89,7 @@ async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles
 /** Connects and reads the fingerprint of the tree; null if no server answers. */
 async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight | null> {
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: LOOK_MS });
-  // When each server has failed once, show the reason on the page instead of waiting.
+  // Stop waiting once every server has failed, so that the page can show the reason.
   const failed = new AbortController();
   let failures = 0;
   client.subscribe((state) => {

@@ -12,8 +12,8 @@ export async function processSpace(): Promise<string> {
 }
 
 /**
- * Returns when a process started, in kernel ticks since the start of the machine: process ids are reused, but
- * not in the same tick. Null if there is no such process, or no `/proc`.
+ * Returns when a process started, in kernel ticks since boot. This tells apart two processes with the same pid, because
+ * a pid is not reused within one tick. Returns null if there is no such process, or no `/proc`.
  */
 export async function processStart(pid: number): Promise<string | null> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => null);

@@ -141,7 +141,7 @@ export class TreeCheck {
     }
   }
 
-  /** Updates the tree's fingerprint, so that znodes created or deleted since do not cause a mismatch later. */
+  /** Updates the stored fingerprint, so that normal creates and deletes do not cause a mismatch later. */
   async #refresh(client: ZooKeeper, session: string): Promise<void> {
     if (session !== this.#session) return;
     try {

@@ -15,11 +15,11 @@ const IN_FLIGHT = 32;
 export const treeFacts = Type.Object({
   /** Chroot through which the tree was read. The paths in `nodes` include it. */
   root: Type.String(),
-  /** Newest known transaction when the nodes were listed. */
+  /** Latest known zxid at the time the nodes were listed. */
   zxid: Type.String(),
   /** The children of `root`, and `root` itself unless it is the top of the tree. */
   nodes: Type.Array(Type.Object({ path: Type.String(), czxid: Type.String(), ctimeMs: Type.Number() })),
-  /** Whether all children are among the nodes. */
+  /** Whether `nodes` includes all children of `root`. */
   isComplete: Type.Boolean(),
   /** `server.N` lines of the configuration; empty for a standalone server and before 3.5. */
   servers: Type.Array(Type.String()),
@@ -30,7 +30,8 @@ type Fact = TreeFacts['nodes'][number];
 /** A tree fingerprint that was just read from the ensemble. */
 export interface TreeSight extends TreeFacts {
   /**
-   * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that it is behind.
+   * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that the member is
+   * lagging.
    */
   readonly isSynced: boolean;
 }

@@ -14,7 +14,7 @@ import { Pending } from './pending.ts';
 import { Ring } from './ring.ts';
 
 const CHANGES_KEPT = 5_000;
-/** Number of listed events per second; further ones are only counted. */
+/** Maximum number of events added to the event list per second; further ones are only counted. */
 const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all parts of one transaction, so that they are sent together. */
 const GATHER_MS = 4;
@@ -172,7 +172,7 @@ export class Hub {
     this.#schedule();
   }
 
-  /** Sends every page a reset, because everything has changed. */
+  /** Makes every page receive the complete state again, in a reset message. Use it when everything has changed. */
   renew(): void {
     this.#settle();
     this.#ring.clear();

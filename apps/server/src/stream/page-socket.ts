@@ -17,7 +17,7 @@ import { batchText } from './batch-text.ts';
 import type { Hub, Subscriber } from './hub.ts';
 import { merged, Pace } from './pace.ts';
 
-/** A socket that accepts nothing for this long is closed. The page reconnects by itself. */
+/** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
 const STUCK_MS = 30_000;
 /** Changes that only the overview shows. */
 const OF_OVERVIEW: ReadonlySet<Change['kind']> = new Set(['outline', 'attention', 'notices']);
@@ -31,15 +31,15 @@ export interface PageSocketOptions {
   readonly person?: string | undefined;
   /** Redeems the single-use ticket from the page's first message; returns false to refuse the socket. */
   readonly admit: (ticket: string) => boolean;
-  /** Whether the session still exists. Checked for each message. */
+  /** Whether the user's sign-in session still exists. Checked for each message. */
   readonly isWelcome: () => boolean;
   /** The error for a page whose session has ended. */
   readonly noSession: FaultCode;
-  /** Whether the session has the right for a message. Checked for each message. */
+  /** Whether the user has the right that a message requires. Checked for each message. */
   readonly may: (right: Right) => boolean;
   /** Returns a replacer for JSON.stringify that hides what this page may not see; null if it may see everything. */
   readonly hide: () => ((field: string, value: unknown) => unknown) | null;
-  /** Returns a change as this page may see it. */
+  /** Returns a change without the parts that this page may not see. */
   readonly shown: (change: Change) => Change;
   /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
   readonly onPlant: () => void;
@@ -210,7 +210,7 @@ export class PageSocket implements Subscriber {
       this.#reset();
       return;
     }
-    // Send all changes of znodes, because it is unknown what the page showed before the interruption.
+    // Send the missed znode changes unfiltered: the server does not know which znodes the page was showing.
     this.#seq = hub.seq;
     this.#sendBatch(missed);
   }

@@ -12,7 +12,7 @@ export class Pending {
       this.#changes.set(this.#serial, change);
       return;
     }
-    // Move it to the end, because it may be a consequence of the changes before it.
+    // Delete first, so that the new change goes to the end: it may depend on the changes queued before it.
     this.#changes.delete(key);
     this.#changes.set(key, change);
   }
@@ -42,7 +42,7 @@ function keyOf(change: Change): string | null {
     case 'recipe':
       return `recipe ${change.recipe.as} ${change.recipe.path}`;
     case 'znode':
-      // Creating and deleting a node are two separate changes.
+      // Never merge creates or deletes; each one is sent.
       return change.change === 'created' || change.change === 'deleted'
         ? null
         : `${change.change} ${change.path}`;

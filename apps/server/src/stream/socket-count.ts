@@ -2,7 +2,7 @@
 const OF_ONE_MAX = 20;
 const IN_ALL_MAX = 500;
 
-/** Counts open sockets per session, including those that have not sent their first message. */
+/** Counts open WebSockets per browser session, including sockets that have not sent their first message. */
 export class SocketCount {
   readonly #bySession = new Map<string, number>();
   #all = 0;

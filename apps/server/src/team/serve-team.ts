@@ -10,7 +10,7 @@ export interface TeamOptions {
   readonly file: string;
   /** Receives the machine-readable event log, one JSON line per event. */
   readonly write: (line: string) => void;
-  /** Prints lines for the person who runs the server, such as an address that opens the page if nobody can sign in. */
+  /** Prints lines for the person who runs the server, such as a sign-in URL if no sign-in method is set up. */
   readonly print: (line: string) => void;
 }
 

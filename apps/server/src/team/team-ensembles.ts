@@ -11,7 +11,7 @@ export interface TeamEnsemblesOptions {
   readonly log: (text: string) => void;
 }
 
-/** The ensembles of a configuration file, which start and stop one by one when it changes. */
+/** Runs the dashboards of the ensembles in the configuration file. Starts and stops each as the file changes. */
 export class TeamEnsembles {
   readonly #options: TeamEnsemblesOptions;
   /** Settings with which each running ensemble was started, by name. */

@@ -99,8 +99,8 @@ export class Intake implements Findings {
   }
 
   /**
-   * Leaves out nodes below unreadable ones. Otherwise the import would create the unreadable ones without their data
-   * and ACL.
+   * Drops the descendants of nodes that could not be parsed. Otherwise the import would create those nodes as parents,
+   * without their data and ACL.
    */
   settle(): void {
     if (this.#unknown.size === 0) return;
@@ -114,7 +114,7 @@ export class Intake implements Findings {
     }
   }
 
-  /** Returns the common root of all nodes. An import may put it at another path. */
+  /** Returns the common root of all nodes in the file. An import may map this root to another path. */
   top(): string {
     if (this.root !== null) return this.root;
     let top: string | null = null;

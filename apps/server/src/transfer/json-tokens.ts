@@ -15,7 +15,7 @@ export interface Token {
 /** A parser that receives one token for each `yield`, so that files of any size can be read piece by piece. */
 export type Grammar<T = void> = Generator<undefined, T, Token>;
 
-/** Keeps the text of numbers, because 64-bit ones would lose digits as JavaScript numbers. */
+/** Keeps numbers as text, because 64-bit integers would lose digits as JavaScript numbers. */
 class TextTokenizer extends Tokenizer {
   protected override parseNumber(text: string): number {
     return text as unknown as number;

@@ -9,7 +9,7 @@ const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them.
 const CONTROLS = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
-/** Returns data as a field of a line: as text if possible, so that people can read and compare them. */
+/** Returns the data field of an export line: `text` if possible, so that people can read and diff it, else `base64`. */
 export function dataField(data: Uint8Array | null): Pick<TextExportedNode, 'text' | 'base64'> {
   if (data === null) return {};
   const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
@@ -42,7 +42,7 @@ export function aclEntry(scheme: unknown, id: unknown, perms: unknown): AclView 
   return id.trim().toLowerCase() === 'anyone' ? { scheme: name, id: 'anyone', perms: bits } : null;
 }
 
-/** Decodes base64, with or without padding. Null if encoding the result would give another text. */
+/** Decodes base64, with or without padding. Returns null if the input is not canonical base64. */
 export function bytesOf(base64: string): Buffer | null {
   const bytes = Buffer.from(base64, 'base64');
   return bytes.toString('base64').replace(/=+$/, '') === base64.replace(/={1,2}$/, '') ? bytes : null;

@@ -15,8 +15,9 @@ export interface Entry {
 }
 
 /**
- * Adds the nodes of a plain tree. Keys are names or paths, values are data, and maps contain children. A node with
- * children has its own data under an empty key, which no znode can have as its name.
+ * Adds the znodes of a plain tree, that is, of nested JSON or YAML maps. A key is a znode's name or path. Its value is
+ * the znode's data, or a map of its children. A znode with children keeps its own data under the empty key, which is
+ * not a valid znode name.
  */
 export function plantTree(path: string, value: Value, into: Findings): void {
   const { line } = value;

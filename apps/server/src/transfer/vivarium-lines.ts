@@ -24,7 +24,7 @@ export function isComment(line: string): boolean {
   return /^\s*(#|\/\/)/.test(line);
 }
 
-/** Reads exports of Vivarium, version 1 and 2, also without their first or last line. */
+/** Reads Vivarium exports of version 1 or 2, even if the first or last line is missing. */
 export function vivariumLines(into: Findings): FormatReader {
   into.isWhole = false;
   return new LineReader((text, line) => {

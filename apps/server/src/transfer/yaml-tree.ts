@@ -8,7 +8,7 @@ import { plantTree, type Value } from './plain-tree.ts';
 /** Largest number of values. Each use of an alias counts, because aliases can repeat the same part many times. */
 const VALUES_MAX = 200_000;
 
-/** Reads a plain tree in YAML. Numbers, dates and words such as `yes` keep their text in the file. */
+/** Reads nested YAML maps as a znode tree. Numbers, dates and words such as `yes` are imported exactly as written. */
 export function yamlTree(into: Findings): FormatReader {
   const pieces: Buffer[] = [];
   let bytes = 0;

@@ -1,7 +1,7 @@
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 
-/** Placeholder that zkui exports for names that look like a password, unless an administrator exports. */
+/** Placeholder that zkui exports instead of the value if the name suggests a password. Admins get the real value. */
 const HIDDEN = 'SOPA/PIPA BLACKLISTED VALUE';
 const PROPERTY = /^\s*(\/[^=]*)=([^=]+)=(.*)$/s;
 

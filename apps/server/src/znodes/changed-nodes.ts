@@ -5,7 +5,7 @@ import { contentOf } from './last-known.ts';
 
 /** Maximum size of znode data that is pushed to pages with a change, bytes. Pages fetch larger data themselves. */
 const DATA_MAX = 16_384;
-/** Longest wait for the tap to receive the transaction behind a watch event; it normally takes a few ms. */
+/** Longest wait for the observer tap to receive the transaction that fired a watch; it normally takes a few ms. */
 const TAP_WITHIN_MS = 50;
 
 /** A znode after a change. */

@@ -39,7 +39,7 @@ export class Identity {
   async add({ scheme, auth }: AuthBody, { who, from }: Author): Promise<IdentityView> {
     const { client, clients, audit, connection } = this.#options;
     const own = client();
-    // A refusal ends the session that sent the credentials, so try them on another session first.
+    // ZooKeeper ends a session whose credentials it refuses, so try them on a separate session first.
     const trial = clients.open({ requestDeadlineMs: TRY_MS, sessionTimeoutMs: TRY_MS });
     try {
       await trial.connect();

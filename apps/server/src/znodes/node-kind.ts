@@ -10,7 +10,10 @@ export interface NodeKind {
   readonly ttlMs: number | null;
   /** False if a persistent node cannot be distinguished from a container or a TTL node. */
   readonly isKnown: boolean;
-  /** `ephemeralOwner` as the server stores it, encoding containers and TTL nodes; if unknown, as clients see it. */
+  /**
+   * `ephemeralOwner` as the server stores it, with special values for containers and TTL nodes. If the stored value is
+   * unknown, this is the value that clients see.
+   */
   readonly owner: bigint;
 }
 

@@ -25,8 +25,8 @@ export interface TreeSample {
 }
 
 /**
- * Reads from the replica if there is one, else over the connection, and reads nothing twice. Stops reading after `readsMax`
- * calls.
+ * Reads from the local copy of the tree if there is one, otherwise from the ensemble, and caches each result. After
+ * `readsMax` reads, further ones return 'unknown'.
  */
 export class LimitedSample implements TreeSample {
   readonly #client: () => ZooKeeper;

@@ -137,7 +137,7 @@ export class ZnodeReader {
       try {
         return await from(known);
       } catch (other) {
-        // Prefer the original error to the replica's, because the replica may not know this identity or a newer node.
+        // Report the connection error instead: the replica may fail only because it lacks a login or a new node.
         throw other instanceof ZooKeeperError ? error : other;
       }
     }
@@ -169,7 +169,7 @@ export class ZnodeReader {
         readAtMs: this.#wallMs(),
       };
     } catch (error) {
-      // Fall back to the ensemble, because the replica may know less about this identity.
+      // Fall back to the ensemble, which may grant the dashboard permissions that the replica cannot verify.
       if (error instanceof ZooKeeperError) return null;
       throw error;
     }
@@ -246,7 +246,7 @@ function isSame(stat: Stat, kept: NameList): boolean {
   return stat.czxid === kept.czxid && stat.pzxid === kept.pzxid;
 }
 
-/** Returns the index of the first name behind `after`, which may have been deleted. */
+/** Returns the index of the first name that sorts after `after`. `after` itself need not be in `names`. */
 function firstAfter(names: readonly string[], after: string): number {
   let low = 0;
   let high = names.length;

@@ -26,7 +26,7 @@ const DATA_BYTES_MAX = 1_048_576;
 const PARENTS_AT_ONCE = 64;
 
 export interface ZnodeWriterOptions {
-  /** Returns the connected client; throws CONNECTIONLOSS without one. */
+  /** Returns the ZooKeeper client; throws CONNECTIONLOSS while disconnected. */
   readonly client: () => ZooKeeper;
   readonly reader: ZnodeReader;
   readonly writes: GuardedWrites;
@@ -40,8 +40,8 @@ export interface Done<T> {
 }
 
 /**
- * Writes znodes for the page. Each write requires the znode to be as its author saw it, passes the write guard, and
- * stores an undo record.
+ * Writes znodes for the page. A write fails if the znode has changed since the user saw it. Each write passes the write
+ * guard and stores an undo record.
  */
 export class ZnodeWriter {
   readonly #options: ZnodeWriterOptions;
@@ -76,7 +76,7 @@ export class ZnodeWriter {
     return this.#kept(made.path, seq, { op: 'delete', path: made.path, version: 0, czxid });
   }
 
-  /** Returns the stat after the write. Fails with BADVERSION or RECREATED and the current node. */
+  /** Sets a znode's data and returns the new stat. A BADVERSION or RECREATED error includes the current node. */
   async set(body: SetBody, author: Author): Promise<Done<StatView>> {
     const data = bytesOf(body.data);
     const { view: before } = await this.#expect(body);
@@ -249,8 +249,8 @@ async function missingParents(client: ZooKeeper, path: string): Promise<string[]
 }
 
 /**
- * Whether an ACL hides its digests. Without the admin permission they are read as `user:x`, and writing that would
- * change the ACL.
+ * Whether ZooKeeper has masked the digests in an ACL. A client without the admin permission reads them as `user:x`, so
+ * writing the ACL back would change it.
  */
 export function isMasked(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));

@@ -26,7 +26,7 @@ const member = (name: string, more: Partial<MemberFacts> = {}): MemberFacts => (
   ...more,
 });
 
-/** Runs all rules once a second over simulated time. Returns what was reported, with seconds since the start. */
+/** Runs all rules once per simulated second. Returns one string per alert change, starting with its time in seconds. */
 function run(lastsMs: number, at: (ms: number) => Moment, book = new AlertBook(DEFAULT_RULES)): string[] {
   const told: string[] = [];
   for (let ms = 0; ms <= lastsMs; ms += S) {

@@ -8,7 +8,7 @@ const DATA_MAX = 2_000;
 const [connectString = ''] = process.argv.slice(2);
 const client = new ZooKeeper(connectString);
 await client.connect();
-/** Session ids are credentials, so each gets a number instead. */
+/** Session ids are credentials, so the recording replaces each one with a serial number. */
 const sessions = new Map<bigint, string>();
 const nodes: Record<string, { text?: string; base64?: string; session?: string }> = {};
 

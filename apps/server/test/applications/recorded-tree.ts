@@ -77,7 +77,7 @@ export class RecordedTree implements TreeSample {
   }
 }
 
-/** Returns the applications in a tree, with sessions as `s-ID`. */
+/** Returns the applications in a tree. Session aliases have the form `s-<session id in hex>`. */
 export async function applicationsIn(tree: TreeSample): Promise<readonly ApplicationView[]> {
   return (await findApplications(tree, (session) => `s-${session.toString(16)}`)).applications;
 }

@@ -15,7 +15,10 @@ import { SteadyWriter } from '../steady-writer.ts';
 const GAP_TOLERANCE_MS = 50;
 /** Tolerance for comparing timestamps, ms: members and clients read separate clocks at slightly different times. */
 const CLOCKS_MS = 10;
-/** Only `npm run release-check` compares the two outages, because load on the machine lengthens them unequally. */
+/**
+ * The outage durations on the page and at the client are compared only in `npm run release-check`, because load on the
+ * machine lengthens them unequally.
+ */
 const isMachineIdle = process.env.VIVARIUM_COMPARE_OUTAGE === '1';
 
 let dataDir: string;

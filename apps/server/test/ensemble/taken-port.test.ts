@@ -70,7 +70,7 @@ it('writes nothing to another ZooKeeper on the port of a killed member, and show
   const client = new ZooKeeper(`127.0.0.1:${stranger.clientPort}`);
   await client.connect();
   expect((await client.getChildren('/')).children).toEqual(['zookeeper']);
-  // Opening a session is a transaction, so a zxid of at most 1 shows that no other client opened one.
+  // Opening a session is a transaction, so a zxid of at most 1 shows that this client's session is the first.
   expect(client.lastZxid).toBeLessThanOrEqual(1);
   await client.close();
   expect((await page.get('/api/tree/node?path=/')).status).toBe(503);

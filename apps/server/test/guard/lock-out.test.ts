@@ -108,7 +108,7 @@ describe('lock-out confirmation', () => {
           guard,
         })
       ).json<ShellResult & Fault>();
-    // The shell sends the ACL as typed, like zkCli.sh, and no client can match it.
+    // Like zkCli.sh, the shell does not hash the password, so no client can match this digest.
     expect((await run()).code).toBe('LOCKS_EVERYBODY');
     expect((await other.getACL('/below')).acl).toEqual([anyone(31)]);
     expect((await run({ lockOut: true })).exitCode).toBe(0);

@@ -91,7 +91,7 @@ export class LaggingEnsemble {
         dataDir,
         clientPort: '0',
         clientPortAddress: '127.0.0.1',
-        // Long limits, so that a learner stays connected although it receives nothing.
+        // Use long timeouts, so that a learner stays connected although it receives nothing.
         tickTime: '2000',
         initLimit: '60',
         syncLimit: '60',

@@ -30,7 +30,7 @@ async function grow(top: string): Promise<void> {
   await other.setACL(top, NO_CREATE);
 }
 
-/** Returns every path from `top` on with the permissions in its ACL. */
+/** Returns the ACL of `top` and of each descendant, keyed by the path relative to `top`. */
 async function listed(top: string): Promise<Record<string, unknown>> {
   const found: Record<string, unknown> = {};
   const queue = (await other.exists(top)) === null ? [] : [top];

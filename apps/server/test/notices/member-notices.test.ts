@@ -9,7 +9,7 @@ const START_MS = 1_000_000;
 beforeEach(() => void vi.useFakeTimers({ now: START_MS }));
 afterEach(() => void vi.useRealTimers());
 
-/** Collects what is reported, with the time since the start. */
+/** Creates a `MemberNotices` and collects its notices in `told`, each with its time in ms since `START_MS`. */
 function watchMembers() {
   const picture = new EnsemblePicture({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
   const hub = new Hub(picture, Date.now);
@@ -23,7 +23,7 @@ function watchMembers() {
   return {
     members,
     told,
-    /** Reports a member as up or down after a time. */
+    /** Advances the clock by `ms`, then reports that member zk-1 is up or down. */
     async after(ms: number, what: EventView['what']): Promise<void> {
       await vi.advanceTimersByTimeAsync(ms);
       hub.tell(what, { member: 'zk-1', detail: 'refused' });

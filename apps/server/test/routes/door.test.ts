@@ -108,7 +108,7 @@ describe('access to the server', () => {
     const entered = await send(`${page.base}${pathname}${search}`, {
       headers: { 'sec-fetch-dest': 'document' },
     });
-    // Browsers send the cookie to every port of this host, so another server could steal it.
+    // Browsers send the cookie to every port of this host, so a server on another port could steal it.
     const stolen = {
       cookie: String(entered.headers['set-cookie']).split(';', 1)[0] ?? '',
       origin: page.base,

@@ -101,7 +101,7 @@ describe('data folder of version 1', () => {
   });
 
   it('keeps the history that was stored under a hash of its hosts', async () => {
-    // The folder name is the first half of the SHA-256 of "zk1:2181,zk2:2181".
+    // The folder name is the first 16 hex digits of the SHA-256 of "zk1:2181,zk2:2181".
     await write('history/3e2cda78ccab4c7e/sid', '1099511627777');
     const known = await move();
     const { state } = await known.recognise({ hosts: ['zk2:2181', 'zk1:2181'], root: '/', tree: null });

@@ -18,7 +18,7 @@ it.each<[string, (dir: string) => Promise<unknown>]>([
   const dir = await mkdtemp(join(tmpdir(), 'vivarium-read-'));
   onTestFinished(() => rm(dir, { recursive: true }));
   const file = join(dir, name);
-  // A link to itself cannot be read, even by root, but can be replaced.
+  // A symlink to itself cannot be read, even by root, but can be replaced.
   await symlink(file, file);
   await expect(open(dir)).rejects.toThrow(`${file} cannot be read (ELOOP)`);
   expect(await readlink(file)).toBe(file);

@@ -123,7 +123,7 @@ it('finds the protections of an ensemble again when its hosts are listed differe
   const first = await connect(a);
   await first.post('/api/guard', { action: 'protect', prefixes: ['/of-a'] });
   await first.post('/api/guard', { action: 'mode', mode: 'locked' });
-  // Adding an address on which nothing listens must not make it another ensemble.
+  // The dashboard must recognize the same ensemble when the connect string gains an unreachable address.
   const port = a.member.split(':')[1];
   for (const servers of [`127.0.0.1:1,${a.member}`, `${a.member},127.0.0.1:1`, `localhost:${port}`]) {
     const asker = await connect(a, { connect: servers });

@@ -36,7 +36,7 @@ export function notify(title: string, body: string): void {
     });
     note.onclick = () => window.focus();
   } catch {
-    // Android's browsers have the class but do not let a page use it.
+    // Android browsers define `Notification`, but its constructor throws.
   }
 }
 

@@ -11,8 +11,8 @@ const WAIT_MS = 1_500;
 const AFTER_COMPOSITION_MS = 100;
 
 /**
- * Handles the shortcuts G plus a letter (open a page) and `.` (pause motion). They are off in text fields and in the
- * tree, which uses letters for type-ahead.
+ * Handles the shortcuts G followed by a letter (open a page) and `.` (pause animations). They are disabled in text
+ * fields and in the znode tree, which uses letters for type-ahead.
  */
 export function usePageKeys(): void {
   const navigate = useNavigate();

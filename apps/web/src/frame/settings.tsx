@@ -40,7 +40,7 @@ export function Settings() {
   );
 }
 
-/** Switches notifications about new leaders and a lost quorum. */
+/** Control that turns browser notifications about a new leader or a lost quorum on and off. */
 function Notifications() {
   const t = useTranslate();
   const isOn = useNotifications();

@@ -28,7 +28,7 @@ export function useStandingSigns(): string {
   return verdict === undefined ? '' : verdictSentence(verdict, t);
 }
 
-/** Shows another icon in the tab while a quorum is lost. */
+/** Switches the browser tab's favicon while the quorum is lost. */
 export function useIcon(isLost: boolean): void {
   useEffect(() => {
     const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]');

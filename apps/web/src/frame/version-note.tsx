@@ -6,8 +6,8 @@ import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
 
 /**
- * Says that the server has a newer version of the page, so code that is not loaded yet is no longer
- * available.
+ * Tells the user that the server has a newer version of the web app. This tab can then no longer fetch the parts of the
+ * old version that it has not loaded yet.
  */
 export function VersionNote() {
   const t = useTranslate();

@@ -11,7 +11,7 @@ import css from './palette-door.module.css';
 
 const KeysHelp = lazy(async () => ({ default: (await fetched(() => import('./keys-help.tsx'))).KeysHelp }));
 
-/** Button that opens the palette. Also handles the global shortcuts for the palette and the list of keys. */
+/** Button that opens the command palette. Also handles Ctrl+K for the palette and `?` for the list of shortcuts. */
 export function PaletteDoor() {
   const t = useTranslate();
   const [shown, setShown] = useState<'palette' | 'keys' | null>(null);

@@ -51,7 +51,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     row.run();
   };
   const onKey = (event: KeyboardEvent) => {
-    // Keys belong to the input method while it composes a word.
+    // Ignore key events during an IME composition.
     if (event.nativeEvent.isComposing || event.keyCode === 229) return;
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (step !== undefined) setAt((cursor + step + rows.length) % Math.max(1, rows.length));

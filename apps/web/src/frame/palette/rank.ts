@@ -2,8 +2,8 @@
 export type Fit = 0 | 1 | 2 | 3;
 
 /**
- * Ranks exact matches first, then prefixes, then starts of words, then letters in order. The order is fixed,
- * so the same input always selects the same row.
+ * Rates how well `text` matches `typed`. From best to worst: exact match, prefix, start of a word, same letters in the
+ * same order. The ranking is fixed, so the same input always selects the same row.
  */
 export function fitOf(text: string, typed: string): Fit | null {
   const hay = text.toLowerCase();

@@ -11,7 +11,7 @@ import css from './more-pages.module.css';
 /** Lists all pages on a phone, with the settings that larger windows have in their top bar. */
 export function MorePages({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  // The link to the current page does not change the URL, so nothing else would close the list.
+  // Close on any link click. A URL change closes the list too, but the link to the current page causes none.
   const closeOnLink = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest('a') !== null) onClose();
   };

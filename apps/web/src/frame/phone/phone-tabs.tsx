@@ -20,7 +20,7 @@ const TABS = ['/c/$conn', '/c/$conn/tree', '/c/$conn/activity', '/c/$conn/ensemb
 export function PhoneTabs() {
   const t = useTranslate();
   const address = useLocation({ select: ({ pathname }) => pathname });
-  /** URL at which the page list was opened. Leaving it, also with Back, closes the list. */
+  /** URL at which the page list was opened. Navigating away from this URL, even with Back, closes the list. */
   const [openOn, setOpenOn] = useState<string | null>(null);
   if (openOn !== null && openOn !== address) setOpenOn(null);
   const isElsewhere = !/^\/c\/[^/]+(\/(tree|activity|ensemble))?\/?$/.test(address);

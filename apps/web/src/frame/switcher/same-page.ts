@@ -22,7 +22,7 @@ const KEPT = new Set([
   'word',
 ]);
 
-/** Returns the URL at which another ensemble shows the page that is open here. */
+/** Returns the URL of the current page in the ensemble `name`. */
 export function samePage(name: string, { pathname, search }: { pathname: string; search: object }): string {
   const page = /^\/c\/[^/]+(\/recipes\/[^/]+|\/[^/]+)?/.exec(pathname)?.[1] ?? '';
   const kept = Object.entries(search).filter(([key, value]) => KEPT.has(key) && typeof value === 'string');

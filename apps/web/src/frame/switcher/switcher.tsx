@@ -16,7 +16,7 @@ const SwitcherList = lazy(async () => ({
   default: (await fetched(() => import('./switcher-list.tsx'))).SwitcherList,
 }));
 
-/** Names the ensemble of this page, and opens the list of all others. */
+/** Button that shows the current ensemble's name and opens the list of ensembles. */
 export function Switcher() {
   const t = useTranslate();
   const label = useLabel();

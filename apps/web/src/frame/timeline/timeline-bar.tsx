@@ -18,7 +18,7 @@ import { type Fault, TIMELINE_PX, timelineShape } from './timeline-shape.ts';
 /** Padding on each side of an outage's link, px. Outages are often only a few px wide and would be hard to tap. */
 const FAULT_MORE_PX = 9;
 
-/** Returns all recorded outages of writes, including the current one. */
+/** Returns all recorded periods in which writes were unavailable, including an ongoing one. */
 function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | null): Fault[] {
   const faults: Fault[] = [];
   for (const { id, gapSinceMs, gapMs } of failovers) {
@@ -31,7 +31,7 @@ function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | nul
 
 const NO_FAILOVERS: EnsembleView['failovers'] = [];
 
-/** Before the first measurement, treat everything as visible. */
+/** Size assumed until the element has been measured, so that all bars count as visible. */
 const UNMEASURED = { width: Number.POSITIVE_INFINITY, height: 0 };
 
 /** Transaction timeline: one bar for each poll, epochs as labels, outages hatched. The right edge is now. */

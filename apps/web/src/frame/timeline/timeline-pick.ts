@@ -72,8 +72,8 @@ export function pickOf(strata: readonly Stratum[], first: number, last: number):
 }
 
 /**
- * Returns the first zxid of a bar: the one after `before`, the last zxid before the bar. If `before` is null or from
- * another epoch, counts back from the bar's last zxid by its number of transactions.
+ * Returns the first zxid of a bar. `before` is the last zxid before the bar, so this is normally `before` + 1. If
+ * `before` is null or from another epoch, counts back from the bar's last zxid by its number of transactions.
  */
 function firstOf({ zxid, txns }: Stratum, before: string | null): string {
   const last = BigInt(zxid ?? '0x0');

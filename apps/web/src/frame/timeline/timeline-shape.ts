@@ -32,7 +32,7 @@ export interface TimelineShape {
   readonly epochs: readonly EpochSpan[];
   /** Labels of the epochs that have room for one. The newest epoch is always labelled. */
   readonly labels: readonly EpochLabel[];
-  /** Periods without an answer or without writes. */
+  /** Periods in which no member answered or writes were unavailable. */
   readonly gaps: readonly { readonly fromPx: number; readonly toPx: number }[];
   /** Position of each recorded failover, for the link to its record. */
   readonly faultLines: readonly { readonly id: number; readonly fromPx: number; readonly toPx: number }[];
@@ -40,7 +40,7 @@ export interface TimelineShape {
   readonly perSecond: number;
 }
 
-/** Lower bound for the top of the scale, in transactions, so that a single one does not look like a peak. */
+/** Minimum for the top of the vertical scale, in transactions, so that one transaction does not look like a peak. */
 const LEAST_PEAK = 12;
 
 /**
@@ -109,10 +109,10 @@ function labelsOf(epochs: readonly EpochSpan[], widthPx: number, leftPx: number)
   let freeUntil = widthPx;
   for (const { epoch, fromPx, toPx } of epochs.toReversed()) {
     if (toPx <= leftPx) break;
-    // Label an epoch that began before the visible part at the left edge.
+    // If an epoch began before the visible part, put its label at the left edge.
     const startPx = fromPx < leftPx ? leftPx + EDGE_PX : fromPx;
     const x = Math.max(leftPx, Math.min(startPx, freeUntil - LABEL_PX));
-    // If an older label would have to start before its epoch, skip it.
+    // Skip an older epoch's label if it does not fit between the start of that epoch and the next label.
     if (labels.length > 0 && x < startPx) continue;
     labels.unshift({ epoch, x });
     freeUntil = x;

@@ -14,7 +14,7 @@ export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
   const { data } = useQuery({
     queryKey: ['activity-below', position],
     queryFn: ({ signal }) => {
-      // The deletes precede this row but may be interleaved with other clients' writes, so search further back.
+      // The deletes precede this row, but other writes may lie between them, so search 65,536 extra rows.
       const from = String(Math.max(0, Number(position) - removed - 65_536));
       const to = String(Math.max(0, Number(position) - 1));
       const rows = { from, to, session: client.alias, newest: 'true', joined: 'true' } as const;

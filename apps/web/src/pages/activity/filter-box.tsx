@@ -15,7 +15,7 @@ export interface FilterBoxProps {
   readonly children: ReactNode;
 }
 
-/** A filter as a button that opens its fields. Esc closes them and restores the focus. */
+/** Filter button that opens a form with the filter's fields. Esc closes the form and restores the focus. */
 export function FilterBox({ name, value, isSet, onUse, onClear, children }: FilterBoxProps) {
   const at = useActivityTexts();
   const root = useRef<HTMLDivElement>(null);

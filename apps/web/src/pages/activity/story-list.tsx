@@ -41,7 +41,7 @@ export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTr
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
     const { target, key } = event;
-    // Leave a T after G to the global shortcut that opens the Tree page.
+    // Ignore T right after G: that sequence is the global shortcut that opens the Tree page.
     const isAfterG = keyBefore.current.toLowerCase() === 'g';
     keyBefore.current = key;
     const row = target instanceof HTMLElement ? target.closest<HTMLElement>('[data-list-row]') : null;

@@ -7,7 +7,7 @@ import { activityApi } from './activity-api.ts';
 
 /** Length of the time range in the live view, ms. */
 const LIVE_MS = 900_000;
-/** Polling intervals, ms: normally, and while motion is paused. */
+/** Polling intervals, ms: the normal one, and the one used while the user has paused animations. */
 const FOLLOW_MS = 2_000;
 const PAUSED_MS = 5_000;
 /** Keep polling for this long after the range ends, because the server records events with a delay, ms. */

@@ -40,7 +40,7 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
   );
 }
 
-/** Shows invisible characters, but keeps the lines. */
+/** Replaces invisible characters with visible symbols, except for line breaks. */
 function visibleText(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }

@@ -18,7 +18,7 @@ export function queryOf(search: AuditSearch): AuditQuery {
   };
 }
 
-/** Converts the text of a date field. It has no time zone, so the browser's is used. */
+/** Converts a date field's value to an ISO time. The value has no time zone, so the browser's zone is assumed. */
 function isoOf(text: string | undefined): string | null {
   if (text === undefined) return null;
   const ms = Date.parse(text);

@@ -37,7 +37,7 @@ export function AuditTable({ records, chosen, onChoose, end }: AuditTableProps) 
             const seq = String(record.seq);
             const where = record.path === null ? record.members.map(nameOf).join(', ') : visible(record.path);
             return (
-              // A click anywhere selects the row. For the keyboard there is a button in it.
+              // A click anywhere in the row selects it. Keyboard users select it with the button in the row.
               <tr key={seq} data-open={seq === chosen} data-seq={seq} onClick={() => onChoose(seq)}>
                 <td className="mono">{formatStamp(Date.parse(record.at))}</td>
                 <th scope="row">

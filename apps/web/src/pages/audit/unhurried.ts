@@ -2,8 +2,8 @@
 const PAUSE = 4;
 
 /**
- * Wraps a slow action that is requested often, such as reading a long log while a job writes to it. Only one
- * run is active at a time, with pauses between them, and there is always one after the last request.
+ * Throttles a slow action that is requested often, such as reading a long log while a job writes to it. Runs never
+ * overlap and are separated by a pause. The last request is always followed by a run.
  */
 export function unhurried(act: () => Promise<unknown>): () => void {
   let isBusy = false;

@@ -8,7 +8,7 @@ import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import css from './connections.module.css';
 
-/** Lists all data sources with their state, the reason for it, and their members. */
+/** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function MeansList({ view }: { readonly view: ConnectionView }) {
   const ct = useConnectionTexts();
   const blind = view.refusedWords.map(({ id, word, cause, reason }) => {

@@ -81,11 +81,11 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   );
 }
 
-/** Returns the servers of this connection; empty if they run inside Vivarium. */
+/** Returns the comma-separated addresses of the current ensemble's members; empty if the members are embedded. */
 function ownServers({ ensemble }: Live): string {
   if (ensemble === null || ensemble.embedded) return '';
   return ensemble.members.map(({ address }) => address).join(',');
 }
 
-/** Whether the tested server belongs to this connection; only those tests have a login step. */
+/** Whether the tested server is a member of the current ensemble. Only tests of members have a login step. */
 const isOwn = (steps: readonly ReachStep[]): boolean => steps.some(({ step }) => step === 'login');

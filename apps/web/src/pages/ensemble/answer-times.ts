@@ -32,8 +32,8 @@ export interface Sparkline {
 }
 
 /**
- * Draws answer times, the newest at the right edge. `topMs` is the value at the top, the same for all
- * members.
+ * Computes the sparkline of a member's response times, with the newest at the right edge. `topMs` is the top of the
+ * vertical scale, which all members share.
  */
 export function sparkline(
   points: readonly (number | null)[],

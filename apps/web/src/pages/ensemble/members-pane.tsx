@@ -181,8 +181,8 @@ function Lag({ member }: { readonly member: MemberView }) {
 }
 
 /**
- * Replication lag bar. All members share one scale: full is in sync, empty is the largest lag of any member (at least
- * 10 transactions).
+ * Replication lag bar. A full bar means that the member is in sync. All members share one scale: an empty bar stands
+ * for the largest lag of any member, or for 10 transactions if that is more.
  */
 function LagBar({ ensemble, member, kind }: { ensemble: EnsembleView; member: MemberView; kind: string }) {
   const share = lagShare(member, ensemble.members);

@@ -17,7 +17,7 @@ function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
     return [et('reason.noLeader', { n: verdict.answering, needed: verdict.needed })];
   }
   if (verdict.kind === 'noQuorum') {
-    // Enough members answer but cannot reach each other. The sentence about cut links explains it.
+    // If enough members answer, they cannot reach each other. A separate sentence about cut links says so.
     if (verdict.answering >= verdict.needed) return [];
     return [et('reason.minority', { n: verdict.answering, needed: verdict.needed })];
   }
