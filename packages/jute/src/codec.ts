@@ -5,7 +5,10 @@ import type { ByteWriter } from './writer.ts';
 export interface Codec<T> {
   /** The record's name in Apache's schema, or the primitive's. */
   readonly name: string;
-  /** Fewest bytes that a value can take. Limits a vector's count before its array is allocated. */
+  /**
+   * Minimum encoded size of a value. Used to reject a vector whose count cannot fit into the remaining bytes, before
+   * its array is allocated.
+   */
   readonly minBytes: number;
   /** JavaScript source that reads or writes one value; `record` inlines it into the functions that it generates. */
   readonly inline?: { readonly read: string; readonly write: string };

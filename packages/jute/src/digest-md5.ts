@@ -32,7 +32,7 @@ export class DigestMd5Client {
   private readonly password: string;
   private readonly tools: DigestMd5Tools;
   private readonly uri: string;
-  /** Response that proves that the server knows the password; null until we have sent our own proof. */
+  /** The value that the server must send to prove that it knows the password; null until we have sent our own proof. */
   private expected: string | null = null;
 
   constructor(username: string, password: string, tools: DigestMd5Tools, service = CLIENT_LOGIN) {

@@ -40,7 +40,10 @@ export const PacketType = {
 export const learnerInfo = record('LearnerInfo', { sid: i64, protocolVersion: i32, configVersion: i64 });
 /** Head of a request that a learner forwards; the client's request body follows. */
 export const forwardedRequest = record('ForwardedRequest', { sessionId, cxid: i32, type: i32 });
-/** A session touched since the last ping. The data of a ping is a sequence of these without a count. */
+/**
+ * A session that was active since the learner's last ping. A ping's data is a sequence of these records, with no count
+ * before them.
+ */
 export const touchedSession = record('TouchedSession', { sessionId, timeoutMs: i32 });
 
 /** First value of each packet of a SASL login between members. */

@@ -49,7 +49,7 @@ export class ByteReader {
     this.end = end;
   }
 
-  /** Points this reader at other bytes. Saves a hot loop from creating an object per frame. */
+  /** Points this reader at other bytes, so that a hot loop need not create a new reader for each frame. */
   reset(bytes: Uint8Array, offset = 0, end = bytes.length): this {
     this.bytes = bytes;
     this.offset = offset;

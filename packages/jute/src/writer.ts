@@ -102,7 +102,7 @@ export class ByteWriter {
     this.raw(value);
   }
 
-  /** Writes bytes without a length. */
+  /** Writes bytes with no length prefix. */
   raw(value: Uint8Array): void {
     this.reserve(value.length);
     this.bytes.set(value, this.length);

@@ -3,14 +3,14 @@ import { ErrorCode, parentOf } from '@vivarium/jute';
 import type { EventBody, TimelineEvent } from '@vivarium/timeline';
 import { type Clock, systemClock } from './clock.ts';
 
-/** Znode that the canary writes. It is ephemeral, so nothing is left of it. */
+/** Znode that the canary writes. It is ephemeral, so it disappears with the canary's session. */
 export const CANARY_PATH = '/vivarium/canary';
 /** Interval between canary writes: `IDLE_MS` normally, `BUSY_MS` during an election. */
 const IDLE_MS = 1_000;
 const BUSY_MS = 20;
 /**
- * For this long after writes begin to fail, retry at the election rate, because an election may be running that is not
- * reported yet. Then retry less often.
+ * For this long after writes begin to fail, retry every `BUSY_MS`, because an election may be running that has not been
+ * reported yet. After that, retry less often.
  */
 const EAGER_FOR_MS = 10_000;
 const RETRY_MS = 100;
@@ -27,8 +27,8 @@ export interface CanaryOptions {
   readonly open?: (candidate: string, options: ZooKeeperOptions) => ZooKeeper;
   readonly onEvent: (event: TimelineEvent) => void;
   /**
-   * Called before each write. While it returns false nothing is written and no session is kept. Always true
-   * if missing.
+   * Called before each write. While it returns false, the canary writes nothing and keeps no session. If omitted,
+   * writes are always permitted.
    */
   readonly permit?: () => Promise<boolean>;
   readonly clock?: Clock;

@@ -56,9 +56,9 @@ function missingOf(
 }
 
 /**
- * Returns the members with hosts that can be dialled. A member whose host is 0.0.0.0, or a name that does not
- * resolve here, gets the host from the connect string. Members with 0.0.0.0 that are not in the connect
- * string are left out.
+ * Returns the members, with hosts that this machine can connect to. If a member's configured host is 0.0.0.0 or a name
+ * that does not resolve here, its host from the connect string is used instead. A member with host 0.0.0.0 that is not
+ * in the connect string is left out.
  */
 export async function reachableMembers(
   { members, sids }: Pick<Discovery, 'members' | 'sids'>,

@@ -20,7 +20,8 @@ export interface EnsembleObserverOptions {
   /** Poll interval during an election; see StatusPollerOptions. */
   readonly busyIntervalMs?: number;
   /**
-   * Creates a client for the session held at each member, see MemberLinks. No sessions are held if missing.
+   * Creates the client for the monitoring session that is kept open at each member; see MemberLinks. If omitted, no
+   * such sessions are opened.
    */
   readonly openLink?: MemberLinksOptions['open'];
   /** Number of events kept for readers that reconnect. Default: 10,000. */
@@ -33,7 +34,7 @@ export interface EnsembleObserverOptions {
   readonly failovers?: readonly FailoverRecord[];
 }
 
-/** Updates since an event: the later events, or the whole view if they are no longer kept. */
+/** What a reader has missed since a given event: the later events, or the whole view if those are no longer kept. */
 export type Updates =
   | { readonly type: 'events'; readonly seq: number; readonly entries: readonly HistoryEntry[] }
   | { readonly type: 'reset'; readonly seq: number; readonly view: EnsembleView };

@@ -12,7 +12,7 @@ export type ReportedFault = StandingFault | { readonly kind: 'diskFull'; readonl
 
 type Check = (value: unknown) => boolean;
 
-/** Longer lines are skipped, because faults are kept in memory and sent to every page. */
+/** Longer `Fault data:` lines are skipped, because faults are kept in memory and sent to every open dashboard page. */
 const JSON_MAX_CHARS = 16_384;
 const ACTIONS: Readonly<Record<StorageAction, true>> = {
   makeDirectory: true,

@@ -10,7 +10,7 @@ export const ANSWER_TIMEOUT_MS = 5_000;
 export interface Where {
   readonly host: string;
   readonly port: number;
-  /** TLS options; a function is called for each connection. */
+  /** TLS options, or a function that returns them and is called for each connection. */
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
 }
 
@@ -92,7 +92,7 @@ function converse(where: Where, word: string, limits: AnswerLimits, resolve: (an
 
 function dial({ host, port, tls }: Where): Socket {
   if (tls === undefined) return connectTcp({ host, port });
-  // Certificates are for names: do not send an IP address as server name.
+  // Send the TLS server name (SNI) only for a host name, never for an IP address.
   const name = isIP(host) === 0 ? { servername: host } : {};
   return connectTls({ host, port, ...name, ...(typeof tls === 'function' ? tls() : tls) });
 }

@@ -29,7 +29,7 @@ export class BytePattern {
     for (let i = 0; i < last; i++) shift[this.bytes[i] as number] = last - i;
   }
 
-  /** Returns the offset from `start` of the first match in bytes[start, end), -1 if there is none. */
+  /** Returns the offset of the first match in bytes[start, end), relative to `start`; -1 if there is no match. */
   find(bytes: Uint8Array, start: number, end: number): number {
     const { folded, shift, bytes: text } = this;
     const last = this.length - 1;

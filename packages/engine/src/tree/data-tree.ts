@@ -9,7 +9,7 @@ import type { TreeHook, TreeListener } from './tree-listener.ts';
 
 export { NO_NODE, type NodeId } from './node-id.ts';
 
-/** A node, or a negative ErrorCode if there is none. */
+/** A node id, or a negative ErrorCode if the operation failed. */
 export type NodeOrError = number;
 
 const CONFIG_PATH = '/zookeeper/config';
@@ -21,7 +21,7 @@ const READ_ONLY_ACL: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone'
  */
 export class DataTree extends NodeStore {
   lastProcessedZxid: Zxid = ZERO_ZXID;
-  /** The Stats of the multi that is being applied. */
+  /** Reusable buffer that collects the encoded Stat results of a multi while that multi is applied. */
   readonly multiStats = new ByteWriter(STAT_BYTES);
   private quotas = new QuotaIndex();
   /** Parent of the last node that was loaded from a snapshot. */
@@ -46,7 +46,10 @@ export class DataTree extends NodeStore {
     return this.ownerIndex.ephemeralsCount;
   }
 
-  /** Size of all data in bytes plus all paths in UTF-16 units, including "/". Source: Apache's DataTree. */
+  /**
+   * Approximate size of the tree, computed as in Apache's DataTree: the length of all data in bytes plus the length of
+   * all paths (including "/") in UTF-16 units.
+   */
   get approximateDataSize(): number {
     return this.sizeBytes;
   }
@@ -72,7 +75,7 @@ export class DataTree extends NodeStore {
     for (let node = top; node !== NO_NODE; node = this.nextBelow(node, top)) yield node;
   }
 
-  /** Returns the node after `node` in the subtree of `top`, parents first; NO_NODE at the end. */
+  /** Returns the next node after `node` in a pre-order walk of the subtree of `top`; NO_NODE at the end. */
   nextBelow(node: NodeId, top: NodeId): NodeId {
     const child = this.firstChild(node);
     if (child !== NONE) return child;
@@ -108,7 +111,7 @@ export class DataTree extends NodeStore {
     return this.quotas.deepest(path);
   }
 
-  /** Calls `hook` before every change until it is removed. */
+  /** Registers `hook`, which is called for every change of the tree until the hook is removed. */
   addHook(hook: TreeHook): void {
     this.hooks = [...this.hooks, hook];
   }
@@ -172,9 +175,9 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Deletes a znode, and calls the listener while it is still readable. Updates the parent's pzxid even if the znode
-   * is missing, because Apache's fuzzy snapshots may already include the delete. Any children are deleted silently;
-   * with a valid log there are none.
+   * Deletes a znode, and calls the listener while the znode can still be read. Updates the parent's pzxid even if the
+   * znode is missing, because Apache's fuzzy snapshots may already include the delete. Any children are deleted
+   * silently; with a valid log there are none.
    */
   delete(path: string, zxid: Zxid, listener: TreeListener): ErrorCode {
     const bytes = this.scratchBytesOf(path);
@@ -238,8 +241,8 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Writes the configuration of the ensemble to /zookeeper/config. This is no transaction: each member does
-   * it when it joins its leader. `version` is the version of the configuration, as a zxid.
+   * Writes the configuration of the ensemble to /zookeeper/config. This write is not a transaction: each member makes
+   * it locally when it joins its leader. `version` is the version of the configuration, as a zxid.
    */
   setConfig(text: Uint8Array, version: Zxid, timeMs: number): void {
     this.ensureConfigNode();
@@ -260,14 +263,14 @@ export class DataTree extends NodeStore {
     this.lastParent = NO_NODE;
   }
 
-  /** Adds an ACL of a snapshot. Returns the id to use for its nodes. */
+  /** Adds an ACL that a snapshot stores under `id`. Returns the id to pass to `loadNode` for nodes with that ACL. */
   loadAcl(id: number, list: readonly Acl[]): number {
     return this.acls.load(id, list);
   }
 
   /**
-   * Adds a node of a snapshot. `path` is bytes[0, end), "" for the root; `persisted` has a StatPersisted at
-   * `at`. Returns NoNode if the parent is missing and NodeExists for a repeated path.
+   * Adds a node from a snapshot. Its path is bytes[0, end), which is empty for the root. Its StatPersisted record
+   * starts at offset `at` of `persisted`. Returns NoNode if the parent is missing and NodeExists for a repeated path.
    */
   loadNode(
     bytes: Uint8Array,

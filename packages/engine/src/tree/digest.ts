@@ -29,7 +29,7 @@ export function treeDigest(tree: DataTree): bigint {
   return BigInt.asIntN(64, sum + BigInt(part));
 }
 
-/** Returns the digest of a node; 0 below /zookeeper. */
+/** Returns the digest of a node, or 0 for the nodes under /zookeeper, which are excluded from the tree digest. */
 export function nodeDigest(tree: DataTree, node: NodeId, scratch: ByteWriter): number {
   if (node !== ROOT && tree.path(node).startsWith(EXCLUDED_PREFIX)) return 0;
   const length = tree.writeDigestInput(node, scratch);

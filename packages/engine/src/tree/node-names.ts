@@ -104,7 +104,10 @@ export class NodeNames {
     }
   }
 
-  /** True if the text is the node's path. May return false for a path that is not all ASCII. */
+  /**
+   * True if `path` is the node's path. May wrongly return false if the path has non-ASCII characters or a long name
+   * (see `LONG_NAME`).
+   */
   isPath(node: NodeId, path: string): boolean {
     const { table, arena } = this;
     let at = path.length;
@@ -133,7 +136,7 @@ export class NodeNames {
     return length;
   }
 
-  /** Writes the path so that it ends just before `end`. */
+  /** Writes the node's path to `into`, so that its last byte is at offset `end - 1`. */
   putPath(node: NodeId, into: Uint8Array, end: number): void {
     let stop = end;
     for (let at = node; this.table.get(at, Column.parent) >= 0; at = this.table.get(at, Column.parent)) {

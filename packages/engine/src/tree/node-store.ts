@@ -12,7 +12,7 @@ import { hashBytes, hashChild, PathIndex } from './path-index.ts';
 export const ROOT: NodeId = 0;
 const SLASH = 0x2f;
 const SHORT_COPY_BYTES = 32;
-/** Size of the length before a string. */
+/** Size of a string's length prefix. */
 const LENGTH_BYTES = 4;
 const SCRATCH_BYTES = 1024;
 const CONTAINER_TOP_BYTE = 0x80;
@@ -57,7 +57,7 @@ export class NodeStore {
     return this.findBytes(this.scratchBytesOf(path), 0, this.scratchLength);
   }
 
-  /** Like `find`, for the UTF-8 bytes of a request. Creates no string. */
+  /** Like `find`, but takes the path as UTF-8 bytes, as they arrive in a request. Creates no string. */
   findBytes(bytes: Uint8Array, start: number, end: number): NodeId {
     const length = end - start;
     if (length <= 1 && (length === 0 || bytes[start] === SLASH))
@@ -296,7 +296,7 @@ export class NodeStore {
     return this.index.find(hashChild(this.table.get(parent, Column.hash), bytes, start, end), bytes, 0, end);
   }
 
-  /** Encodes a path and sets `scratchLength`. The result is valid until the next call. */
+  /** Encodes a path as UTF-8 into the scratch buffer and sets `scratchLength`. The next call overwrites the result. */
   protected scratchBytesOf(path: string): Uint8Array {
     const length = path.length;
     if (length * 3 > this.scratch.length) this.scratch = new Uint8Array(length * 3);
@@ -395,7 +395,7 @@ export class NodeStore {
   }
 }
 
-/** Returns the length of UTF-8 text in UTF-16 units, which Java uses for data sizes. */
+/** Returns the length of UTF-8 text in UTF-16 units, the unit in which Apache counts paths for its data size. */
 function utf16Units(bytes: Uint8Array, end: number): number {
   let units = 0;
   for (let at = 0; at < end; at++) {
@@ -410,7 +410,7 @@ function put(from: Uint8Array, at: number, length: number, into: Uint8Array, to:
   return to + length;
 }
 
-/** Copies bytes. Short values use a loop, because `Uint8Array.set` needs a subarray to be allocated. */
+/** Copies bytes. Short values are copied in a loop, because `Uint8Array.set` would require allocating a subarray. */
 function copyBytes(from: Uint8Array, at: number, length: number, into: Uint8Array, to: number): void {
   if (length > SHORT_COPY_BYTES) into.set(from.subarray(at, at + length), to);
   else for (let i = 0; i < length; i++) into[to + i] = from[at + i] as number;

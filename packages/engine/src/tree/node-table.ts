@@ -50,8 +50,8 @@ export const NONE = -1;
 const FREE = -2;
 
 /**
- * Slots for nodes, allocated in chunks so that growing copies nothing. A node keeps its slot number. Freed
- * slots are reused, the last one first.
+ * Slots for nodes, allocated in chunks so that growing copies nothing. A node's slot number never changes. The most
+ * recently freed slot is reused first.
  */
 export class NodeTable {
   private readonly words: Int32Array[] = [];
@@ -152,7 +152,7 @@ export class NodeTable {
     this.view(node).setBigInt64(this.statOffset(node) + StatField.ephemeralOwner, owner);
   }
 
-  /** Copies the node's 68 bytes of Stat to `to`. Copying words is four times as fast as copying bytes. */
+  /** Copies the node's 68-byte Stat to `into` at offset `to`. Copying words is four times as fast as copying bytes. */
   copyStat(node: NodeId, into: Uint8Array, to: number): void {
     const view = this.view(node);
     let from = this.statOffset(node);

@@ -37,8 +37,9 @@ export function hashChild(parentHash: number, name: Uint8Array, start: number, e
 }
 
 /**
- * Finds nodes by path: open addressing with the hash of the whole path, verified against the names. It
- * consists of segments that grow one at a time, so that no single create has to move a million entries.
+ * Hash table that finds nodes by path. It uses open addressing on the hash of the whole path, and confirms a hit by
+ * comparing names. The table is split into segments that grow one at a time, so that no single create has to move a
+ * million entries.
  */
 export class PathIndex {
   private readonly table: NodeTable;

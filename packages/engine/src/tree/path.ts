@@ -5,8 +5,8 @@ const DOT = 0x2e;
 const SUFFIX_DIGITS = 10;
 
 /**
- * True for characters that no path may contain: controls, surrogates, private use, specials. NUL has its own
- * error message.
+ * True for characters that no path may contain: control characters, surrogates, and Unicode's Private Use and Specials
+ * ranges. NUL is reported with an error message of its own.
  */
 function isForbidden(unit: number): boolean {
   if (unit <= 0x1f) return true;
@@ -14,7 +14,7 @@ function isForbidden(unit: number): boolean {
   return unit <= 0x9f || (unit >= 0xd800 && unit <= 0xf8ff) || unit >= 0xfff0;
 }
 
-/** Returns why the component that ends before `end` is no valid name, or null. */
+/** Checks the path component [start, end). Returns the reason if it is not a valid name, otherwise null. */
 function checkComponent(path: string, start: number, end: number): string | null {
   const length = end - start;
   if (length === 0) return `empty node name specified @${end}`;
@@ -66,8 +66,8 @@ export function nameOf(path: string): string {
 }
 
 /**
- * Returns the suffix of a sequential name: the parent's stored cversion before the create, a signed 32-bit
- * number in at least ten characters including the sign (Java's "%010d").
+ * Returns the suffix of a sequential node's name. `cversion` is the parent's stored cversion before the create. It is
+ * formatted like Java's "%010d": a signed 32-bit number, zero-padded to ten characters including the sign.
  */
 export function sequentialSuffix(cversion: number): string {
   if (cversion >= 0) return String(cversion).padStart(SUFFIX_DIGITS, '0');

@@ -41,8 +41,8 @@ export function parseQuota(text: string): QuotaText {
 }
 
 /**
- * Formats a quota. Like Apache, writes "=" before the first hard limit, so that the parsers of 3.4 skip the
- * rest.
+ * Formats a quota. Like Apache, writes "=" before the first hard limit, so that the parser of ZooKeeper 3.4 ignores the
+ * hard limits.
  */
 export function formatQuota(quota: QuotaText): string {
   let text = `${COUNT}=${quota.count},${BYTES}=${quota.bytes}`;
@@ -131,9 +131,9 @@ export interface QuotaViolation {
 }
 
 /**
- * Returns the hard limit that a change below `path` would exceed, or null. A create adds its bytes and 1
- * node; setData adds the difference in bytes and 0 nodes. Soft limits never reject a write. Only the deepest
- * quota applies.
+ * Returns the hard limit that a change below `path` would exceed, or null. A create adds its bytes and 1 node; setData
+ * adds the difference in bytes and 0 nodes. Soft limits never reject a write. If quotas are nested, only the one
+ * nearest to `path` applies.
  */
 export function quotaViolation(
   tree: DataTree,

@@ -83,7 +83,10 @@ export interface TxnEntry {
   readonly digest: TxnDigest | null;
 }
 
-/** Reads header, body and the digest, if there is one. Data are views of the reader's bytes. */
+/**
+ * Reads a transaction's header, body and optional digest. Znode data in the result is a view of the reader's bytes, not
+ * a copy.
+ */
 export function readEntry(reader: ByteReader): TxnEntry {
   const header = txnHeader.read(reader);
   const body = readTxn(reader, header.type);
@@ -145,8 +148,8 @@ function readCreate(reader: ByteReader, type: CreateBody['type']): CreateBody {
 }
 
 /**
- * Reads the paths of a closeSession; null if it has no list. Twelve remaining bytes that start with 2 are a digest
- * (version 2), not a vector of two paths, which would need more than eight bytes after its count.
+ * Reads the paths of a closeSession; null if it has no list. If exactly 12 bytes remain and their first i32 is 2, they
+ * are a digest of version 2. They cannot be a vector with the count 2, because two paths need more than 8 bytes.
  */
 function readClosedPaths(reader: ByteReader): string[] | null {
   const left = reader.remaining();

@@ -3,7 +3,7 @@ import { EventType, WatcherType } from '@vivarium/jute';
 // Watches and their events. Source: Apache's WatchManager and DataTree, 3.9 (one watcher can have several
 // modes on a path).
 
-/** Receives each event when it fires. It must not change the table during the call. */
+/** Receives each watch event when it fires. The sink must not change the `WatchTable` during the call. */
 export interface WatchSink<W> {
   watchFired(watcher: W, type: EventType, path: string): void;
 }
@@ -146,7 +146,10 @@ export class WatchTable<W extends object> {
     if (this.dataSetSize !== 0) this.fireData(path, EventType.nodeDataChanged, sink);
   }
 
-  /** Fires the watches of a deleted path and removes the one-shot ones. A watcher with several gets one event. */
+  /**
+   * Fires the watches of a deleted path and removes the one-shot ones. A watcher with several watches on the path gets
+   * only one event.
+   */
   nodeDeleted(path: string, sink: WatchSink<W>): void {
     if (this.sites.size === 0) return;
     this.trigger++;
@@ -198,7 +201,7 @@ export class WatchTable<W extends object> {
     }
   }
 
-  /** Yields each path with the watchers of its data, for `wchp`, in the order in which paths were added. */
+  /** Yields each path with the watchers that have a data watch on it, for `wchp`. Paths come in insertion order. */
   *watchersByPath(): Generator<[string, W[]]> {
     for (const site of this.sites.values()) {
       if (site.inDataSet === 0) continue;

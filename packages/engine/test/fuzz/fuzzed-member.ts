@@ -35,7 +35,7 @@ const NEIGHBOUR_PARENT = '/neighbour';
 const NEIGHBOUR_PATH = '/neighbour/own';
 const NEIGHBOUR_EVERY = 500;
 const FRAMES_MAX = 12;
-/** Check the number of processed frames only after this many chunks. */
+/** `storm` checks the number of processed frames only once per this many chunks. */
 const TAKEN_EVERY = 32;
 type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
 

@@ -25,8 +25,8 @@ const HOSTILE_I32 = [0, 1, -1, -2, 0x7fffffff, -0x80000000, 0x100000, 0x100001, 
 const HOSTILE_I64 = [0, -1, -2, 1, 2 ** 32, 2 ** 53, 2 ** 62, -(2 ** 63), 2 ** 52, 2 ** 53 - 1];
 const SIDS = [1, 2, 3, 4, 9, 0, -1, 255, 1_000_000, 2 ** 40, -(2 ** 63)];
 /**
- * Server ids that the attacker uses as a learner. Only one of them is a voter, because an attacker with a quorum may
- * decide anything.
+ * Server ids that the attacker uses as a learner. Only one of them is a voter: with more, the attacker would have a
+ * quorum and could legitimately decide anything.
  */
 const LEARNER_SIDS = [1, 3, 4, 9, 0, -1, 255, 1_000_000, 2 ** 40, -(2 ** 63)];
 const OPS = [-11, -10, 0, 1, 2, 3, 5, 6, 7, 9, 13, 14, 15, 16, 19, 20, 21, 99, 100, 101, 102, 0x7fffffff];
@@ -47,7 +47,7 @@ const ADDRESSES = ['10.9.9.9:3888', '[::1]:3888', 'nowhere', '1.1.1.1:99999999',
 const GARBAGE_MAX = 300;
 const TYPES = Object.values(PacketType);
 
-/** Returns a zxid that is near the current ones or far off. */
+/** Returns a random zxid: usually close to `last`, sometimes from a random epoch or an extreme value. */
 export function anyZxid(random: Random, epoch: number, last: number): Zxid {
   if (random.oneIn(4)) return random.pick(HOSTILE_I64) as Zxid;
   if (random.oneIn(4)) return makeZxid(random.below(epoch + 4), random.below(5));
@@ -139,7 +139,7 @@ export function entry(random: Random, zxid: Zxid): Uint8Array {
   return writer.copy();
 }
 
-/** Creates any packet that a learner may send, including its greeting. */
+/** Creates a random packet of a type that a learner may send, including its greeting. */
 export function learnerPacket(random: Random, epoch: number, last: number): Uint8Array {
   const zxid = anyZxid(random, epoch, last);
   switch (random.below(9)) {
@@ -181,7 +181,7 @@ export function learnerPacket(random: Random, epoch: number, last: number): Uint
   }
 }
 
-/** Creates any packet that a leader may send after it has synchronized a learner. */
+/** Creates a random packet of a type that a leader may send after it has synchronized a learner. */
 export function leaderPacket(random: Random, epoch: number, last: number): Uint8Array {
   const next = (last + 1) as Zxid;
   const zxid = random.oneIn(3) ? anyZxid(random, epoch, last) : next;

@@ -71,7 +71,10 @@ export class Seat {
     return this.member.quorumView().serving ? this.member.quorumView().state : 'not serving';
   }
 
-  /** Carries out the disk orders of the last step and returns the inputs that report their completion. */
+  /**
+   * Executes the disk operations that the member requested in its last step. Returns the inputs that report their
+   * completion to the member.
+   */
   disk(): Unstamped[] {
     const done: Unstamped[] = [];
     for (const order of this.outbox.diskOrders.splice(0)) {

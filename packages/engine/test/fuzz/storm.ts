@@ -11,7 +11,8 @@ const FRAMES_PER_MEMBER = 25_000;
 const MEMORY_LIMIT_BYTES = 256 * 1024 * 1024;
 
 /**
- * Sends random frames to one member after the other. Each must survive and free everything when its clients are gone.
+ * Sends random frames to a series of fresh members. Each member must survive, and must free all per-client state once
+ * its clients are gone.
  */
 export function weather(firstSeed: number): void {
   let frames = 0;

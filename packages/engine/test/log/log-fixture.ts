@@ -34,7 +34,7 @@ export interface ReadResult extends LogFileEnd {
   readonly entries: Uint8Array[];
 }
 
-/** Reads a log file in chunks of the given sizes, which are repeated. */
+/** Reads a log file in chunks, cycling through the sizes in `chunks`. */
 export function readLog(bytes: Uint8Array, chunks: readonly number[] = [65536], file = 'log.1'): ReadResult {
   const reader = new TxnLogReader(file);
   const entries: Uint8Array[] = [];

@@ -180,7 +180,8 @@ describe('SE3 reconnecting to a session', () => {
   test('SE3 session ids from before a restart are not used again, even if the clock went back', () => {
     const id = 0x01ff_fffe_0000_0003n as SessionId;
     const client = new Dialogue({}, new Map([[id, 40_000]])).client(1);
-    // Skip all ids that the server may have assigned after this one: their clients still know the passwords.
+    // The new id must skip all ids that the server may have assigned after the recovered `id`, because the clients of
+    // those sessions still know their passwords.
     expect(client.sessionId).toBe(0x01ff_ffff_0000_0000n);
   });
 });

@@ -29,8 +29,8 @@ class Net {
   }
 
   /**
-   * Runs `ask` with a client of the leader, and again with a new one if the connection was closed. Opening a session
-   * also uses a transaction.
+   * Runs `ask` with a client of the leader, and again with a new client if the connection was closed. Opening a session
+   * is a transaction too, so it counts towards LIMIT.
    */
   onLeader(ask: (client: SharedClient) => void): void {
     for (;;) {

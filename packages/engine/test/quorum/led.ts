@@ -34,8 +34,11 @@ export class Led {
   private readonly version: number;
 
   /**
-   * `lastLogged`: last zxid in the logs of all three at the election. `slow`: whose disk finishes last when an epoch is
-   * stored. `version`: protocol version of the learners.
+   * Starts the leader and its two learners.
+   *
+   * @param lastLogged last zxid in the logs of all three members at the election
+   * @param slow whose disk finishes last when an epoch is stored
+   * @param version protocol version of the learners
    */
   constructor(lastLogged = 0 as Zxid, slow: 'learners' | 'leader' = 'learners', version = PROTOCOL_VERSION) {
     this.version = version;

@@ -84,7 +84,7 @@ class Led {
 const TREE = makeZxid(1, 5);
 const OLDER = makeZxid(1, 3);
 
-/** Creates a member whose only state is a received tree, and asks it to truncate its log to a zxid before that tree. */
+/** Creates a member whose only data is a snapshot from its leader, then sends it a TRUNC to an earlier zxid. */
 function cornered(): Led {
   const led = new Led();
   expect(led.lead(1)).toEqual({ zxid: 0, currentEpoch: 0 });

@@ -12,8 +12,8 @@ const SESSION = 0x0200_0000_0000_0001n as SessionId;
 
 /**
  * A leader may lose its quorum between proposing a session and committing it. The proposal stays in its log, so a later
- * leader can still commit it, and the session then exists on all members. If this member had forgotten it and became
- * leader, it would never delete the session's ephemeral nodes.
+ * leader can still commit it, and the session then exists on all members. If the first leader forgot the session and
+ * was later elected again, it would never delete the session's ephemeral nodes.
  */
 it('SE2 a session stays alive if it is committed only after its leader lost leadership', () => {
   const outbox = new Outbox();

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Led } from './led.ts';
 
 /**
- * Apache's follower queues the requests of its clients and accepts only answers to the first one. After one answer out
- * of order it would never answer any client again.
+ * Apache's follower queues the requests of its clients and accepts an answer only for the request at the head of the
+ * queue. After one answer out of order, the follower would never reply to any client again.
  */
 describe('answers to a learner, in the order of its requests', () => {
   it('a sync does not overtake an earlier write of the same learner', () => {

@@ -23,7 +23,7 @@ export interface AdminContext extends WordContext {
   readonly slowFsyncs: () => number;
   /** Returns `host:port` at the other end of a link to another member. */
   readonly linkAddress: (link: LinkId) => string;
-  /** Observer counters at the last reset; they are subtracted from the reported values. */
+  /** Counters of each observer when the statistics were last reset. Answers report the increase since that reset. */
   readonly observersAtReset: Map<LinkId, ObserverView>;
   /** Stores a new snapshot and resolves with its zxid. */
   readonly takeSnapshot: (signal: AbortSignal) => Promise<Zxid>;
@@ -103,9 +103,9 @@ export function notServing(name: string): JsonObject {
 }
 
 /**
- * Answers a command.
+ * Answers an AdminServer command.
  *
- * @param context null before the member serves
+ * @param context null until the member has started serving clients
  */
 export function answerCommand(
   name: string,

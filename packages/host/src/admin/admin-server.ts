@@ -25,9 +25,9 @@ export interface AdminServer {
 }
 
 /**
- * Answers commands over HTTP or HTTPS, as Apache's AdminServer.
+ * Starts the AdminServer, which answers commands over HTTP or HTTPS like Apache's.
  *
- * @param context returns null before the member serves
+ * @param context returns the server state for the answers; null until the member has started serving clients
  * @throws the system's error if the port is not available, ConfigError for unusable certificates
  */
 export async function openAdminServer(
@@ -124,7 +124,7 @@ async function answerProtected(
   const command = PROTECTED.get(name) ?? name;
   const expected = command === 'restore' ? 'POST' : 'GET';
   const isExpected = (request.method === 'POST') === (expected === 'POST');
-  // Do not read what a refused client uploads.
+  // Close the connection after every POST, so that the upload of a refused client need not be read.
   if (request.method === 'POST') response.setHeader('connection', 'close');
   if (context === null || !context.member.view().serving) {
     endJson(response, 200, notServing(name));
@@ -143,7 +143,9 @@ async function answerProtected(
   }
 }
 
-/** Returns the name of the command, "" for the list of all; null for a path that is not below `commandUrl`. */
+/**
+ * Returns the command name in a URL path: "" for the list of all commands, null if the path is not below `commandUrl`.
+ */
 function commandIn(path: string, commandUrl: string): string | null {
   if (path !== commandUrl && !path.startsWith(`${commandUrl}/`)) return null;
   try {

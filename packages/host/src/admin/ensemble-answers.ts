@@ -53,7 +53,7 @@ export function zabState(context: AdminContext): JsonObject {
   };
 }
 
-/** Lists the observers that follow this member; only a leader has some. */
+/** Lists the observers that are connected to this member. The list is empty unless this member is the leader. */
 export function observers({ quorum, linkAddress, observersAtReset }: AdminContext): JsonObject {
   const leading = quorum()?.leading ?? null;
   return {
@@ -88,7 +88,10 @@ function isVoter({ role }: MemberAddress): boolean {
   return role === 'participant';
 }
 
-/** Returns the client address from the server line. If it has none: our own port for this member, "" for others. */
+/**
+ * Returns the client address in a member's `server.N` line. If the line has none, returns the address that we listen on
+ * for this member, and "" for any other member.
+ */
 function clientAddress({ sid, client }: MemberAddress, { config, clientPort }: WordContext): string {
   if (client !== null) return at(client.host, client.port);
   if (sid !== config.ensemble?.sid || clientPort < 0) return '';

@@ -95,9 +95,9 @@ async function replaceTree(restored: RecoveredState, context: AdminContext): Pro
 }
 
 /**
- * Removes the server's current sessions (`known`) and their ephemeral nodes from the restored state. Their clients have
- * read the old tree, and only a lost session makes them read everything again. Also deletes ephemeral nodes without a
- * session.
+ * Removes the server's current sessions (`known`) and their ephemeral nodes from the restored state. The clients of
+ * these sessions have read the old tree, and only losing the session makes them read everything again. Also deletes
+ * ephemeral nodes whose session does not exist.
  */
 function withoutSessions(
   { tree, sessions, lastZxid }: RecoveredState,

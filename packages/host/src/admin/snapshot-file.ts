@@ -12,8 +12,9 @@ export function sentSize(fileBytes: number): number {
 }
 
 /**
- * Yields a snapshot of this server, followed by the sections from which Apache's `restore` takes the zxid: an empty
- * digest and the last zxid, each with a seal. Files on disk have the zxid in their name instead.
+ * Yields the bytes of a snapshot file, then a trailer from which Apache's `restore` reads the zxid. The trailer holds
+ * an empty digest and the last zxid, each followed by a checksum ("seal"). Our files on disk have no such trailer:
+ * their zxid is in the file name.
  */
 export async function* snapshotBytes(file: FileHandle, zxid: Zxid): AsyncGenerator<Uint8Array> {
   let sum = 1;

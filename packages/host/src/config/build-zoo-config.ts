@@ -133,7 +133,7 @@ function readPortUnification(settings: Settings): boolean {
   return false;
 }
 
-/** Returns null for an address that means all interfaces. */
+/** Returns `address` unchanged, or null if it is a wildcard that means all interfaces. */
 function specificAddress(address: string | null): string | null {
   return address === null || canonical(address) === '0.0.0.0' || canonical(address) === '::' ? null : address;
 }
@@ -143,7 +143,7 @@ function mayBeSame(one: string, other: string): boolean {
   return isIP(one) === 0 || isIP(other) === 0 || canonical(one) === canonical(other);
 }
 
-/** Returns a single spelling for each IP address. */
+/** Normalizes an IP address, so that different spellings of the same address compare equal. */
 function canonical(address: string): string {
   return isIP(address) === 6 ? new SocketAddress({ address, family: 'ipv6' }).address : address;
 }
@@ -156,8 +156,8 @@ function readListenAddress(settings: Settings, key: 'clientPort' | 'secureClient
 }
 
 /**
- * Returns the allowed four-letter commands by Apache's rules: the list, or all for `*`; always srvr, which
- * zkServer.sh status needs; and isro in read-only mode.
+ * Returns the allowed four-letter commands, by Apache's rules: those in the whitelist, or all if it has `*`. `srvr` is
+ * always allowed, because zkServer.sh status needs it. `isro` is allowed if read-only mode is enabled.
  */
 function readWhitelist(settings: Settings): ReadonlySet<string> {
   const listed = settings.list('4lw.commands.whitelist') ?? [];
@@ -216,8 +216,8 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 };
 
 /**
- * Returns the interval in ms; 0 for off. A number without a unit means hours; Apache accepts units from 3.10
- * on.
+ * Returns `autopurge.purgeInterval` in ms; 0 turns purging off. A number without a unit means hours. Apache accepts
+ * units from version 3.10 on.
  */
 function readPurgeInterval(settings: Settings): number {
   const key = 'autopurge.purgeInterval';

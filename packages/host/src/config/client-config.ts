@@ -25,8 +25,8 @@ export interface ClientConfig {
 }
 
 /**
- * Reads the supported keys of Apache's ZKClientConfig: those in `file`, then `-Dzookeeper.x=y` in
- * CLIENT_JVMFLAGS and JVMFLAGS, which have lower priority. Ignores unknown keys, like Apache.
+ * Reads the supported keys of Apache's ZKClientConfig from `file` and from `-Dzookeeper.x=y` flags in CLIENT_JVMFLAGS
+ * and JVMFLAGS. The file has priority over the flags. Ignores unknown keys, like Apache.
  *
  * @throws ConfigError with the key and its allowed values in one sentence
  */

@@ -10,7 +10,7 @@ export interface DeclaredTls {
   /** Certificates of the CA that signs the servers' certificates; null for the CAs that Node.js trusts. */
   readonly ca: string | null;
   readonly caPassword: SecretSource | null;
-  /** Our own certificate. The file also contains the private key, unless `key` is set. */
+  /** Our own certificate. Unless `key` is set, this file also contains the private key. */
   readonly cert: string | null;
   readonly key: string | null;
   readonly password: SecretSource | null;

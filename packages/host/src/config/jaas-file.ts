@@ -23,7 +23,7 @@ interface Token {
  * Reads a JAAS login configuration file. Source of the syntax: the documentation of
  * javax.security.auth.login.Configuration.
  *
- * @param location the path, or a file URL; Java also allows a `=` in front
+ * @param location a path or a file URL; a leading `=`, which Java allows, is ignored
  * @throws ConfigError with the file and the line
  */
 export function readJaasFile(location: string): ReadonlyMap<string, readonly JaasModule[]> {

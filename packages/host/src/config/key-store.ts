@@ -19,7 +19,10 @@ interface Parsed {
  * changed.
  */
 export class KeyStores {
-  /** The node-forge module; null without a PKCS#12 file, because importing it takes longer than the rest of startup. */
+  /**
+   * The node-forge module, imported only if there is a PKCS#12 file to read; otherwise null. The import takes longer
+   * than the rest of startup.
+   */
   private readonly forge: Forge | null;
   private readonly parsed = new Map<string, Parsed>();
 

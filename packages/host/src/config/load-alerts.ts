@@ -9,8 +9,8 @@ import { isWebAddress } from './web-address.ts';
 const ALERTMANAGER_PATH = '/api/v2/alerts';
 
 /**
- * Reads the section `alerts:` of a YAML file, and each secret address once, so that mistakes show at startup. `known`
- * lists the supported alert rules.
+ * Reads the section `alerts:` of a YAML file. Also reads each secret destination URL once, so that mistakes show at
+ * startup. `known` lists the supported alert rules.
  *
  * @throws ConfigError with file, line, column and how to fix it
  */

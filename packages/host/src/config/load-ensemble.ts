@@ -3,10 +3,10 @@ import { decodedText } from './decoded-text.ts';
 import type { ParseConnect } from './read-ensemble.ts';
 
 /**
- * Reads one ensemble from a YAML file that contains either a single entry of `ensembles:` or a whole
- * vivarium.yaml. `wanted` is its name; null if the file has only one. `parseConnect` is `parseConnectString`
- * of `@vivarium/client`.
+ * Reads one ensemble from a YAML file that contains either a single entry of `ensembles:` or a whole vivarium.yaml.
  *
+ * @param wanted name of the ensemble; may be null if the file declares only one
+ * @param parseConnect `parseConnectString` of `@vivarium/client`
  * @throws ConfigError with file, line, column and how to fix it
  */
 export async function loadEnsemble(

@@ -76,7 +76,10 @@ export function readQuorumSaslConfig(settings: Settings): QuorumSaslConfig | nul
   return { passwords, isRequired, user: logsIn ? { name, password } : null };
 }
 
-/** Returns the passwords in a JAAS section by user; null if it uses Kerberos or another login without passwords. */
+/**
+ * Returns the passwords in a JAAS section, by user name. Returns null if the section uses Kerberos or another login
+ * method that has no passwords.
+ */
 export function usersOf(modules: readonly JaasModule[]): Map<string, string> | null {
   const passwords = new Map<string, string>();
   for (const { name, options } of modules) {

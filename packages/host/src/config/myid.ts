@@ -4,8 +4,8 @@ import { ConfigError } from './config-error.ts';
 import { readPlainText } from './plain-text.ts';
 
 /**
- * Returns the server id in the first line of `myid`; null if the file does not exist, which a standalone
- * server does not need.
+ * Returns the server id in the first line of `myid`; null if the file does not exist. A standalone server does not need
+ * the file.
  *
  * @throws ConfigError if the file does not contain a number
  */

@@ -26,8 +26,9 @@ const BLANK = /[ \t\f]/;
 const BLANKS_BEFORE = /^[ \t\f]+/;
 
 /**
- * Parses Java's properties syntax: `#` and `!` comments; `=`, `:` or blanks between key and value; backslash
- * escapes; lines continued by a backslash at their end. Returns repeated keys each time; the caller chooses.
+ * Parses Java's properties syntax: `#` and `!` comments; `=`, `:` or blanks between key and value; backslash escapes;
+ * lines continued by a backslash at their end. If a key is repeated, returns every occurrence, so the caller decides
+ * which one counts.
  *
  * @param text the file decoded as ISO 8859-1, as `Properties.load(InputStream)` does
  * @throws MalformedEscape
@@ -44,8 +45,8 @@ export function parseProperties(text: string): Property[] {
 }
 
 /**
- * Replaces each property by the result of `replace`, which gets its key and all its lines as written, with their line
- * ends. Keeps comments and blank lines.
+ * Replaces each property with the text that `replace` returns. `replace` receives the property's key and its original
+ * lines, including their line breaks. Keeps comments and blank lines.
  *
  * @throws MalformedEscape
  */

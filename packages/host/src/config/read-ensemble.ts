@@ -39,7 +39,7 @@ export function readEnsemble(
   return found;
 }
 
-/** Reads an entry of `ensembles:`. Relative paths begin at `folder`. @throws ConfigError */
+/** Reads an entry of `ensembles:`. Relative paths are resolved against `folder`. @throws ConfigError */
 export function ensembleIn(
   file: YamlFile,
   node: Node,

@@ -5,7 +5,8 @@ import type { SecretSource } from './declared-ensemble.ts';
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Reads a secret without trailing line breaks, which editors and `echo` add. `place` is the key that names it.
+ * Reads a secret and strips trailing line breaks, which editors and `echo` add. `place` is the configuration key that
+ * refers to the secret, for error messages.
  *
  * @throws ConfigError with the unusable file or variable
  */

@@ -12,7 +12,10 @@ import { YamlFields, YamlFile } from './yaml-fields.ts';
 const VERSION = '1';
 /** Valid ensemble name. Lower case only, because it is also used as a folder name. */
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
-/** No ensemble may use this name: it means the first ensemble in API URLs, and embedded members in the data folder. */
+/**
+ * No ensemble may use this name. In API URLs it stands for the first ensemble, and in the data folder it is used for
+ * the embedded members.
+ */
 const RESERVED_NAME = 'local';
 const ROLES: readonly Role[] = ['viewer', 'editor', 'operator', 'admin'];
 const SUBJECT = /^(?:user|group|local|token):\S/;

@@ -10,8 +10,8 @@ import type { ZooConfig } from './zoo-config.ts';
 
 const PREFIX = 'zookeeper.';
 /**
- * System properties for which a JVM flag overrides the file. Apache's server cannot set them in zoo.cfg; ours can.
- * Names omit the `zookeeper.` prefix.
+ * Keys for which a JVM flag overrides zoo.cfg. Apache's server reads them only as system properties; ours also accepts
+ * them in zoo.cfg. Names omit the `zookeeper.` prefix.
  */
 const FLAG_WINS = new Set([
   'jute.maxbuffer',

@@ -66,7 +66,10 @@ export class Settings {
     return new ConfigError(`${key} is not set: ${this.misspelling(key) ?? purpose}`);
   }
 
-  /** Returns why a line that was meant to set `key` has no effect; null if there is none. */
+  /**
+   * Looks for a line that was meant to set `key` but has the wrong letter case or follows a byte-order mark. Returns an
+   * explanation for the operator; null if there is no such line.
+   */
   misspelling(key: string): string | null {
     for (const [written, { place }] of this.byKey) {
       if (written === key || plainKey(written).toLowerCase() !== key.toLowerCase()) continue;

@@ -2,7 +2,10 @@ import type { KeyObject, X509Certificate } from 'node:crypto';
 
 /** Content of a certificate or key file, as PEM. */
 export interface StoreContents {
-  /** The private key's chain, leaf first; without a key, all certificates in the file. Null if there are none. */
+  /**
+   * The certificate chain of the private key, leaf first. If the file has no key, all its certificates. Null if the
+   * file has no certificates.
+   */
   readonly certificates: string | null;
   readonly privateKey: string | null;
   /** CA certificates to trust. Set only if the file also holds a private key. */
@@ -16,7 +19,10 @@ export interface StoreEntries {
   readonly trusted: readonly X509Certificate[] | null;
 }
 
-/** Selects a private key with a valid certificate, and puts its certificates in the order that TLS needs. */
+/**
+ * Selects a private key, preferring one whose certificate is valid, and puts its certificate chain in the order that
+ * TLS needs.
+ */
 export function contentsOf({ keys, certificates, trusted }: StoreEntries): StoreContents {
   const all = [...certificates, ...(trusted ?? [])];
   const pairs = keys.flatMap((key) => {

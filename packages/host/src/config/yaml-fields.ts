@@ -161,7 +161,7 @@ export class YamlFields {
     return this.list(key, (node) => this.textOf(node, key));
   }
 
-  /** Returns paths of znodes. */
+  /** Reads a list of znode paths. Each must begin with "/" and, except for the root, not end with it. */
   paths(key: string): string[] {
     const paths = this.texts(key);
     const wrong = paths.find((path) => !/^\/(?:.*[^/])?$/s.test(path));

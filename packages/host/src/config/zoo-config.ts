@@ -17,7 +17,7 @@ export interface TlsKeys {
   /** Path of the key store. Key and trust stores may be PEM, PKCS#12 or JKS files. */
   readonly keyStorePath: string;
   readonly keyStorePassword: string | null;
-  /** File from which the password was read; it may change together with the store. */
+  /** File from which the key store's password was read. It may change when the key store is replaced. */
   readonly keyStorePasswordPath?: string | null;
   readonly trustStorePath: string | null;
   readonly trustStorePassword: string | null;
@@ -72,7 +72,7 @@ export interface QuorumSaslConfig {
   readonly passwords: ReadonlyMap<string, string>;
   /** quorum.auth.serverRequireSasl: members that do not log in are refused. */
   readonly isRequired: boolean;
-  /** The login of this member; null without quorum.auth.learnerRequireSasl. */
+  /** Credentials with which this member logs in to others; null unless quorum.auth.learnerRequireSasl is on. */
   readonly user: { readonly name: string; readonly password: string } | null;
 }
 

@@ -55,7 +55,10 @@ export function maxBufferBytesOf(chosen: Readonly<Record<string, string>>): numb
   return readMemberConfig(new Settings(settings)).maxBufferBytes;
 }
 
-/** Optional per-member ports: the keys of the port and its address, the key that enables it, and the default port. */
+/**
+ * Optional ports that each member needs for itself. `port`, `host` and `needs` are the zoo.cfg keys that set the port,
+ * set its address and enable it; `usual` is the default port.
+ */
 const OWN_PORTS = [
   { port: 'secureClientPort', host: 'secureClientPortAddress', needs: 'secureClientPort', usual: '' },
   {

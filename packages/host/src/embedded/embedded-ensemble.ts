@@ -55,9 +55,9 @@ interface Place {
 }
 
 /**
- * Runs an ensemble in this process: each member in its own thread, with its own data directory and loopback
- * ports. Members behave as in separate processes. Adds controls and an event feed with the clock of this
- * thread.
+ * Runs an ensemble in this process: each member in its own thread, with its own data directory and loopback ports.
+ * Members behave as if they were separate processes. Offers controls such as kill and pause, and one feed of all
+ * members' events, with their times converted to this thread's clock.
  */
 export class EmbeddedEnsemble {
   private readonly options: EmbeddedEnsembleOptions;
@@ -159,9 +159,7 @@ export class EmbeddedEnsemble {
     });
   }
 
-  /**
-   * Restarts a member from its directory, and kills it first if it runs. Resolves when its ports are open.
-   */
+  /** Restarts a member from its data directory; a running member is killed first. Resolves when its ports are open. */
   restart(sid: number): Promise<void> {
     return this.inTurn(sid, async (place) => {
       if (place.thread !== null) await this.end(place, 'restart');

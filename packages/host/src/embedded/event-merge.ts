@@ -7,7 +7,7 @@ import type { MemberEvent } from '../server/event-feed.ts';
 const WAIT_MS = 30;
 const LOOK_MS = 10;
 
-/** Sorts the events of several threads with a common clock by time. */
+/** Merges the events of several threads in time order. Their timestamps must come from the same clock. */
 export class EventMerge {
   private readonly deliver: (event: MemberEvent) => void;
   private readonly nowMs: () => number;

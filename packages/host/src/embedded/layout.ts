@@ -44,11 +44,11 @@ export function memberFolder(dataDir: string, sid: number): string {
 }
 
 /**
- * Returns the members of a data directory: the stored ones, or new ones of the requested size. Replaces ports
- * that are in use, and stores the result.
+ * Returns the members stored in a data directory, or creates the layout of a new ensemble if there are none. Replaces
+ * ports that are in use, and stores the result.
  *
- * @param asked null uses what is stored, or 3 voters and 1 observer
- * @param anyPorts do not start client ports at 2181
+ * @param asked size of the ensemble; null uses the stored size, or else 3 voters and 1 observer
+ * @param anyPorts use any free client ports instead of those from 2181 on
  * @throws StartError if the directory contains an ensemble of another size, or a requested client port is in use
  */
 export async function layOut(

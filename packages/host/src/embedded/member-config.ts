@@ -28,8 +28,8 @@ export function memberConfig(
     '4lw.commands.whitelist': '*',
     // No limit per address, because all clients, including the dashboard, connect from the same loopback address.
     maxClientCnxns: '0',
-    // Nobody looks after this data folder: delete old snapshots and logs every hour, and keep the logs between
-    // snapshots short.
+    // No operator cleans up this data folder, so purge old snapshots and logs every hour, and limit how much log is
+    // written between two snapshots.
     'autopurge.purgeInterval': '1',
     snapSizeLimitInKb: '262144',
   };

@@ -54,7 +54,7 @@ const WORDS: Readonly<Record<string, Word>> = {
   },
 };
 
-/** Answers while the member is not serving, for commands that differ from `NOT_SERVING` plus a line break. */
+/** Exceptions to the usual answer of a member that is not serving, which is `NOT_SERVING` plus a line break. */
 const NOT_SERVING_ANSWERS: Readonly<Record<string, string>> = { isro: 'null', hash: NOT_SERVING };
 
 /** Apache's default trace mask. It includes client requests, but not pings. */

@@ -60,7 +60,10 @@ function connectionExpiries(member: MemberPort, now: Clocks): Expiring[] {
   });
 }
 
-/** Formats `Sets (buckets)/(members):` and each bucket with its date. */
+/**
+ * Groups `members` (sessions or connections) into buckets by expiry time. Formats the heading
+ * `Sets (<number of buckets>)/(<number of entries>):`, then each bucket with its date.
+ */
 function buckets(members: readonly Expiring[], now: Clocks): string {
   const byTime = new Map<number, string[]>();
   for (const { expiresMs, text } of members) {

@@ -24,7 +24,10 @@ function sentenceLine(sentence: string): string {
   return `Fault: ${printable(sentence)}\n`;
 }
 
-/** Hides "Mode" behind a JSON escape, because `zkServer.sh status` treats any line with that word as the mode. */
+/**
+ * Formats a fault as a JSON line. Writes the word "Mode" with a JSON escape, because `zkServer.sh status` treats any
+ * line with that word as the server's mode.
+ */
 function dataLine(fault: object): string {
   return `Fault data: ${printable(JSON.stringify(fault)).replaceAll('Mode', '\\u004dode')}\n`;
 }

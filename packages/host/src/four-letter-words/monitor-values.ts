@@ -5,7 +5,7 @@ import { JavaDouble } from './java-text.ts';
 
 type MonitorValue = readonly [name: string, value: string | number | JavaDouble];
 
-/** Returns the values of `mntr`, and of `monitor` of the AdminServer, in their order. */
+/** Returns the values that `mntr` and the AdminServer's `monitor` command report, in output order. */
 export function monitorValues(
   view: MemberView,
   quorum: QuorumView | null,

@@ -75,7 +75,7 @@ export class ClientConnection {
     this.resumeIfWanted();
   }
 
-  /** Pauses reading and calls `then` once all pending output is flushed, never within the current step. */
+  /** Pauses reading and calls `then` once all pending output is flushed. `then` is always called asynchronously. */
   whenDrained(then: () => void): void {
     this.pausedByOutput = true;
     this.awaitsDrain = true;

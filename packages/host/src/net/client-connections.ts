@@ -60,7 +60,7 @@ export class ClientConnections {
     step({ type: 'clientConnected', at: now(), connection: id, origin });
   }
 
-  /** Sends the replies in the member's outbox, then executes its orders for client connections. */
+  /** Sends the replies in the member's outbox, then executes the operations that it requests on client sockets. */
   settle(outbox: Outbox): void {
     if (outbox.replies.size > 0) this.sendReplies(outbox);
     if (outbox.clientOrders.length === 0) return;
@@ -68,7 +68,7 @@ export class ClientConnections {
     for (const order of orders) this.obey(order);
   }
 
-  /** Disconnects clients that keep a closed connection half open. */
+  /** Disconnects clients that still keep their side open `CLOSE_GRACE_MS` after we closed ours. */
   tick(atMs: number): void {
     for (const connection of this.closing)
       if (atMs - connection.closingSinceMs > CLOSE_GRACE_MS) connection.socket.destroy();
@@ -100,8 +100,8 @@ export class ClientConnections {
   private received(connection: ClientConnection, bytes: Buffer): void {
     if (connection.closing) return;
     this.bytesReceived += bytes.length;
-    // Pass a plain Uint8Array: the member creates views of it, and views of a Buffer take several times as
-    // long.
+    // Pass a plain Uint8Array: the member creates views of the chunk, and creating a view of a Buffer takes several
+    // times as long.
     const chunk = new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
     connection.chunk = chunk;
     this.options.step({ type: 'clientBytes', at: now(), connection: connection.id, bytes: chunk });

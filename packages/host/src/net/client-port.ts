@@ -43,9 +43,9 @@ export interface ClientPort {
 }
 
 /**
- * Opens a client port. With `tls` it accepts clients with and without TLS.
+ * Opens the plaintext client port. If `tls` is given, the same port also accepts TLS clients.
  *
- * @throws ConfigError for an unusable store, or the system's error, with `code` EADDRINUSE, EACCES, …
+ * @throws ConfigError for an unusable key or trust store, or the system's error, with `code` EADDRINUSE, EACCES, …
  */
 export async function openPlainPort(
   options: ClientPortOptions,
@@ -67,10 +67,10 @@ export async function openPlainPort(
 }
 
 /**
- * Opens the TLS client port. Limits are checked before the handshake, so that many handshakes cost no more
- * than many connections.
+ * Opens the TLS client port. The connection limits are checked before the handshake, so they also limit the number of
+ * handshakes.
  *
- * @throws ConfigError for an unusable store, or the system's error
+ * @throws ConfigError for an unusable key or trust store, or the system's error
  */
 export async function openTlsPort(options: ClientPortOptions, tls: TlsConfig): Promise<ClientPort> {
   const handshakes = await TlsHandshakes.open(options, tls);

@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 /** First byte of a TLS handshake. No plaintext connection from a client or member starts with this byte. */
 export const TLS_HANDSHAKE = 0x16;
 
-/** Returns the first byte without consuming it; null if the connection ends before. */
+/** Returns the first byte without consuming it; null if the connection ends before any byte arrives. */
 export async function firstByte(socket: Socket): Promise<number | null> {
   if (socket.readableLength === 0) await once(socket, 'readable');
   const bytes: Buffer | null = socket.read();

@@ -3,7 +3,7 @@ import { type OnReadOpts, Socket, type SocketConstructorOpts } from 'node:net';
 /** All sockets of this thread read into this buffer. Each chunk is copied out before the next read. */
 const shared = new Uint8Array(64 * 1024);
 
-/** The undocumented part of a socket that holds its connection. */
+/** The undocumented field of a Node.js socket that holds its native connection handle. */
 interface HandleOwner {
   _handle?: { readonly useUserBuffer?: unknown } | null;
 }

@@ -53,6 +53,9 @@ export class LinkFaults {
   }
 }
 
-/** Returns the key prefix for a peer's faults. Omits the source port of inbound connections, which changes. */
+/**
+ * Returns the prefix of a peer's entries in the set of logged faults. Omits the source port of an inbound connection,
+ * because it differs on every attempt.
+ */
 const placeOf = ({ side, port, host }: MemberEnd, remote: string): string =>
   `${side} ${port} ${side === 'dialled' ? remote : host} `;

@@ -1,7 +1,10 @@
 import { Duplex } from 'node:stream';
 
 type Done = (error?: Error | null) => void;
-/** Handles the first write: sends `first` and logs in at the point that the protocol requires. Later writes wait. */
+/**
+ * Called on the first write to a `LoginStream`. It must send the written bytes (`first`) and perform the login, in the
+ * order that the protocol requires. Later writes wait until it resolves.
+ */
 export type LoginAfter = (stream: LoginStream, first: Buffer) => Promise<void>;
 
 /**

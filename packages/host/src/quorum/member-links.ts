@@ -19,7 +19,7 @@ import { type MemberEnd, ready, type SocketSteps } from './member-socket.ts';
 
 /** After a write of at least this size, report `linkDrained` once the send buffer is empty. */
 const LARGE_SEND_BYTES = 64 * 1024;
-/** With this many unsent bytes the link is closed, because the member could not be synchronized any more. */
+/** Close a link that has more unsent bytes than this: the other member reads too slowly to catch up. */
 const UNSENT_MAX_BYTES = 256 * 1024 * 1024;
 
 const PORT_RETRY_MS = 100;

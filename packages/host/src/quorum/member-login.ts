@@ -67,7 +67,10 @@ async function logIn(stream: LoginStream, { user }: QuorumSaslConfig): Promise<v
   }
 }
 
-/** Authenticates an inbound member. If SASL is optional, a failed login gets an error reply but stays connected. */
+/**
+ * Authenticates a member that connected to us. If SASL is optional, a member whose login fails gets an error reply but
+ * stays connected.
+ */
 async function letIn(
   stream: LoginStream,
   { passwords, isRequired }: QuorumSaslConfig,

@@ -32,7 +32,7 @@ export interface SocketSteps {
   readonly limitMs: number;
 }
 
-/** Returns the configured steps, in this order; null without any, so that connections open at once. */
+/** Combines the non-null steps, in the given order. Returns null if there are none; connections then need no setup. */
 export function socketSteps(...steps: readonly (SocketStep | null)[]): SocketSteps | null {
   const configured = steps.filter((step) => step !== null);
   return configured.length === 0 ? null : { steps: configured, limitMs: READY_LIMIT_MS };

@@ -100,7 +100,7 @@ function wrongName({ subjectaltname, subject }: PeerCertificate, host: string, s
   return new ReasonedError({ code: 'certificateOfOther', names, host, setting: `ssl.quorum.${setting}` });
 }
 
-/** Returns an error that says what a failed handshake means for the certificates. */
+/** Converts a TLS handshake error to one that tells the operator what is wrong with the certificates. */
 function explained(error: NodeJS.ErrnoException, trustStorePath: string | null): Error {
   const { code = '' } = error;
   // OpenSSL's texts end with a line feed.

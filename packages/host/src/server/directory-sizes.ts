@@ -9,7 +9,7 @@ export function directorySizes(config: ZooConfig): { data: number; log: number }
   return { data: sizeOf(snapshotDirectory), log: sizeOf(logDirectory) };
 }
 
-/** Returns -1 if the directory is unreadable. Single files may be deleted meanwhile. */
+/** Sums the file sizes in a directory, skipping files that are deleted meanwhile; -1 if the directory is unreadable. */
 function sizeOf(directory: string): number {
   try {
     let bytes = 0;

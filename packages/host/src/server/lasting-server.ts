@@ -11,7 +11,10 @@ import type { ReplaceMember, ServerPorts } from './server-ports.ts';
 
 /** How often to check a full disk for space, ms. */
 const LOOK_MS = 1000;
-/** Backoff limit. The interval doubles if the disk fills up again within a minute, to prevent flapping. */
+/**
+ * Longest interval between checks for disk space. To prevent flapping, the interval doubles if the disk fills up again
+ * within a minute.
+ */
 const LOOK_MS_MAX = 30_000;
 const LASTED_MS = 60_000;
 

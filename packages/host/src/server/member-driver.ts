@@ -3,19 +3,22 @@ import { LatencyMeter } from '../metrics/latency-meter.ts';
 import { now } from './clock.ts';
 import type { MemberPort } from './member-port.ts';
 
-/** Longest time between two ticks during an election, ms. An input that comes later than this is preceded by a tick. */
+/**
+ * Tick interval during an election, ms. Also, if an input arrives more than this long after the last tick, the member
+ * gets a tick first.
+ */
 const TICK_MS = 10;
 /** Tick interval while the member serves, ms. Longer, because each tick wakes the CPU and all deadlines are long. */
 const SERVING_TICK_MS = 50;
 /**
- * Flush replies once this many clients have some pending, instead of at the end of the event loop turn; otherwise the
- * first client would wait too long.
+ * Flush as soon as this many clients have unsent replies, instead of waiting for the end of the event loop turn;
+ * otherwise the first client would wait too long.
  */
 const UNSENT_CLIENTS_MAX = 16;
 
 /** Handlers for the output that the member's state machine leaves in its outbox after each input. */
 export interface OutboxSinks {
-  /** Sends replies and carries out the orders for client connections. */
+  /** Sends replies and executes the requested operations on client connections. */
   readonly clients: (outbox: Outbox) => void;
   /** Executes the requested operations on links to other members and sends the queued bytes. */
   readonly links: (outbox: Outbox) => void;

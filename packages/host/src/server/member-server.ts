@@ -175,7 +175,7 @@ export abstract class MemberServer {
     return null;
   }
 
-  /** Carries out the orders for links to other members. */
+  /** Executes the operations that the member requested on its links to other members. */
   protected settleLinks(_outbox: Outbox): void {}
 
   /** Called for each tick. */
@@ -243,7 +243,8 @@ export abstract class MemberServer {
     this.requests.end(new Error('the server stops'));
     this.stopPurging();
     this.clients.pauseAll();
-    // Flush the log first, then send the replies for the writes that became durable. No later write was acknowledged.
+    // Flush the log first, then send the replies for the writes that became durable. Any later write has not been
+    // acknowledged to its client.
     await this.closeStorage();
     this.driver.send();
     await this.clients.closeAll();

@@ -14,7 +14,10 @@ export class ReasonedError extends Error {
   }
 }
 
-/** Returns the `Reason` of an error, or wraps its message in one if it has none: with `code`, or as quoted text. */
+/**
+ * Returns the `Reason` of an error. For an error that has none, builds one from the error's message, with the given
+ * `code` or, by default, the code `quoted`.
+ */
 export function reasonOfError(error: unknown, code?: 'startFailed' | 'memberFailed'): Reason {
   if (error instanceof ReasonedError || error instanceof DiskError) return error.reason;
   if (error instanceof StartError && error.reason !== undefined) return error.reason;

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Zxid } from '@vivarium/jute';
 
-/** Time between two attempts while the member writes another snapshot, ms. */
+/** Delay before asking for a snapshot again if the member is still writing another one, ms. */
 const AGAIN_MS = 50;
 
 interface Run {

@@ -17,8 +17,8 @@ export class StartError extends Error {
 }
 
 /**
- * Returns the message for the operator if the cause is outside the program: a configuration, a file or a
- * port. Returns null for errors of the program.
+ * Returns the message for the operator if the cause is outside the program: a configuration, a file or a port. Returns
+ * null for any other error, which indicates a bug.
  */
 export function operatorMessage(error: unknown): string | null {
   const known = [ConfigError, StartError, StorageError, LogError, SnapshotError];

@@ -55,7 +55,10 @@ export class ConfigurationFiles {
     return new ConfigurationFiles(member.reconfigEnabled ? file : null, sid, known, logger);
   }
 
-  /** Writes a proposed or committed configuration. Never rejects: a member must also serve with read-only files. */
+  /**
+   * Writes a proposed or committed configuration. Never rejects, because a member must keep serving even if its
+   * configuration files are read-only.
+   */
   async store(order: StoreOrder): Promise<void> {
     const membership = readMembership(order.text);
     if (order.name === 'proposed') this.known = { ...this.known, proposed: membership };

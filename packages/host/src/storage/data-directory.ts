@@ -106,7 +106,7 @@ function isData(name: string): boolean {
   return isOurTemporary(name) || name.startsWith(LOCK_NAME);
 }
 
-/** True for files that an interrupted write of ours left. They can be deleted. */
+/** True for the temporary files that this server leaves behind if a write is interrupted. They can be deleted. */
 export function isOurTemporary(name: string): boolean {
   return name === NEXT_LOG_NAME || name.startsWith(SNAPSHOT_TEMPORARY_PREFIX);
 }
@@ -128,7 +128,8 @@ function checkWritable(directory: string): void {
 }
 
 /**
- * Checks that snapshots and logs are in their own folders. Otherwise the configuration has probably changed.
+ * Throws if the log folder holds snapshots or the snapshot folder holds logs. That usually means that dataDir or
+ * dataLogDir was changed.
  */
 function checkSeparation({ snapshotDirectory, logDirectory }: StorageFolders): void {
   const snapshot = listOf(logDirectory)?.find((name) => zxidOfSnapshot(name) !== null);

@@ -9,8 +9,8 @@ export const LOCK_NAME = 'vivarium.lock';
 const SOCKET_PATH_BYTES_MAX = 103;
 
 /**
- * Returns a path for a socket in `directory` that fits into a socket address. For a long path, uses
- * /proc/self/fd and the open directory, which the kernel resolves like any other path.
+ * Returns a path for a socket in `directory` that fits into a socket address. If the plain path is too long, returns
+ * one through `/proc/self/fd/<directoryFd>`, which the kernel resolves to the same directory.
  */
 function socketPath(directory: string, directoryFd: number, file: string): string {
   const direct = path.join(directory, file);

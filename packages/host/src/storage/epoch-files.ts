@@ -30,7 +30,10 @@ export class EpochFiles {
     this.vouched = current;
   }
 
-  /** Resolves when transactions of this epoch may be written. */
+  /**
+   * Records a new epoch in currentEpoch's temporary file (step 3 above). Resolves when transactions of this epoch may
+   * be written.
+   */
   claim(epoch: number): Promise<void> {
     if (epoch <= this.vouched) return this.tail;
     this.vouched = epoch;

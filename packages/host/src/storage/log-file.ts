@@ -9,7 +9,7 @@ const ZERO_PIECE_BYTES = 1024 * 1024;
 /** Maximum preallocated space after the last record. A file with few writes preallocates less. */
 const ZERO_WINDOW_BYTES_MAX = 16 * 1024 * 1024;
 const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
-/** Name of the prepared next log. Apache does not recognise it as a log. */
+/** File name of the next log while it is prepared ahead of use. Apache does not recognise this name as a log. */
 export const NEXT_LOG_NAME = 'vivarium-next-log';
 
 // On Linux, a write to a file opened with O_DSYNC returns only when the data are durable. This saves a separate sync
@@ -86,8 +86,8 @@ export class LogFile {
   }
 
   /**
-   * Appends bytes and makes them durable. Do not append again before `done`. Continues a partial write, but
-   * does not retry a failed one.
+   * Appends bytes and makes them durable. Do not append again until `done` is called. If the system writes only part of
+   * the bytes, writes the rest; a failed write is not retried.
    */
   append(bytes: Uint8Array, done: Done): void {
     const failure = this.zeroFailure;
@@ -118,9 +118,9 @@ export class LogFile {
   }
 
   /**
-   * Removes the remains of a write that failed for lack of space, which were never acknowledged, and closes
-   * the file. Otherwise a recovery before the next boot could read them from the page cache although they are
-   * not on the disk.
+   * After a write failed for lack of space, truncates the file to its durable records and closes it. The removed bytes
+   * were never acknowledged. If they stayed, a recovery before the next reboot could read them from the page cache
+   * although they are not on the disk.
    */
   closeAtDurable(done: Done): void {
     this.cutAndClose(() => this.durableEnd, done);

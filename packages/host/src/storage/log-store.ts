@@ -222,7 +222,8 @@ export class LogStore {
   }
 
   /**
-   * Returns the last waiting group, or a new one. The group that is being written is no longer in the queue.
+   * Returns the group to add records to: the last one in the queue, or a new one. The group that is being written has
+   * already left the queue, so it is never returned.
    */
   private groupToFill(firstZxid: Zxid): Group {
     const last = this.queue.at(-1);

@@ -41,8 +41,8 @@ export interface Storage {
 }
 
 /**
- * Locks and recovers the directory and prepares it for writing. Throws StorageError or LogError without
- * changing anything, except that it finishes a restore first.
+ * Locks and recovers the data directory and prepares it for writing. First completes a pending snapshot restore, if
+ * there is one. Apart from that, it has changed no data when it throws StorageError or LogError.
  */
 export async function openStorage(options: StorageOptions): Promise<Storage> {
   const directory = await openDataDirectory(options.dataDir, options.dataLogDir);

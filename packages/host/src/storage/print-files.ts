@@ -49,7 +49,7 @@ function describeEntry(entry: TxnEntry): string {
   return `${when} session ${hex64(sessionId)} cxid ${hex64(cxid)} zxid ${hex64(zxid)} ${what}`;
 }
 
-/** Prints a transaction log of Apache or ours, and how it ends. Throws LogError. */
+/** Prints a transaction log written by Apache or by this server, and how the file ends. Throws LogError. */
 export async function printLog(file: string, print: PrintLine): Promise<LogFileEnd> {
   if (zxidOfLog(path.basename(file)) === null) {
     throw new LogError('header', file, 0, 'a transaction log is named log.<hex zxid>');
@@ -65,7 +65,7 @@ export async function printLog(file: string, print: PrintLine): Promise<LogFileE
   return end;
 }
 
-/** Prints the znodes and sessions of a snapshot of Apache or ours. Throws SnapshotError. */
+/** Prints the znodes and sessions of a snapshot written by Apache or by this server. Throws SnapshotError. */
 export async function printSnapshot(file: string, print: PrintLine): Promise<void> {
   const tree = new DataTree();
   const { sessions } = await readSnapshot(tree, file);

@@ -6,8 +6,8 @@ import { syncDirectory } from './sync-directory.ts';
 import { isSealed } from './verify-snapshot.ts';
 
 /**
- * Deletes the files that autopurge may delete; see planPurge. Counts a snapshot as kept only after checking its
- * checksum. Returns the names of the deleted files. Throws errors of the file system.
+ * Deletes the files that autopurge may delete; see planPurge. Only snapshots with a valid checksum count towards
+ * `retain`. Returns the names of the deleted files. Throws errors of the file system.
  */
 export async function purgeDirectory(folders: StorageFolders, retain: number): Promise<string[]> {
   const { snapshotDirectory, logDirectory } = folders;

@@ -7,7 +7,10 @@ import { codeOf } from './storage-error.ts';
 import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
-/** Writes the marker file of a `Replacement` (a leader's snapshot replaces our history) and syncs the directory. */
+/**
+ * Writes the marker file which records that a leader's snapshot is replacing our history (see `Replacement`), and syncs
+ * the directory.
+ */
 export async function noteReplacement(directory: string, replacement: Replacement): Promise<void> {
   await writeSynced(path.join(directory, REPLACEMENT_NAME), replacementText(replacement));
   await syncDirectory(directory);

@@ -29,7 +29,7 @@ const NOTE_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}restored-zxid`;
 /** Prefix of the folder that keeps the data files from before a restore. The restored snapshot's zxid follows it. */
 const ASIDE_PREFIX = 'before-restore-';
 
-/** Writes a tree that is to replace the one in use. The server may serve meanwhile. */
+/** Writes a restored tree under a temporary name (step 1 above). The server may keep serving meanwhile. */
 export async function storeRestored(
   { snapshotDirectory }: StorageFolders,
   state: RecoveredState,

@@ -9,7 +9,7 @@ import { syncDirectory } from './sync-directory.ts';
 
 type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
 
-/** Sync after this many bytes, so that syncs of the log never wait for a whole snapshot. */
+/** Fsync a snapshot each time this many bytes are written, so that a log fsync never waits for a whole snapshot. */
 const SYNC_STEP_BYTES = 4 * 1024 * 1024;
 
 /** A snapshot that is being written. */

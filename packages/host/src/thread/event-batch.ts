@@ -1,6 +1,9 @@
 import type { MemberEvent } from '../server/event-feed.ts';
 
-/** Maximum number of commit events per batch. Beyond it, only the latest commit is added, to show the progress. */
+/**
+ * Maximum number of commit events per batch. Of any further commits only the latest is kept, so that the receiver still
+ * sees the progress.
+ */
 const COMMITS_MAX = 20;
 
 /**

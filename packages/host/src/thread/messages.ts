@@ -33,7 +33,10 @@ export interface Calls {
   cutFrom: { argument: readonly number[]; answer: null };
   /** If this member leads, asks it to hand leadership to the given voter, or to any voter if null. */
   handOver: { argument: number | null; answer: null };
-  /** Suspends the thread for a time in ms, or until it is resumed if null. The answer is sent just before. */
+  /**
+   * Suspends the thread for this many ms or, if null, until it is resumed. The thread answers just before it is
+   * suspended.
+   */
   pause: { argument: number | null; answer: null };
   stop: { argument: null; answer: null };
 }
@@ -56,7 +59,7 @@ export interface ThreadPorts {
 /** Message from the thread. */
 export type ThreadMessage =
   | { readonly type: 'started'; readonly ports: ThreadPorts }
-  /** The server could not start. `isOperators`: the message is written for the operator. */
+  /** The server could not start. `isOperators` is true if `message` is meant to be shown to the operator. */
   | {
       readonly type: 'refused';
       readonly message: string;

@@ -77,7 +77,7 @@ describe('restore of the AdminServer', () => {
   it('moves the files of the replaced tree to a folder, from which a server starts', async () => {
     await restore(await prepare());
     const folder = join(dataDir, 'version-2');
-    // The replaced tree ended with the zxid 3.
+    // The replaced tree ended at zxid 3, so the restored snapshot gets zxid 4, which names the backup folder.
     const aside = join(folder, 'before-restore-4');
     expect(readdirSync(aside).sort()).toEqual(['log.1', 'snapshot.0', 'snapshot.2']);
     expect(readdirSync(folder).filter((name) => /^(log|snapshot)/.test(name))).toEqual(['snapshot.4']);

@@ -11,7 +11,7 @@ import { endEnsembles, newFolder, startEnsemble } from './ensemble-fixture.ts';
 const HOURS = Number(process.env.VIVARIUM_DAY_HOURS ?? 0.1);
 const PART_OF_DAY = HOURS / 24;
 const SNAP_COUNT = Math.round(100_000 * PART_OF_DAY);
-/** Based on the write rate of the demo clients and the canary together: 18 per second. */
+/** Assumes 18 writes per second, the combined rate of the demo clients and the dashboard's canary writer. */
 const WRITES_BETWEEN_PURGES = 18 * 3_600 * PART_OF_DAY;
 const KEPT = 3;
 const WINDOW = 250;

@@ -30,8 +30,8 @@ export class RawClient {
   }
 
   /**
-   * Opens a session and resolves with the timeout that the server granted, in ms. This client sends no pings, so it loses
-   * its session if a busy machine delays the next request for longer.
+   * Opens a session and resolves with the timeout that the server granted, in ms. This client sends no pings, so it
+   * loses its session if a busy machine delays the next request for longer than that timeout.
    */
   async open(timeoutMs = 60_000): Promise<number> {
     const request = Buffer.alloc(45);
@@ -50,7 +50,8 @@ export class RawClient {
   }
 
   /**
-   * Creates a persistent node that is open to everyone. Returns the error code of the reply; null if the server closed.
+   * Creates a persistent node that is open to everyone. Returns the error code of the reply; null if the server closed
+   * the connection.
    */
   async create(path: string, data: string | Buffer): Promise<number | null> {
     const acl = [int(1), int(31), text('world'), text('anyone')];

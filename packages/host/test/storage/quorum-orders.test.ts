@@ -128,7 +128,7 @@ describe('truncating the log', () => {
     await session.storage.close();
   });
 
-  /** Creates a member that has three transactions of its own, received the tree of `zxid`, and then logged two more. */
+  /** Creates a member that logged three transactions, received a leader's snapshot at `zxid`, then logged two more. */
   async function sentATree(zxid: number): Promise<{ session: Session; directory: string }> {
     const directory = temporaryDirectory();
     const session = await open(directory);
@@ -237,7 +237,7 @@ describe('reading the log', () => {
     session.zxid = makeZxid(2, 0);
     session.append(2).execute();
     expect(await history(session, makeZxid(1, 8))).toHaveLength(4);
-    // Add a received tree of epoch 1 that is newer than this log's last entry of that epoch.
+    // Add a snapshot, as if received from a leader, whose zxid in epoch 1 is after the log's last entry of that epoch.
     const name = `snapshot.${makeZxid(1, 20).toString(16)}`;
     fs.copyFileSync(path.join(folderOf(directory), 'snapshot.0'), path.join(folderOf(directory), name));
     expect(await history(session, makeZxid(1, 8))).toEqual([]);

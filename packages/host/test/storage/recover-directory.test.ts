@@ -17,7 +17,7 @@ import {
   temporaryDirectory,
 } from './storage-fixture.ts';
 
-/** Creates a directory with snapshot.0 and one log per count, with that number of transactions. */
+/** Creates a directory with snapshot.0 and one log file for each number in `counts`, holding that many transactions. */
 async function directoryWith(...counts: number[]): Promise<string> {
   const directory = temporaryDirectory();
   const session = await Session.open(directory);

@@ -82,7 +82,7 @@ export function optionsFor(directory: string, reports = new Reports()): StorageO
   };
 }
 
-/** An open storage that numbers its transactions. */
+/** Wraps an open `Storage` and assigns consecutive zxids to the transactions that a test appends. */
 export class Session {
   readonly storage: Storage;
   readonly reports: Reports;

@@ -67,7 +67,7 @@ export async function oldestState(directory: string): Promise<Zxid | null> {
   return snapshotFiles(await readdir(directory))[0]?.zxid ?? null;
 }
 
-/** Returns the last transaction up to a time; null if all kept ones are later. */
+/** Returns the last transaction at or before `timeMs`; null if the history has only later ones. */
 export async function txnAtTime(directory: string, timeMs: number): Promise<TxnTime | null> {
   for (const { name } of logFiles(await readdir(directory)).reverse()) {
     const first = await firstOf(directory, name);
@@ -82,7 +82,7 @@ export async function txnAtTime(directory: string, timeMs: number): Promise<TxnT
   return null;
 }
 
-/** Returns the time of the last transaction up to a zxid; null if it is not kept. */
+/** Returns the zxid and time of the last transaction at or before `zxid`; null if the history does not have it. */
 export async function timeOfTxn(directory: string, zxid: Zxid): Promise<TxnTime | null> {
   const log = logFiles(await readdir(directory)).findLast((each) => each.zxid <= zxid);
   if (log === undefined) return null;

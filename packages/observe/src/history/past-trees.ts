@@ -66,8 +66,8 @@ export class PastTrees implements TxnListener {
   }
 
   /**
-   * Returns the tree after this transaction, or after the last one before it; null if that moment is not kept. Throws the
-   * errors of `TreeHistory.stateAt`.
+   * Returns the tree as of the last transaction at or before `zxid`; null if the history does not cover `zxid`. Throws
+   * the errors of `TreeHistory.stateAt`.
    */
   async at(zxid: number): Promise<PastTree | null> {
     const known = this.#kept.get(zxid);

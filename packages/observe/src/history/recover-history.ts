@@ -21,9 +21,9 @@ export interface Base {
 }
 
 /**
- * Recovers the tree and the sessions from the history on disk, with the code that recovers a member. The rest
- * of an interrupted write is cut off. An empty directory gives an empty tree. Throws LogError, SnapshotError
- * or the error of the file system.
+ * Recovers the tree and the sessions from the history on disk, using the same code as a member's recovery. An
+ * incomplete record left by an interrupted write is cut off. An empty directory gives an empty tree. Throws LogError,
+ * SnapshotError or the error of the file system.
  */
 export async function recoverHistory(directory: string, hashSeed: number): Promise<RecoveredState> {
   const names = await readdir(directory);

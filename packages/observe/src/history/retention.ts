@@ -15,7 +15,10 @@ export interface RetentionLimits {
 
 /** Snapshots that are always kept: one to recover from, and a fallback in case it is unreadable. */
 const SNAPSHOTS_NEEDED = 2;
-/** Share of the space for snapshots. The rest is for logs, which can be queried even without a preceding snapshot. */
+/**
+ * Fraction of the history's size limit that snapshots may use. The rest is for logs, which can be queried even without
+ * a preceding snapshot.
+ */
 const SNAPSHOT_SHARE = 0.5;
 
 /**

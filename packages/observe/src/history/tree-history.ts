@@ -80,7 +80,7 @@ type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
 export class TreeHistory {
   /** The tree and sessions recovered from disk at startup. */
   readonly recovered: RecoveredState;
-  /** Why an older history was set aside at the start; null if there was none or it was intact. */
+  /** The error message if the history on disk was unreadable at startup and was moved aside; otherwise null. */
   readonly setAside: string | null;
   private readonly options: TreeHistoryOptions;
   private readonly directory: string;
@@ -92,7 +92,7 @@ export class TreeHistory {
   private fault: string | null = null;
   private isFlushing = false;
   private lastCopy: number;
-  /** Whether there is a snapshot. Until then the logs begin with the first transaction of the ensemble. */
+  /** Whether a snapshot exists on disk. If none does, the logs begin with the ensemble's first transaction. */
   private hasSnapshot: boolean;
 
   private constructor(
@@ -182,8 +182,8 @@ export class TreeHistory {
   }
 
   /**
-   * Returns a copy of the tree as it was after this transaction, or after the last one before it; null if that moment
-   * is not kept. Throws LogError and SnapshotError.
+   * Returns a copy of the tree as of the last transaction at or before `zxid`; null if the history does not cover
+   * `zxid`. Throws LogError and SnapshotError.
    */
   async stateAt(zxid: Zxid, hashSeed = this.options.hashSeed): Promise<PastState | null> {
     await this.tail;
@@ -195,13 +195,13 @@ export class TreeHistory {
     return oldestState(this.directory);
   }
 
-  /** Returns the last transaction up to a time, ms by the leaders' clocks; null if it is not kept. */
+  /** Returns the last transaction at or before `timeMs` (by the leaders' clocks); null if the history has none. */
   async txnAtTime(timeMs: number): Promise<TxnTime | null> {
     await this.tail;
     return txnAtTime(this.directory, timeMs);
   }
 
-  /** Returns the last transaction up to a zxid with its time; null if it is not kept. */
+  /** Returns the zxid and time of the last transaction at or before `zxid`; null if the history does not have it. */
   async timeOfTxn(zxid: Zxid): Promise<TxnTime | null> {
     await this.tail;
     return timeOfTxn(this.directory, zxid);
