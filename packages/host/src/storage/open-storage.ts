@@ -42,7 +42,7 @@ export interface Storage {
 
 /**
  * Locks and recovers the data directory and prepares it for writing. First completes a pending snapshot restore, if
- * there is one. Apart from that, it has changed no data when it throws StorageError or LogError.
+ * there is one. Apart from that, it changes no data until recovery has succeeded. Throws StorageError or LogError.
  */
 export async function openStorage(options: StorageOptions): Promise<Storage> {
   const directory = await openDataDirectory(options.dataDir, options.dataLogDir);
