@@ -9,8 +9,8 @@ const OPERATIONS_MIN = 1_600;
 const US_PER_SECOND = 1e6;
 
 /**
- * Measures the CPU time of whole simulator runs in this process, each with another seed. The first run only warms up
- * the compiler.
+ * Measures the CPU time of whole simulator runs in this process, each with a different seed. The first run only warms
+ * up the JIT compiler.
  */
 export function measureSimulation(repetitions: number, figures: Figures): void {
   for (let seed = 0; seed <= repetitions; seed++) {

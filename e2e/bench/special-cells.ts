@@ -20,7 +20,7 @@ export interface Sizes {
   readonly members: number;
 }
 
-/** Returns the resident memory of one member in KiB; of several, their mean. */
+/** Returns the mean resident memory of the members, in KiB. */
 function memberKiB({ pids }: Subject): number {
   return pids.reduce<number>((sum, pid) => sum + residentKiB(pid), 0) / pids.length;
 }
@@ -119,10 +119,7 @@ export async function measureChildren(
   }
 }
 
-/**
- * Fills fresh servers, measures their memory before any restart, and then the time that they need to restart with
- * this data.
- */
+/** Fills fresh servers with znodes and measures their memory. Then restarts them and measures how long that takes. */
 export async function measureNodes(generators: Generators, sizes: Sizes, figures: Figures): Promise<void> {
   const servers = {
     apache: await startSubject('apache', sizes.members),

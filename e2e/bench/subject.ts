@@ -16,7 +16,7 @@ export interface Subject {
 
 export type Subjects = Readonly<Record<Target, Subject>>;
 
-/** Removes the limit of connections per address; everything else but ports and directories has its default. */
+/** Removes the limit of connections per address. All other settings, except ports and directories, are defaults. */
 const CONFIG = { maxClientCnxns: '0' };
 const TICK_TIME_MS = 2_000;
 const READY_TIMEOUT_MS = 300_000;

@@ -30,7 +30,7 @@ export function digestId(credentials: string): string {
 }
 const ADA = digestId('ada:love');
 
-/** Valid and invalid ACLs. The number is the relative frequency with which one is picked. */
+/** Valid and invalid ACLs, each with its weight for the random choice. */
 export const ACLS: readonly (readonly [number, readonly Acl[]])[] = [
   [60, [open]],
   [4, [{ perms: Perms.all, scheme: 'auth', id: '' }]],

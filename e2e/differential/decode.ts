@@ -25,7 +25,9 @@ import {
 export interface Masks {
   /** Converts a zxid of this server to the numbering of the reference server (Apache's). */
   zxid(value: number): number;
-  /** Returns a name for a session id that is equal on both servers: its client slot and serial number. */
+  /**
+   * Maps a session id to a name that is the same on both servers: the client's slot and the session's serial number.
+   */
   owner(value: bigint): string;
   /** Returns the wall clock time, ms. Only timestamps within `RUN_MS` of it are masked. */
   nowMs(): number;
@@ -125,8 +127,8 @@ function bodyOf(type: number, reader: ByteReader): unknown {
 }
 
 /**
- * Decodes an event, or the reply to a request of `type`, into a comparable value. Bytes that cannot be decoded stay
- * bytes.
+ * Decodes an event, or the reply to a request of `type`, into a comparable value. Data that cannot be decoded is
+ * returned as raw bytes.
  */
 export function decodeFrame(bytes: Uint8Array, type: number, masks: Masks): unknown {
   const reader = new ByteReader(bytes);

@@ -93,7 +93,7 @@ class Run {
           ...this.#recent.map((line) => `      ${line}`),
         ].join('\n'),
       );
-      // Realign the zxids: one transaction more or less would make every later step differ.
+      // Realign the zxids: if one server logged an extra transaction, every later step would differ too.
       this.#ours.alignWith(this.#reference);
     }
     this.#log(`${at}: ${text}`, expected);

@@ -19,7 +19,7 @@ export interface Frame {
   readonly [field: string]: unknown;
 }
 
-/** NOWATCHER, and the error that 3.8 returns when it searches the parents of a path without a slash. */
+/** NOWATCHER, and the MARSHALLINGERROR that 3.8 returns when it looks for the parents of a path that has no slash. */
 const NOT_WATCHED: readonly number[] = [-121, -5];
 
 export const EXCEPTIONS: readonly Exception[] = [

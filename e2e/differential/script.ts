@@ -425,7 +425,7 @@ export class Script {
     return fixed(OpCode.multi, encodeMulti(parts), `quota ${limits}: ${parts.map((p) => p.text).join('; ')}`);
   }
 
-  /** Op codes that no ordinary client sends. 13 (check), 20 and -10 are listed in DIVERGENCE.md and left out. */
+  /** Returns a request that no ordinary client sends. Omits op codes 13 (check), 20 and -10 (see DIVERGENCE.md). */
   #odd(): Plan {
     return this.#random.weighted<() => Plan>([
       [2, () => fixed(OpCode.sasl, encode(saslToken, { token: text.encode('x') }), 'sasl')],
@@ -455,7 +455,7 @@ export class Script {
     const sound = plan.body((zxid) => zxid as never);
     if (sound.length === 0) return plan;
     const at = this.#random.below(sound.length);
-    // Only truncate `ONLY_CUT` types: a changed byte could set or remove a watch without the script knowing.
+    // Never change a byte of an `ONLY_CUT` request: that could set or remove a watch without the script knowing.
     if (ONLY_CUT.has(plan.type) || this.#random.oneIn(2)) {
       return fixed(plan.type, sound.slice(0, at), `${plan.text}, cut to ${at} of ${sound.length}`);
     }

@@ -32,7 +32,7 @@ const PING = (() => {
   return frame(writer.copy());
 })();
 
-/** Reads without side effects; other connections cannot notice them. */
+/** Op codes of reads that have no effect on other connections. */
 const QUIET: ReadonlySet<number> = new Set([
   OpCode.exists,
   OpCode.getData,
@@ -125,8 +125,8 @@ export class Side {
   }
 
   /**
-   * Pings each connection to collect everything that the step caused there. A server replies in order on each
-   * connection, and sends the events of a write before the reply to it.
+   * Pings each connection to collect all frames that the step caused on it. This works because a server replies in
+   * order on each connection, and sends a write's watch events before the write's reply.
    */
   async #fence(acting: number, type: number, frames: unknown[], quiet: boolean): Promise<Outcome> {
     const others = new Map<number, { frames: unknown[]; closed: boolean }>();

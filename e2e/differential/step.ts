@@ -20,7 +20,8 @@ export type Step =
       readonly xid: number;
       readonly type: number;
       /**
-       * Encodes the body for one server. `relativeZxid` converts a zxid of the reference to that server's numbering.
+       * Encodes the body for one server. `relativeZxid` converts a zxid of the reference server (Apache's) to the
+       * numbering of the server that gets the body.
        */
       readonly body: (relativeZxid: (zxid: number) => Zxid) => Uint8Array;
       /** Path that this request reads, so that the script learns whether the client has read permission there. */

@@ -13,7 +13,8 @@ export interface FuzzReport extends SocketFuzzResult {
 }
 
 /**
- * Starts a server and sends it mutated frames. Reports a problem if it exits, grows too much or logs internal errors.
+ * Starts a server and sends it mutated frames. Reports a problem if the server exits, logs internal errors, or its
+ * memory grows too much.
  */
 export async function fuzzServer(kind: ServerKind, seed: number, frames: number): Promise<FuzzReport> {
   const server = await startServer({

@@ -9,7 +9,7 @@ const BESIDE = [
   'commons-cli:commons-cli:1.5.0',
 ];
 
-/** Libraries of Apache's AdminServer. Without them the server logs that it has none. */
+/** Libraries of Apache's AdminServer. Without them, the server only logs that the AdminServer is unavailable. */
 const ADMIN_SERVER = [
   'org.eclipse.jetty:jetty-server:9.4.57.v20241219',
   'org.eclipse.jetty:jetty-servlet:9.4.57.v20241219',
@@ -26,7 +26,7 @@ export function hasApacheVersion(version: string): boolean {
   return existsSync(jarsOf(`zookeeper-${version}`));
 }
 
-/** Fetches what releases from 3.5 on need for `admin.enableServer=true`. */
+/** Fetches the libraries that Apache 3.5 and later need for `admin.enableServer=true`. */
 export function installAdminServer(): Promise<string> {
   return fetchJars(ADMIN_SERVER_JARS, ADMIN_SERVER);
 }

@@ -17,7 +17,9 @@ export class DashboardClient {
     this.#cookie = cookie;
   }
 
-  /** Signs in with the printed URL. It works only once, so no browser can use it afterwards. */
+  /**
+   * Signs in with the URL that `vivarium up` printed. That URL works only once, so no browser can use it afterwards.
+   */
   static async enter({ url, origin }: Pick<Vivarium, 'url' | 'origin'>): Promise<DashboardClient> {
     const entered = await fetch(url, { redirect: 'manual' });
     const cookie = entered.headers.getSetCookie()[0]?.split(';')[0];
@@ -39,7 +41,7 @@ export class DashboardClient {
     return this.#call(path, { method: 'POST', body: text, headers: { 'content-type': type } });
   }
 
-  /** Returns the text of a file that a route delivers. */
+  /** Requests a file from the API and returns its text. */
   async text(path: string): Promise<string> {
     const answer = await fetch(this.#origin + path, { headers: this.#headers });
     if (!answer.ok) throw new Error(`GET ${path}: ${answer.status} ${await answer.text()}`);
@@ -75,7 +77,7 @@ export class DashboardClient {
     }
   }
 
-  /** Returns the whole view of the ensemble, which the stream sends to a new page. */
+  /** Returns the full view of the ensemble, as the event stream sends it to a newly opened page. */
   async view(): Promise<EnsembleView> {
     const { ticket } = await this.post<{ readonly ticket: string }>('/api/ticket', {});
     const socket = new WebSocket(`${this.#origin.replace('http', 'ws')}/api/stream`, {

@@ -7,15 +7,15 @@ export interface EnsembleClientOptions {
   readonly sessionTimeoutMs: number;
   /** Time without a reply after which the client switches to the next member. */
   readonly silenceMs: number;
-  /** Pause after a failed connection; 20 when absent. */
+  /** Pause after a failed connection. Default: 20 ms. */
   readonly retryAfterMs?: number;
 }
 
 const defaultRetryAfterMs = 20;
 
 /**
- * A session that moves to another member when one fails. It keeps its identity and the last zxid it saw, like every
- * real client, and sends one request at a time.
+ * A session that moves to another member when its member fails. Like a real client, it keeps its session id and the
+ * last zxid it saw. It sends one request at a time.
  */
 export class EnsembleClient {
   readonly #options: EnsembleClientOptions;

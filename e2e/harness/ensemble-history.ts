@@ -64,7 +64,7 @@ interface Placed {
   readonly version: number;
 }
 
-/** Throws `DataLoss` with the first contradictions of the history, if it has any. */
+/** Throws `DataLoss` if the history contains contradictions. The message lists the first 20. */
 export function expectConsistent(history: History): void {
   const wrong = contradictions(history);
   if (wrong.length > 0)
@@ -73,8 +73,8 @@ export function expectConsistent(history: History): void {
 
 /**
  * Checks the history and returns each contradiction as one sentence. Every reply contains a zxid, so the order of all
- * writes is known and need not be searched. No contradiction means: writes and reads after a sync are linearizable,
- * and all reads are sequentially consistent.
+ * writes is known and need not be searched for. An empty result means that writes are linearizable, reads that follow a
+ * sync are linearizable too, and all reads are sequentially consistent.
  */
 export function contradictions(history: History): string[] {
   const found: string[] = [];
@@ -90,8 +90,8 @@ export function contradictions(history: History): string[] {
 const badVersion = -103;
 
 /**
- * Returns the writes that took effect, by register, each with its zxid and version. For a write without a reply, these
- * come from the reads that returned its value.
+ * Returns the writes that took effect, by register, each with its zxid and version. If a write got no reply, its zxid
+ * and version are taken from the reads that returned its value.
  */
 function place(history: History, found: string[]): Map<string, Placed[]> {
   const byValue = new Map<string, WriteRecord>();
@@ -126,7 +126,8 @@ function place(history: History, found: string[]): Map<string, Placed[]> {
 }
 
 /**
- * Checks that the versions of each register increase by one with the zxid, except for writes whose result nobody saw.
+ * Checks that, in zxid order, each write increases the version of its register by one. A gap is allowed for each write
+ * that got no reply and whose value was never read.
  */
 function checkOrder(placed: ReadonlyMap<string, Placed[]>, history: History, found: string[]): void {
   for (const [register, writes] of placed) {
@@ -183,7 +184,7 @@ function checkRealTime(history: History, found: string[]): void {
   }
 }
 
-/** Checks that no client sees an older state than before, whichever member it uses. */
+/** Checks that no client sees an older state than it has already seen, whichever member it uses. */
 function checkSessions(history: History, found: string[]): void {
   const last = new Map<number, bigint>();
   const steps = [
@@ -211,7 +212,7 @@ function checkReads(history: History, placed: ReadonlyMap<string, Placed[]>, fou
   }
 }
 
-/** Checks that a conditional write is refused only if the version differs. */
+/** Checks that a conditional write is refused only if the register did not have the expected version. */
 function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, found: string[]): void {
   for (const { outcome, expected, register, value } of history.writes) {
     if (outcome === undefined || outcome.error === 0) continue;
@@ -222,7 +223,7 @@ function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, 
     const writes = placed.get(register) ?? [];
     const before = lastBefore(writes, outcome.zxid);
     const after = writes.find((write) => write.zxid > outcome.zxid);
-    // If the versions before and after are not consecutive, there may be a write in between that nobody saw.
+    // If the versions before and after the refusal are not consecutive, an unobserved write may lie between them.
     const isCertain = before !== undefined && after?.version === before.version + 1;
     if (isCertain && before.version === expected) {
       found.push(`"${value}" was refused at ${hex(outcome.zxid)}, but the version was ${expected}`);

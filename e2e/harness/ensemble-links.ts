@@ -10,7 +10,9 @@ export interface PeerPorts {
 
 type Purpose = keyof PeerPorts;
 
-/** State of one direction between two members. Within a connection, no bytes are lost or reordered. */
+/**
+ * Faults injected into one direction of a link between two members. They never lose or reorder a connection's bytes.
+ */
 interface Gate {
   isStalled: boolean;
   delayMs: number;
@@ -25,9 +27,9 @@ const refusedForMs: Readonly<Record<Purpose, number>> = {
 const retryAfterMs = 20;
 
 /**
- * The network between the members of one ensemble: a TCP proxy on loopback for every ordered pair and port. It can
- * cut a link (connections are reset and refused), stall it in one or both directions (bytes are held until the heal
- * and nothing is reset, like a pulled cable), and delay it.
+ * The network between the members of one ensemble: a TCP proxy on loopback for every ordered pair of members and each
+ * of their two ports. A link can be cut (connections are reset and refused), delayed, or stalled in one or both
+ * directions (like a pulled cable: bytes are held until `heal`, and nothing is reset).
  */
 export class EnsembleLinks {
   readonly #real: ReadonlyMap<number, PeerPorts>;
@@ -112,7 +114,8 @@ export class EnsembleLinks {
   }
 
   #accept(socket: Socket, from: number, to: number, purpose: Purpose): void {
-    // An election greeting contains the sender's address for connecting back; rewrite it to that direction's proxy.
+    // The first message on an election connection contains the address at which to connect back to the sender. Replace
+    // that address with the proxy for the opposite direction.
     const rewrite = purpose === 'election' ? this.#port(to, from, 'election') : undefined;
     const connection = new Connection(from, to, socket, this.#gate(from, to), this.#gate(to, from), rewrite);
     this.#connections.add(connection);
@@ -143,7 +146,7 @@ class Connection {
     this.closed = new Promise((resolve) => near.once('close', () => resolve()));
   }
 
-  /** Connects to the other member; retries for `refusedMs` before it passes on a refusal. */
+  /** Connects to the target member. If it refuses for longer than `refusedMs`, resets the incoming connection. */
   async dial(port: number, refusedMs: number): Promise<void> {
     const started = performance.now();
     while (!this.#near.destroyed) {
@@ -249,8 +252,8 @@ class Pipe {
 const greetingHead = 20;
 
 /**
- * Replaces the address in the greeting of an election connection: version, sid and length of the text, then the text.
- * Returns undefined while the greeting is incomplete.
+ * Replaces the address in the first message of an election connection. That message consists of the protocol version,
+ * the sid, the length of the address, and the address. Returns undefined while the message is incomplete.
  */
 function rewriteGreeting(bytes: Buffer, port: number): Buffer | undefined {
   if (bytes.length < greetingHead) return undefined;

@@ -8,8 +8,9 @@ export interface EnsembleLoadOptions extends EnsembleClientOptions {
   readonly clients: number;
   readonly registers: number;
   /**
-   * Ports of Apache's members, whose syncs are not trusted. Apache's leader answers a sync from its own clients before
-   * it has applied the writes that its followers have acknowledged, so the next read may miss them. Default: none.
+   * Ports of Apache's members; a read there never counts as a read after a sync. Apache's leader answers a sync from
+   * its own clients before it has applied the writes that its followers have acknowledged, so the next read may miss
+   * those writes. Default: none.
    */
   readonly apachePorts?: readonly number[];
 }
@@ -66,7 +67,7 @@ export class EnsembleLoad {
     this.#running = this.#clients.map((client, index) => this.#run(client, index));
   }
 
-  /** Resolves after this many more acknowledged writes; rejects after `timeoutMs`. */
+  /** Resolves when `count` more writes have been acknowledged; rejects after `timeoutMs`. */
   async acknowledge(count: number, timeoutMs = 60_000): Promise<void> {
     const started = performance.now();
     const due = this.#acknowledged + count;
@@ -84,7 +85,7 @@ export class EnsembleLoad {
     }
   }
 
-  /** Lets every client finish its current request. Closes the clients if no member replies within `patienceMs`. */
+  /** Stops the load and closes the clients. Waits up to `patienceMs` for their current requests to finish. */
   async end(patienceMs = 30_000): Promise<void> {
     this.#isEnding = true;
     const giveUp = setTimeout(() => {

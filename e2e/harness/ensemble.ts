@@ -16,7 +16,7 @@ export interface EnsembleOptions {
   readonly tickTimeMs?: number;
   /** Additional zoo.cfg lines of every member. */
   readonly config?: Readonly<Record<string, string>>;
-  /** Additional JVM flags, which our members read, too. */
+  /** Additional JVM flags. Vivarium members read them too. */
   readonly jvmFlags?: string;
   /** Additional zoo.cfg lines of one member. */
   readonly configOf?: (sid: number) => Readonly<Record<string, string>>;
@@ -49,7 +49,8 @@ const patienceMs = 1_000;
 
 /**
  * Starts an ensemble on loopback and resolves when every member serves. The voter with the largest sid becomes the
- * leader, because it is in the first quorum and all disks are empty. Kills all members if one does not serve in time.
+ * leader, because it is among the voters that start first and all data directories are empty. Kills all members if one
+ * does not serve in time.
  */
 export async function startEnsemble(options: EnsembleOptions): Promise<Ensemble> {
   const ensemble = await prepareEnsemble(options);
@@ -139,7 +140,7 @@ export class Ensemble {
     return new Map(this.members.map((member, index) => [member.sid, modes[index]]));
   }
 
-  /** Returns the leader; undefined unless exactly one member reports to be it. */
+  /** Returns the leader; undefined unless exactly one member reports the mode `leader`. */
   async leader(): Promise<EnsembleMember | undefined> {
     const modes = await this.modes();
     const leaders = this.members.filter((member) => modes.get(member.sid) === 'leader');

@@ -22,7 +22,7 @@ const highest = worker === 0 ? HIGHEST : lowest + EACH_WORKER;
 /** Ports of the range that have not been tried; refilled when it is used up. */
 let untried: number[] = [];
 
-/** Returns a free loopback port. Repeats one only after the whole range has been tried; rejects if none is free. */
+/** Returns a free loopback port; rejects if none is free. No port is reused until the whole range has been tried. */
 export async function freePort(): Promise<number> {
   const length = highest - lowest;
   for (let left = untried.length + length; left > 0; left -= 1) {

@@ -1,8 +1,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
 /**
- * A TCP proxy in front of one server that can hold its clients: they are connected but receive nothing until `open`.
- * While open, it behaves like the server and also passes on refused connections.
+ * A TCP proxy in front of one server. After `hold`, clients can connect but receive nothing until `open`. While open,
+ * it forwards all traffic, and closes a client's connection if the server refuses it.
  */
 export class Gate {
   readonly #target: number;
@@ -25,13 +25,13 @@ export class Gate {
     return `127.0.0.1:${(this.#server.address() as { port: number }).port}`;
   }
 
-  /** Closes every connection and holds new ones. */
+  /** Closes every connection. New connections are accepted but not forwarded until `open`. */
   hold(): void {
     this.#held ??= [];
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** Connects held clients and accepts new ones. */
+  /** Forwards the held connections, and all later ones, to the server. */
   open(): void {
     const held = this.#held ?? [];
     this.#held = null;

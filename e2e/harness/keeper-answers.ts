@@ -5,7 +5,7 @@ export const NOT_ACTIVE = 'This instance is not currently serving requests';
 const REVISION = '0a9d2b3c4e5f60718293a4b5c6d7e8f901234567';
 
 /**
- * Answers a four-letter command in Keeper's format, based on the backend's reply to the same command. Source:
+ * Answers a four-letter command in Keeper's format, based on the reply of the ZooKeeper server behind the mock. Source:
  * ClickHouse, src/Coordination/FourLetterCommand.cpp.
  */
 export async function keeperAnswer(

@@ -48,9 +48,9 @@ const KNOWN: ReadonlySet<number> = new Set([
 ]);
 
 /**
- * Behaves like one ClickHouse Keeper, in front of a ZooKeeper server that does the work. It opens a new session for
- * each connection, closes the connection on unknown operations and blocked four-letter commands, and formats replies
- * like Keeper. Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
+ * A mock of one ClickHouse Keeper server, implemented as a proxy to a ZooKeeper server. Like Keeper, it opens a new
+ * session for each connection, closes the connection on unknown operations and blocked four-letter commands, and uses
+ * Keeper's reply formats. Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
  */
 export class Keeper {
   readonly #options: KeeperOptions;

@@ -22,7 +22,7 @@ export interface Leaderless {
   readonly blurMs: number;
 }
 
-/** Sends `srvr` to every member continuously, independently of the dashboard. */
+/** Measures a leader change independently of the dashboard, by polling every member with `srvr`. */
 export class LeaderMeter {
   readonly #seen: Seen[] = [];
   readonly #loops: Promise<void>[];

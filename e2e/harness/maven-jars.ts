@@ -12,7 +12,7 @@ const MAVEN_MS = 300_000;
  */
 const LOGGERS = ['ch.qos.logback:logback-classic', 'org.slf4j:slf4j-log4j12', 'org.slf4j:slf4j-reload4j'];
 
-/** Running downloads. Suites run side by side, and two downloads of one name would share their work folder. */
+/** Downloads in progress, by name. Parallel suites share one download, because two would use the same work folder. */
 const downloads = new Map<string, Promise<string>>();
 
 export function jarsOf(name: string): string {

@@ -63,8 +63,8 @@ export class RawSession {
   }
 
   /**
-   * Connects to a loopback port and opens or resumes a session. Rejects without a reply. Later closes the connection
-   * if the server sends nothing for `silenceMs`.
+   * Connects to a loopback port and opens or resumes a session. Rejects if the server does not reply. If `silenceMs` is
+   * not 0, the connection is closed whenever it has been idle for that long.
    */
   static async open(
     port: number,
@@ -116,7 +116,7 @@ export class RawSession {
     return this.#request(4, Buffer.concat([text(path), Buffer.of(0)]));
   }
 
-  /** Changes the members; decode the reply with `parseRead`. `version` is that of the configuration; -1 for any. */
+  /** Sends `reconfig`; decode the reply with `parseRead`. `version` is the expected config version, or -1 for any. */
   reconfig({ joining, leaving, members, version = -1n }: RawReconfig): Promise<RawReply | undefined> {
     const lists = [joining, leaving, members].map((list) => (list === undefined ? int(-1) : text(list)));
     return this.#request(16, Buffer.concat([...lists, long(version)]));

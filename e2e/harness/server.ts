@@ -34,7 +34,7 @@ export interface RunningServer {
   readonly pid: number | undefined;
   /** Time from the last start of the process until `srvr` reported a mode, ms. */
   readonly startedInMs: number;
-  /** Lets another kind of server continue with the same files. Call it while the server is stopped. */
+  /** Switches to another kind of server, keeping the same files. Call it while the server is stopped. */
   become(kind: ServerKind): void;
   /** Returns the output of all processes that have run for this server. */
   logs(): string;

@@ -34,7 +34,7 @@ export class Vivarium {
     return Vivarium.up('--no-demo', ...more);
   }
 
-  /** Like `start`, but with the demo running on its own members. */
+  /** Like `start`, but with the demo running on the embedded ensemble. */
   static up(...more: readonly string[]): Promise<Vivarium> {
     return Vivarium.on(0, mkdtempSync(join(tmpdir(), 'vivarium-browser-')), more);
   }
@@ -53,7 +53,7 @@ export class Vivarium {
     return Vivarium.of(spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] }), dataDir);
   }
 
-  /** Wraps a process with the same output as `vivarium up`. */
+  /** Wraps an already started process that prints the same output as `vivarium up`. */
   static async of(child: ChildProcess, dataDir: string): Promise<Vivarium> {
     const { stdout } = child;
     if (stdout === null) throw new Error('the process has no output to read');
@@ -71,8 +71,8 @@ export class Vivarium {
   }
 
   /**
-   * Opens the page with an existing session, whose cookie works in every browser and for direct requests. Use
-   * `page.goto(url)` to sign in like a user.
+   * Opens the page already signed in, by setting a session cookie that is shared by all browsers and by direct API
+   * requests. To sign in like a user instead, call `page.goto(url)`.
    */
   async open(page: Page, path = '/'): Promise<void> {
     this.#cookie ??= await this.#enter();

@@ -19,7 +19,7 @@ export class SuiteReport {
     this.name = name;
   }
 
-  /** Prints a line with the name of the suite immediately. */
+  /** Prints a line immediately, labelled with the name of the suite. */
   note(text: string): void {
     for (const line of text.split('\n')) process.stdout.write(`[${this.name}] ${line}\n`);
   }
@@ -44,7 +44,7 @@ export class SuiteReport {
     }
   }
 
-  /** Compares two texts line by line. On a difference, reports the first differing lines with those before them. */
+  /** Compares two texts line by line. If they differ, reports the first differing lines and a few lines of context. */
   compare(name: string, apache: string, vivarium: string): void {
     const detail = firstDifference(apache.split('\n'), vivarium.split('\n'));
     if (detail === undefined) this.pass();

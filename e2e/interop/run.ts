@@ -45,7 +45,7 @@ import { tlsSuite } from './suites/tls.ts';
 import { zkCliSuite } from './suites/zkcli.ts';
 import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 
-/** The suites of one lane run in sequence. The lanes run in parallel, because kazoo's tests mostly wait. */
+/** Groups of suites. Each group runs in sequence; the groups run in parallel, because kazoo's tests mostly wait. */
 const lanes: readonly (readonly Suite[])[] = [
   [kazooSuite, kazooReconfigSuite, saslLoginsSuite, memberLoginsSuite, installSuite],
   [

@@ -140,8 +140,8 @@ describe('of the first release', () => {
 });
 
 /**
- * Returns the changes that would break requests of the first release: fields that were removed or have become
- * required. `*` marks fields that were required then.
+ * Returns the changes that would break requests of the first release: fields that were removed or have become required.
+ * In `then`, a `*` marks the fields that the first release already required.
  */
 function changesOf(
   then: readonly string[],

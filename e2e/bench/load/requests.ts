@@ -78,7 +78,7 @@ function keys(make: (key: number) => Uint8Array): Uint8Array[] {
 
 const DIGITS = 9;
 
-/** Returns a source of creates; it writes a serial number into an encoded frame. */
+/** Returns a source of create requests. It encodes one frame, and writes a serial number into each copy's path. */
 function numbered(parent: string, label: string, data: Uint8Array): RequestSource {
   const path = `${parent}/${label}-${'0'.repeat(DIGITS)}`;
   const template = createFrame(path, data);

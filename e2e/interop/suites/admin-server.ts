@@ -132,7 +132,7 @@ function compareAnswers(command: string, theirs: Answer, ours: Answer): void {
   if (wrong.length > 0) throw new Error(`differs in ${wrong.join(', ')}\n${theirs.text}\n${ours.text}`);
 }
 
-/** Lists each field with its type, or with its value if `exact`. Numbers as keys, such as session ids, are masked. */
+/** Lists each field with its type, or with its value if `exact`. Numeric keys, such as session ids, are masked. */
 function shapeOf(value: unknown, exact: boolean, path = ''): string[] {
   if (Array.isArray(value))
     return [`${path}[]`, ...value.flatMap((item) => shapeOf(item, exact, `${path}[]`))];
@@ -141,7 +141,7 @@ function shapeOf(value: unknown, exact: boolean, path = ''): string[] {
       shapeOf(item, exact, `${path}.${key.replace(/^-?\d{3,}$/, 'N')}`),
     );
   const isName = /\.(command|error)$/.test(path);
-  // Session ids differ, and are the only large numbers.
+  // Mask session ids, which differ between the servers. No other numbers are this large.
   const isMasked = typeof value === 'number' && Math.abs(value) > 1e9;
   return [`${path}: ${(exact || isName) && !isMasked ? JSON.stringify(value) : typeof value}`];
 }

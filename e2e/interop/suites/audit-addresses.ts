@@ -10,7 +10,10 @@ import type { Suite } from '../report.ts';
 
 const PATIENCE_MS = 60_000;
 
-/** Tests that Activity shows a client's address from the audit logs of two Apache members, and none without them. */
+/**
+ * Tests that the Activity page shows a client's address if the dashboard reads the audit logs of two Apache members,
+ * and shows no address if it does not read them.
+ */
 export const auditAddressesSuite: Suite = {
   name: 'audit-addresses',
   async run(report) {
@@ -36,7 +39,7 @@ export const auditAddressesSuite: Suite = {
   },
 };
 
-/** Returns the address that Activity shows for a client that has written and left. */
+/** Returns the address that the Activity page shows for a client that has written and then disconnected. */
 async function addressOfWriter(
   ensemble: Ensemble,
   path: string,

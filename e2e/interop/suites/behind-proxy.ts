@@ -24,7 +24,7 @@ interface Ports {
   readonly careless: number;
 }
 
-/** Tests `vivarium serve` in a real Chromium, behind nginx with TLS and below a path. */
+/** Tests `vivarium serve` in a real Chromium, behind nginx with TLS and a URL path prefix. */
 export const behindProxySuite: Suite = {
   name: 'behind a proxy',
   async run(report) {

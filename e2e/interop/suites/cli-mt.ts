@@ -9,7 +9,9 @@ const cliMt = '/usr/lib/zookeeper/bin/cli_mt';
 
 interface Step {
   readonly command: string;
-  /** Matches the end of the command's output. If set, the step runs in the shared shell; otherwise in its own. */
+  /**
+   * Matches the end of the command's output. Steps with `until` share one shell process; others each start a new one.
+   */
   readonly until?: RegExp;
 }
 

@@ -118,7 +118,7 @@ class Survivor {
     );
   }
 
-  /** Restarts the server while requests are in flight and the tree changes during the client's absence. */
+  /** Restarts the server while requests are in flight, and changes the tree while the client is disconnected. */
   async live(server: RunningServer): Promise<void> {
     const random = this.#random;
     const away = untilState(this.#client, 'disconnected');
@@ -153,7 +153,7 @@ class Survivor {
   }
 
   /**
-   * Sends writes that the client must not repeat by itself. Each is either acknowledged or ends with an unknown
+   * Sends writes that the client must not resend automatically. Each is either acknowledged or ends with an unknown
    * outcome.
    */
   async #write(): Promise<void> {

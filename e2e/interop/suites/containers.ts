@@ -81,7 +81,10 @@ async function buildImage(): Promise<string> {
   return `${folder}/vivarium`;
 }
 
-/** Starts three servers as the documentation of the official image does, the last one without an id. */
+/**
+ * Starts three servers as the official Docker image documents it. On separate hosts, the third server gets no
+ * ZOO_MY_ID, only its host name.
+ */
 async function likeOfficial(hosts: Hosts, settings: Settings, image: string): Promise<void> {
   const three = hosts.members.slice(0, 3);
   const servers = three.map(
@@ -251,7 +254,7 @@ async function untilModes(members: readonly Container[]): Promise<(string | unde
   }
 }
 
-/** Signs in with the address from the log, and reads the metrics until all members are up and one leads. */
+/** Signs in with the URL from the container's log, and polls the metrics until all members are up and one leads. */
 async function onThePage(page: Container, port: number): Promise<{ up: string[]; leads: string[] }> {
   const deadline = performance.now() + READY_MS;
   let address: string | undefined;

@@ -22,7 +22,7 @@ import { trySchema, tryServe } from './documented-team.ts';
 const CONNECTED_TRIES = 300;
 const CONNECTED_PAUSE_MS = 200;
 
-/** Runs the examples of the manual as they are printed, with only paths, ports and tokens replaced. */
+/** Runs the examples exactly as the manual shows them, replacing only paths, ports and tokens. */
 export const documentedExamplesSuite: Suite = {
   name: 'documented examples',
   async run(report) {

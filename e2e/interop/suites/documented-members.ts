@@ -63,12 +63,12 @@ export async function tryMoveFromApache(): Promise<void> {
     await shell(cwd, move, {});
     await expectChildren(port, 'kept zookeeper');
   } finally {
-    // Both servers use the same pid file, so this stops whichever runs.
+    // Apache's server and ours use the same pid file, so this stops whichever is running.
     await shell(cwd, `${apache} stop ${configPath}`, {});
   }
 }
 
-/** Runs the examples for an ensemble on three voters. Member 4 is unknown to them until it replaces member 3. */
+/** Runs the manual's ensemble examples on three voters. They do not know member 4 until it replaces member 3. */
 export async function tryMaintenance(report: SuiteReport): Promise<void> {
   const ensemble = await prepareEnsemble({
     members: ['vivarium', 'vivarium', 'vivarium'],

@@ -12,7 +12,7 @@ const PAUSE_MS = 200;
 /** The `vivarium` command of this repository, for a shell. */
 export const vivarium = [vivariumCommand.file, ...vivariumCommand.args].join(' ');
 
-/** Returns the first inline code of a page that starts with this text. */
+/** Searches a manual page and returns the first inline code span that starts with `start`. */
 export function inlineExample(page: string, start: string): string {
   const found = [...readFileSync(join(docs, page), 'utf8').matchAll(/`([^`\n]+)`/g)]
     .map(([, code = '']) => code)
@@ -21,7 +21,7 @@ export function inlineExample(page: string, start: string): string {
   return found;
 }
 
-/** Returns the only code block of a page that contains this text. */
+/** Searches a manual page for the code block with the text `containing`. Throws unless there is exactly one. */
 export function example(page: string, containing: string): string {
   const blocks = [...readFileSync(join(docs, page), 'utf8').matchAll(/^```\w*\n([\s\S]*?)^```$/gm)]
     .map(([, block]) => block as string)
@@ -72,7 +72,10 @@ export async function withClient(port: number, use: (client: ZooKeeper) => Promi
   }
 }
 
-/** Like `replace`, but throws if a text is missing, so that a changed example cannot run with its printed address. */
+/**
+ * Like `replace`, but throws if a text to replace is missing. Otherwise an edited example could run against the address
+ * that the manual shows.
+ */
 export function localised(text: string, replaced: Readonly<Record<string, string>>): string {
   for (const from of Object.keys(replaced)) expect(text, from);
   return replace(text, replaced);

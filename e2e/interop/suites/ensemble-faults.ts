@@ -223,7 +223,7 @@ function spread(times: readonly number[]): string {
   return `min ${sorted[0]} ms, median ${sorted[sorted.length >> 1]} ms, max ${sorted[sorted.length - 1]} ms`;
 }
 
-/** Proves that the checker works: it must find a lost write, a stale read and a reordering. */
+/** Tests the history checker itself: it must detect a lost write, a stale read and a reordering. */
 function proveChecker(): void {
   const write = { client: 0, register: '/r', expected: undefined };
   const read = { client: 1, register: '/r', syncedMs: undefined };

@@ -19,8 +19,8 @@ export interface Host {
 }
 
 /**
- * Creates a network namespace with the usual ports for each name, connected by a switch in one more namespace.
- * Without the permission to do so, uses loopback with different ports for each name.
+ * Creates a network namespace for each host name, so that all hosts can use the usual ports. A switch in one more
+ * namespace connects them. If creating namespaces is not permitted, uses loopback with different ports for each host.
  */
 export async function hostsFor(names: readonly string[]): Promise<Hosts> {
   return (await namespaces(names)) ?? loopback(names);

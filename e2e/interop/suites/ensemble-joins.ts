@@ -23,7 +23,7 @@ const learnerSays: Readonly<Record<Strategy, RegExp>> = {
   TRUNC: /Truncating log to get in sync with the leader/,
 };
 
-/** Checks whether an Apache leader has logged this strategy for the learner `sid`. It logs nothing for TRUNC. */
+/** Checks whether an Apache leader has logged this sync strategy for the learner `sid`. It logs nothing for TRUNC. */
 function leaderSays(strategy: Strategy, sid: number, said: string): boolean {
   if (strategy === 'DIFF') return new RegExp(`Sending DIFF zxid=.* for peer sid: ${sid}\\b`).test(said);
   return /Sending snapshot last zxid of peer/.test(said) === (strategy === 'SNAP');
@@ -97,8 +97,8 @@ async function comeBack(ensemble: Ensemble, member: EnsembleMember, strategy: St
 
 /**
  * Makes the leader log transactions that no other member receives: pauses both followers, sends writes, and kills all
- * three before the leader steps down. The followers restart without it; when it rejoins, it must discard these
- * transactions.
+ * three members before the leader steps down. The followers restart first. When the old leader rejoins, it must discard
+ * these transactions.
  */
 async function beAhead(ensemble: Ensemble, leader: EnsembleMember, client: Conversation): Promise<void> {
   serial += 1;
@@ -130,7 +130,7 @@ async function beAhead(ensemble: Ensemble, leader: EnsembleMember, client: Conve
   reading.abandon();
 }
 
-/** Resolves when a text is in the newest log of a member; rejects if that takes long. */
+/** Resolves when the member's newest transaction log contains `text`; rejects after `LOGGED_WITHIN_MS`. */
 async function untilLogged(member: EnsembleMember, text: string): Promise<void> {
   const folder = join(member.server.dataDir, 'version-2');
   const deadline = performance.now() + LOGGED_WITHIN_MS;

@@ -4,8 +4,8 @@ import type { Suite } from '../report.ts';
 import { compareKazoo, type KazooRun } from './kazoo.ts';
 
 /**
- * Runs kazoo's own tests against three members, including those that stop servers or need a read-only one. Leaves out
- * the tests for SASL and for changes of the membership.
+ * Runs kazoo's own tests against three members, including the tests that stop servers or need a read-only server.
+ * Leaves out the tests for SASL and for membership changes.
  */
 export const ensembleKazooSuite: Suite = {
   name: 'ensemble kazoo',

@@ -13,13 +13,13 @@ export function tallyComplaints(log: string, into: Map<string, number>): void {
   }
 }
 
-/** Exceptions that any killed process causes in its peers' logs. Where they are thrown depends on the timing. */
+/** Exceptions that a member logs whenever a peer is killed. The code location that throws them depends on timing. */
 const ofKills =
   /^(java\.net\.\w+|java\.nio\.channels\.\w+|java\.io\.(IO|EOF)Exception|java\.lang\.Interrupted\w+|EndOfStream\w+|javax\.management\.\w+)$/;
 
 /** Log errors that sometimes appear even with only Apache 3.8.0 members, caused by its races at a leader change. */
 const knownOfApache: readonly RegExp[] = [
-  // While a member leaves a role, that role's threads still use the leader, follower or socket, which are null by then.
+  // After a member changes its role, the old threads may still use a leader, follower or socket field that is null.
   /NullPointerException in org\.apache\.zookeeper\.server\.quorum\./,
   /ERROR .*ZooKeeperCriticalThread - Severe unrecoverable error, from thread : (Sync|FollowerRequestProcessor)/,
   /ERROR .*LearnerHandler - (Unexpected exception in LearnerHandler|Exception while sending packets)/,

@@ -16,7 +16,7 @@ const SUITE_MS = 900_000;
 /** Number of retries of a failed test, because timing-dependent tests are flaky. */
 const RERUNS = 3;
 
-/** Runs the tests of the Go client on Apache's servers and on ours; a test that passes there must pass here. */
+/** Runs the Go client's tests on Apache's servers and on ours; a test that passes on Apache's must pass on ours. */
 export const goZkSuite: Suite = {
   name: 'go-zk',
   async run(report) {
@@ -47,8 +47,8 @@ export const goZkSuite: Suite = {
 };
 
 /**
- * Returns a folder with a copy of the client's source, patched to parse the build date in `srvr` as 3.6 and later print
- * it. Its tests wait until they can parse that reply.
+ * Returns a folder with a patched copy of the Go client's source. The patch makes it parse the build date that 3.6 and
+ * later print in `srvr`; the client's tests wait until they can parse that reply.
  */
 async function fetchSource(): Promise<string> {
   const dir = freshDirectory('go-zk');

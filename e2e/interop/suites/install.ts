@@ -13,7 +13,7 @@ const CHROMIUM = '/usr/bin/chromium';
 const GIT_MS = 600_000;
 const PATIENCE_MS = 60_000;
 
-/** The steps of a newcomer, in empty folders outside the checkout: install, open the page, use the library. */
+/** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
   name: 'install',
   async run(report) {
@@ -33,7 +33,7 @@ export const installSuite: Suite = {
     await examples(report, project);
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');
-      // The checkout may belong to another user than the one who runs the tests.
+      // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
       const env = {
         ...{ GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'safe.directory', GIT_CONFIG_VALUE_0: '*' },
         // Unset this: `npm run` takes it from this repository's .npmrc, which a new user's npm does not read.

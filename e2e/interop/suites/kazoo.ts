@@ -102,7 +102,9 @@ export async function compareKazoo(report: SuiteReport, set: KazooRun): Promise<
   for (const test of suspects) await judge(test, vivarium.get(test), report, set);
 }
 
-/** Runs a suspicious test three times on both servers. Reports a failure only if it fails more often on ours. */
+/**
+ * Reruns a test that did worse on our server, three times on each server. Fails only if it fails more often on ours.
+ */
 async function judge(
   test: string,
   first: TestResult | undefined,

@@ -57,7 +57,7 @@ export class Round {
       this.#writers.push(new Writer(session, `/kill-${this.#index}-${index}`));
     }
     await Promise.all(this.#writers.map((writer) => writer.begin()));
-    // Kill from inside a reply handler, so that the other writers still have full windows.
+    // Kill the server from inside a reply handler, so that the other writers still have `WINDOW` requests in flight.
     let killed: Promise<void> | undefined;
     const onReply = (): void => {
       if (this.acknowledged >= this.#target) killed ??= kill();
@@ -93,7 +93,7 @@ class Writer {
     if (reply?.error !== 0) throw new Error(`${this.#root}: error ${reply?.error}`);
   }
 
-  /** Keeps the window full until the connection ends. */
+  /** Keeps `WINDOW` writes in flight until the connection ends. */
   async writeUntilTheEnd(onReply: () => void): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       const settle = (reply: Awaited<ReturnType<RawSession['create']>>): void => {
@@ -119,8 +119,8 @@ class Writer {
   }
 
   /**
-   * Checks the writes. Replies arrive in order, so the first `acknowledged` writes must exist, and any further ones
-   * must be a prefix of those that were sent.
+   * Checks the writes after a kill. Replies arrive in order, so the first `acknowledged` writes must exist. Later
+   * writes may exist too, but only without gaps in the order in which they were sent.
    */
   async verify(session: RawSession): Promise<void> {
     const own = await session.getData(this.#root);

@@ -117,9 +117,9 @@ async function pause({ server }: EnsembleMember, ms: number): Promise<void> {
 }
 
 /**
- * Returns how much longer the recorded outage is than the measured one, ms; null when the record is wrong. Only the
- * release check requires the two to match, because machine load lengthens them unequally. Other runs only check the
- * record against `atMostMs`, the time since the old leader was seen before the kill.
+ * Returns the outage that the dashboard recorded minus the outage that this test measured, in ms; null if the record is
+ * wrong. Only the release check requires the two to match, because machine load lengthens them unequally. Other runs
+ * only require that the recorded outage is within `atMostMs`, the time from just before the kill until now.
  */
 function judge(
   { cause, fromLeader, toLeader, gapMs, gapResolutionMs }: FailoverSummary,

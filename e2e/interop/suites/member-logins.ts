@@ -39,7 +39,7 @@ export const memberLoginsSuite: Suite = {
   },
 };
 
-/** Returns the JVM flag that names the logins. */
+/** Writes a JAAS file with the members' credentials and returns the JVM flag that points to it. */
 function loginFlag(): string {
   const file = join(freshDirectory('member-logins'), 'jaas.conf');
   const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';

@@ -16,12 +16,15 @@ const VERSION = '3.9.6';
 const PATIENCE_MS = 60_000;
 
 /**
- * Changes an ensemble of Apache's members and ours to TLS, one member at a time, as Apache's manual describes it: first
- * every port accepts both, then members connect with TLS, then they accept nothing else.
+ * Migrates an ensemble of Apache's members and ours to TLS, one member at a time, following Apache's manual: first
+ * every port accepts both plain text and TLS, then members connect with TLS, then they accept only TLS.
  */
 export const membersWithTlsSuite: Suite = { name: 'members with TLS', run: changeToTls };
 
-/** Server id to restart, and the line to add to its zoo.cfg. Leadership alternates between Apache's and ours. */
+/**
+ * Each step: the id of the server to restart, and the line to add to its zoo.cfg. Leadership alternates between an
+ * Apache member and one of ours.
+ */
 const STEPS = [
   [3, 'sslQuorum=true'],
   [2, 'sslQuorum=true'],
@@ -57,7 +60,7 @@ async function changeToTls(report: SuiteReport): Promise<void> {
         await member.server.kill();
         leaders.push((await ensemble.untilLed()).kind);
         await exchange(ensemble, written);
-        // Of two lines with the same key the last one counts.
+        // If zoo.cfg has two lines with the same key, the last one wins.
         appendFileSync(join(member.server.dir, 'zoo.cfg'), `${line}\n`);
         member.server.launch();
         await member.untilServing();

@@ -63,7 +63,7 @@ export class Onlooker {
     }
   }
 
-  /** Returns how many elections each member has counted itself. */
+  /** Returns each member's own count of the elections that it has entered (`zk_looking_count` in `mntr`). */
   async looks(): Promise<(string | undefined)[]> {
     const answers = await Promise.all(
       this.watch.members.map(({ port }) => fourLetterWord(port, 'mntr', 5_000)),

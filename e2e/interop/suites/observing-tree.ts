@@ -36,8 +36,8 @@ export async function makeTree(address: string, top: string, count: number): Pro
 }
 
 /**
- * Compares the replica with the tree that a client reads, node by node, and its digest with the one that the leader
- * keeps for the same zxid.
+ * Compares the observer tap's copy of the tree with the tree that a client reads, node by node. Also compares the
+ * copy's digest with the leader's digest for the same zxid.
  */
 export async function compareReplica(ensemble: Ensemble, onlooker: Onlooker): Promise<void> {
   const client = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 10_000 });
@@ -57,7 +57,7 @@ export async function compareReplica(ensemble: Ensemble, onlooker: Onlooker): Pr
   }
 }
 
-/** Writes until the zxid is one for which members keep a digest; resolves with the leader's digest. */
+/** Writes until the zxid is a multiple of `DIGESTED_EVERY`; resolves with the leader's tree digest for that zxid. */
 async function fillUp(
   client: ZooKeeper,
   onlooker: Onlooker,

@@ -57,7 +57,7 @@ async function observe(report: SuiteReport, kind: ServerKind): Promise<void> {
   }
 }
 
-/** Waits until the observer sees the modes of all running members, and a failure for the others. */
+/** Waits until `onlooker` reports the mode of each running member, and a failure for each stopped member. */
 async function sameModes(ensemble: Ensemble, onlooker: Onlooker): Promise<void> {
   const theirs = await statusModes(ensemble);
   await onlooker.until('the same modes', () =>

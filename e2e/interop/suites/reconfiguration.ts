@@ -17,7 +17,7 @@ const config = { reconfigEnabled: 'true', skipACL: 'yes', standaloneEnabled: 'fa
 /** A shell command whose output separates the output of two steps. */
 const BETWEEN = { line: 'printwatches', answer: 'printwatches is on' };
 
-/** Removes and adds members of an Apache ensemble with either shell; the output must be the same. */
+/** Reconfigures an Apache ensemble once with zkCli.sh and once with `vivarium cli`; the output must be the same. */
 export const reconfigurationSuite: Suite = { name: 'reconfiguration', run: compareShells };
 
 interface Step {
@@ -39,8 +39,8 @@ async function compareShells(report: SuiteReport): Promise<void> {
 }
 
 /**
- * Returns the shell commands to compare. They end with the initial members, so that the second shell starts from the
- * same state. They never remove the leader, which is the last member.
+ * Returns the shell commands to compare. They restore the initial membership at the end, so that the second shell
+ * starts from the same state. They never remove the leader, which is the last member.
  */
 function stepsOn({ members: servers }: Ensemble): Step[] {
   const lines = servers.map(({ server, sid }) => `${lineOf(server.dir, sid)};${server.address}`);

@@ -16,7 +16,7 @@ const WRITES = 100;
 const SESSION_TIMEOUT_MS = 10_000;
 const rounds = process.argv.includes('--release') ? 5 : 1;
 
-/** An ensemble of Apache's whose members are replaced. */
+/** Version and settings of the Apache ensemble whose members are replaced. */
 interface Host {
   readonly version: string;
   readonly config: Readonly<Record<string, string>>;
@@ -31,8 +31,8 @@ const DYNAMIC: Host = { version: '3.9.6', config: { reconfigEnabled: 'true', sta
 const OLD: Host = { version: '3.4.14', config: { 'snapshot.trust.empty': 'true' } };
 
 /**
- * Replaces the members of an ensemble of Apache's by ours and back, one at a time and under load, and kills the leader
- * after each replacement. Apache's own members take the same steps for comparison.
+ * Replaces the members of an Apache ensemble with ours and back, one at a time and under load, and kills the leader
+ * after each replacement. As a baseline, the same steps are run with Apache members as the replacements.
  */
 export const rollingReplacementSuite: Suite = {
   name: 'rolling replacement',

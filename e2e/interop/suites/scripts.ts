@@ -8,9 +8,9 @@ import { kindOf, type Side } from '../subject.ts';
 const apacheScripts = '/usr/share/zookeeper/bin';
 
 /**
- * A zkServer.sh command to run with Apache's script and ours. The output must match, or only the exit code if the
- * output names the product. For an unknown command, both must list the known ones; Apache's then exits with 0, and ours
- * with 2, like all our commands.
+ * A zkServer.sh command to run with Apache's script and ours. The output must match; if it contains the product name,
+ * only the exit code must. For an unknown command, both scripts must list the known commands. Apache's then exits with
+ * 0, and ours with 2, as all our commands do on a usage error.
  */
 interface Verb {
   readonly verb: string;
@@ -98,7 +98,7 @@ function distinct(text: string): string {
   return [...new Set(text.split('\n'))].filter((line) => !line.startsWith('ZooKeeper JMX')).join('\n');
 }
 
-/** Waits until the server serves, because `start` returns earlier and `status` needs a serving server. */
+/** Waits until the server serves clients: `zkServer.sh start` returns before that, and `status` fails until then. */
 async function untilServing(port: number, pidFile: string): Promise<void> {
   const deadline = performance.now() + 30_000;
   for (;;) {

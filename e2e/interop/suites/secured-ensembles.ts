@@ -23,8 +23,8 @@ const KIND = `apache-${VERSION}` as const;
 const CAUSE_MS = 60_000;
 
 /**
- * Connects the dashboard to Apache servers with TLS, client certificates, enforced logins and a chroot, first
- * correctly and then with one mistake each.
+ * Connects the dashboard to Apache servers with TLS, client certificates, enforced logins and a chroot. Each setup is
+ * tried with correct settings, and then with one wrong setting at a time.
  */
 export const securedEnsemblesSuite: Suite = {
   name: 'secured ensembles',

@@ -18,7 +18,7 @@ export const APACHE_VERSIONS = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '
 const IDLE_MS = 30_000;
 /** Most connections that an idle dashboard may open during `IDLE_MS`: twelve per minute. */
 const NEW_CONNECTIONS_MAX = (12 * IDLE_MS) / 60_000;
-/** Number of idle periods to try, of which one must pass: on a busy machine, sessions get closed and reopened. */
+/** Maximum number of idle periods to measure. Only one must pass, because a busy machine causes extra reconnects. */
 const PERIODS_MAX = 5;
 
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
@@ -83,7 +83,7 @@ async function sameModes(dashboard: DashboardClient, ensemble: Ensemble): Promis
 }
 
 async function idle(report: SuiteReport, version: string, ensemble: Ensemble): Promise<void> {
-  // Wait until the work of the start and the earlier checks has finished.
+  // Wait until the dashboard has finished the work caused by its startup and by the earlier checks.
   await delay(3_000);
   const seen: number[][] = [];
   while (seen.length < PERIODS_MAX) {

@@ -16,7 +16,7 @@ import { zkCliEnv } from './zkcli.ts';
 
 const session = fileURLToPath(new URL('../kazoo/tls_session.py', import.meta.url));
 
-/** Runs kazoo and both shells over the TLS port; output, identities and refusals must be the same. */
+/** Runs kazoo, zkCli.sh and `vivarium cli` over the TLS port; output, identities and refusals must match Apache's. */
 export const tlsSuite: Suite = { name: 'tls', run: compareSessions };
 
 async function compareSessions(report: SuiteReport): Promise<void> {
@@ -34,8 +34,8 @@ async function compareSessions(report: SuiteReport): Promise<void> {
 }
 
 /**
- * Compares both shells with the same file of Apache's client settings, and ours also with the settings in
- * CLIENT_JVMFLAGS.
+ * Compares zkCli.sh and `vivarium cli` when both read their TLS settings from the same client configuration file. Also
+ * runs `vivarium cli` with these settings in CLIENT_JVMFLAGS.
  */
 async function compareShells(report: SuiteReport, folder: string): Promise<void> {
   const keys = [

@@ -9,8 +9,8 @@ type Resolve = (
 
 /**
  * Resolves host names for every connection attempt and rotates the addresses. The first attempt starts with a random
- * address, so that clients of one name spread over its servers; each later attempt starts with the next one, so that a
- * server that refuses a client is not tried forever.
+ * address, so that clients that use the same host name spread over its servers. Each later attempt starts with the next
+ * address, so that a server that refuses a client is not tried forever.
  */
 export class AddressRotation {
   private readonly resolve: Resolve;

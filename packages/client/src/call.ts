@@ -12,15 +12,15 @@ export interface CallOptions {
 /** An operation: how it is encoded and how its reply is turned into a result. One constant per operation. */
 export interface CallShape<T> extends RequestShape {
   /**
-   * Creates the result from the decoded reply; runs while the reply's bytes are valid. `strip` removes the chroot from
-   * a server path; `statOf` reads the node that this request created, by its server path.
+   * Creates the result from the decoded reply. It is called before the reply's buffer is reused. `strip` removes the
+   * chroot from a server path; `statOf` takes the server path of a node that this request created and reads its stat.
    */
   readonly finish: (
     reply: never,
     strip: (path: string) => string,
     statOf: (path: string) => Promise<Stat>,
   ) => T | Promise<T>;
-  /** Result for NONODE where a missing node is a valid answer; undefined where it is an error. */
+  /** Value to return on NONODE, for operations that accept a missing node. If undefined, NONODE is an error. */
   readonly whenAbsent?: T;
   readonly older?: CallShape<T>;
 }

@@ -7,8 +7,8 @@ const claims = new Map<number, Set<() => boolean>>();
 const LOOPBACK = /^(?:localhost|127\.\d+\.\d+\.\d+|::1)$/i;
 
 /**
- * Registers a port of this machine for a server of this process. While `isHeld` returns false, another program may be
- * listening there, so clients of this process do not talk to it. Returns a function that removes the registration.
+ * Registers a local port as belonging to a server in this process. While `isHeld` returns false, another program may be
+ * listening there, so clients in this process do not use the port. Returns a function that removes the registration.
  */
 export function claimPort(port: number, isHeld: () => boolean): () => void {
   const all = claims.get(port) ?? new Set();
@@ -20,9 +20,9 @@ export function claimPort(port: number, isHeld: () => boolean): () => void {
 }
 
 /**
- * Returns true when another program answers on a port that belongs to a server of this process. Call it after
- * connecting and before sending anything: if our server holds the port then, it was also our server that accepted the
- * connection.
+ * Returns true if another program has accepted a connection on a port that is registered for a server in this process.
+ * Call it after connecting and before sending anything: if our server holds the port at that moment, it is also the one
+ * that accepted the connection.
  */
 export function isStranger({ host, port }: { readonly host: string; readonly port: number }): boolean {
   const all = claims.get(port);

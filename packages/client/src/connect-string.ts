@@ -106,8 +106,8 @@ function parseHost(part: string): Endpoint {
     return endpoint(bracketed[1] as string, bracketed[2], part);
   const plain = /^([^:[\]\s]+)(?::(\d+))?$/.exec(part);
   if (plain !== null) return endpoint(plain[1] as string, plain[2], part);
-  // An IPv6 address without brackets. Its last group is the port if it is 2181, or if the address has one group too
-  // many with it.
+  // An IPv6 address without brackets. Treat the last group as the port if it is 2181, or if the text is a valid address
+  // only without that group.
   const [, address = '', last = ''] = /^(.*):(\d+)$/.exec(part) ?? [];
   if (isIPv6(address) && (!isIPv6(part) || Number(last) === DEFAULT_CLIENT_PORT))
     return endpoint(address, last, part);

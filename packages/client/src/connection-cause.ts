@@ -2,7 +2,7 @@ import type { PeerCertificate } from 'node:tls';
 import { formatEndpoint } from './connect-string.ts';
 import type { Endpoint } from './machine/host-list.ts';
 
-/** How far a connection had got when it ended; used to diagnose the failure. */
+/** How far a connection attempt had progressed when it ended; used to diagnose the failure. */
 export interface Progress {
   readonly server: Endpoint;
   readonly isTls: boolean;

@@ -51,7 +51,7 @@ export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>
   }
 }
 
-/** Sends a no-op transaction and returns whether the ensemble logged it. A MultiError is logged too, so it counts. */
+/** Sends a no-op transaction and returns whether the ensemble logged it. A multi that fails is logged too. */
 async function acknowledged(zk: ZooKeeper): Promise<boolean> {
   try {
     await zk.multi().check('/').commit();

@@ -122,8 +122,8 @@ export interface CreateOptions {
   /** Default: open to everyone. */
   readonly acl?: readonly Acl[];
   /**
-   * Time without changes and children after which a TTL node is deleted. Required for the TTL modes, invalid for
-   * others.
+   * A TTL node is deleted when it has no children and has not changed for this long. Required for the TTL modes,
+   * invalid for other modes.
    */
   readonly ttlMs?: number;
 }

@@ -4,19 +4,20 @@ import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
 import type { WatchCallback } from './watch-event.ts';
 
 export interface ZooKeeperOptions {
-  /** Session timeout to request; the server grants between 2 and 20 of its ticks. Default: 30 s. */
+  /** Session timeout to request; the server limits it to between 2 and 20 times its `tickTime`. Default: 30 s. */
   readonly sessionTimeoutMs?: number;
   /** Longest time to wait for each reply, including the wait for a connection. Default: 30 s. */
   readonly requestDeadlineMs?: number;
   /** Also accept a member without quorum, and move to one with a quorum as soon as one is found. Default: false. */
   readonly acceptReadOnly?: boolean;
   /**
-   * Use TLS instead of plain TCP. Options of node:tls: `ca` for the server's certificate, `cert` and `key` (PEM) or
-   * `pfx` (PKCS#12) with `passphrase` for the client's own. A function is called for each connection.
+   * Use TLS instead of plain TCP. Takes the options of node:tls: `ca` to verify the server's certificate; `cert` and
+   * `key` (PEM) or `pfx` (PKCS#12) with `passphrase` for the client certificate. If this is a function, it is called
+   * for each connection.
    */
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
   /**
-   * Credentials that are sent first on every connection. If the server refuses them, the client ends: state
+   * Credentials that are sent first on every connection. If the server refuses them, the client ends in the state
    * `auth-failed`.
    */
   readonly auth?: readonly AuthCredentials[];
@@ -37,7 +38,7 @@ export interface ZooKeeperOptions {
 }
 
 export interface ReadOptions extends CallOptions {
-  /** Sets a one-shot watch; see `oneShotWatch` for a promise. */
+  /** Sets a one-shot watch with this callback. To get a promise instead, use `oneShotWatch`. */
   readonly watch?: WatchCallback;
 }
 

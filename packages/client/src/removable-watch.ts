@@ -2,7 +2,7 @@ import { WatcherType } from '@vivarium/jute';
 import type { WatchKind } from './machine/request.ts';
 import type { RemovableWatch } from './options.ts';
 
-/** Tables in which this client keeps the watches of each type. */
+/** Maps each watch type of `removeWatches` to the kinds of watch that it covers in this client's `WatchTable`. */
 export const KINDS_OF: Record<RemovableWatch, readonly WatchKind[]> = {
   data: ['data', 'exist'],
   children: ['child'],

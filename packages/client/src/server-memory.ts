@@ -27,7 +27,7 @@ export class ServerMemory {
   }
 
   /**
-   * Resolves when the server has answered `srvr` or the query has failed. `ask` is called once for all waiting clients.
+   * Resolves when the server has answered `srvr` or the query has failed. Concurrent callers share one call of `ask`.
    */
   learnVersion(abilities: ServerAbilities, ask: () => Promise<string | null>): Promise<void> {
     const before = this.asked.get(abilities);

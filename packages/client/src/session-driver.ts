@@ -17,8 +17,8 @@ import { watchEventName } from './watch-event.ts';
 
 const TICK_MS = 50;
 /**
- * Write at once when this much is buffered, instead of at the end of the event loop turn, so that a burst does not grow
- * one huge buffer.
+ * When this many bytes are buffered, write them immediately instead of at the end of the event loop turn, so that a
+ * burst does not grow one huge buffer.
  */
 const LONG_WRITE_BYTES = 64 * 1024;
 const KEPT_BUFFER_BYTES = 512 * 1024;

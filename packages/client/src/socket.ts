@@ -66,7 +66,8 @@ export class Connection {
         socket.setNoDelay(true);
       }
     } catch (error) {
-      // An unreadable file or a wrong passphrase. Report it as a failed connection, after the constructor has returned.
+      // The TLS options failed, for example on an unreadable file or a wrong passphrase. Report this as a failed
+      // connection, after the constructor has returned.
       this.failure = error as Error;
       process.nextTick(() => this.end());
       return null;

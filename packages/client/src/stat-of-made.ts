@@ -3,8 +3,8 @@ import { NO_STAT } from './operations.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
- * Reads the stat of a node that was just created by a request that did not return one. `read` is repeated after a lost
- * connection and rejects at its deadline.
+ * Reads the stat of a newly created node, for create replies that contain no stat. Retries `read` after a lost
+ * connection, until `read` rejects at its deadline.
  */
 export async function statOfMade(
   path: string,

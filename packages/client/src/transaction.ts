@@ -46,7 +46,7 @@ export class Transaction {
     return this.add(path, createOp(this.server(path), data, options), isSequential(options.mode));
   }
 
-  /** Unlike `ZooKeeper.delete`, accepts "/" below a chroot and deletes the chroot's node, as Apache's Java client does. */
+  /** Unlike `ZooKeeper.delete`, accepts "/" with a chroot and deletes the chroot node, as Apache's Java client does. */
   delete(path: string, { version = ANY_VERSION }: { readonly version?: number } = {}): this {
     const server = this.server(path);
     return this.add(path, { op: OpCode.delete, path: server, body: { path: server, version } });

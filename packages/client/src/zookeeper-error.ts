@@ -173,7 +173,7 @@ export class ZooKeeperError extends Error {
   readonly keeperName: string;
   /** Path as the caller wrote it, without the chroot; null when the request has none. */
   readonly path: string | null;
-  /** True if a write may have been applied all the same: it may have been sent, but no reply arrived. */
+  /** True if the write may have been applied despite the error: it may have been sent, but no reply arrived. */
   readonly outcomeUnknown: boolean;
   /** Explains the error and suggests a fix. */
   readonly words: string;

@@ -150,7 +150,7 @@ export class ZooKeeper {
   }
 
   delete(path: string, options: WriteOptions = {}): Promise<void> {
-    // The server protects only its own root; below a chroot, "/" would delete the node of the chroot.
+    // The server protects only the real root. With a chroot, deleting "/" would delete the chroot node.
     const fault = this.chroot === '' ? null : rootFault(path);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
     const body = { path: this.server(path), version: options.version ?? ANY_VERSION };
@@ -214,7 +214,7 @@ export class ZooKeeper {
     return this.call(operations.GET_DATA, CONFIG_PATH, body, options, watch);
   }
 
-  /** Changes the ensemble's members; resolves to the new configuration once a quorum of it has agreed. */
+  /** Changes the ensemble's members; resolves to the new configuration once a quorum of the new members has agreed. */
   reconfigure(change: Reconfiguration, options: CallOptions = {}): Promise<NodeRead> {
     const body = {
       joiningServers: change.joining ?? null,
@@ -354,7 +354,7 @@ export class ZooKeeper {
     return this.call(shape, path, body, options);
   }
 
-  /** Removes a watch on the server. Falls back to the type "any", which persistent watches need before 3.9. */
+  /** Removes a watch on the server. Before 3.9, a persistent watch needs the type "any", so that is the fallback. */
   private async removeAtServer(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
     const remove = (wireType: number) =>
       this.call(operations.REMOVE_WATCHES, path, { path: this.server(path), type: wireType }, options);

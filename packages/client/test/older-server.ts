@@ -21,8 +21,8 @@ const ANSWERS: Readonly<Record<number, (out: ByteWriter, heard: Heard) => void>>
 };
 
 /**
- * Starts a server that behaves like Apache ZooKeeper 3.4.14. On any operation added after 3.4, it closes the
- * connection, after the answer UNIMPLEMENTED or, with `silent`, without an answer.
+ * Starts a server that behaves like Apache ZooKeeper 3.4.14. On any operation added after 3.4, it answers UNIMPLEMENTED
+ * and closes the connection. With `silent`, it closes the connection without answering.
  */
 export function startOlderServer({ silent = false } = {}): Promise<ScriptedServer> {
   return ScriptedServer.start((heard) => {

@@ -24,7 +24,10 @@ export type AccessQuery = Static<typeof accessQuery>;
 export const accessStep = Type.Union([
   /** The user name or group by which an access rule matches the user; null if no rule does. */
   Type.Object({ kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) }, closed),
-  /** Role and line number of the rule that gives the user a role on the ensemble; null if there is none. */
+  /**
+   * The rule that gives the user a role on the ensemble: that role and the rule's line number; both null if no rule
+   * does.
+   */
   Type.Object(
     { kind: Type.Literal('line'), isMet: Type.Boolean(), role: orNull(role), line: orNull(Type.Integer()) },
     closed,
@@ -90,7 +93,9 @@ export const accessPage = Type.Object(
           name: Type.String(),
           /** The user's groups that appear in a rule. */
           groups: Type.Array(Type.String()),
-          /** The user's groups that appear in no rule: the usual reason for an empty list of ensembles. */
+          /**
+           * The user's groups that appear in no rule. Such groups are the usual reason why a user sees no ensembles.
+           */
           unusedGroups: Type.Array(Type.String()),
         },
         closed,

@@ -33,7 +33,7 @@ export const authBody = Type.Object(
 );
 export type AuthBody = Static<typeof authBody>;
 
-/** Identity under which members see the dashboard; null if they cannot report it (before 3.7). */
+/** The identities that the members assign to the dashboard's session; null if they cannot report them (before 3.7). */
 export const identityView = Type.Object(
   { identities: orNull(Type.Array(Type.Object({ scheme: Type.String(), id: Type.String() }, closed))) },
   closed,

@@ -51,7 +51,7 @@ export const activityClient = Type.Object(
     alias,
     /** The session's alias or id. Only users who may end sessions get the id, because the id is a credential. */
     session: sessionName,
-    /** Network address of the client; null if no member was ever seen to have its connection. */
+    /** Network address of the client; null if the dashboard never saw its connection on any member. */
     address: orNull(Type.String()),
     /** The client's role in a recognised application, such as broker 3. */
     role: orNull(Type.Object({ role: Type.String(), name: Type.String(), certainty: Type.String() }, closed)),
@@ -100,7 +100,7 @@ export const activityReason = Type.Union([
   /** The write deleted a subtree, changed an ACL, a quota or the ensemble's members, or ended an expired session. */
   Type.Literal('serious'),
   Type.Literal('person'),
-  /** The first write of this client below a path in 24 hours. */
+  /** This client's first write to this subtree in 24 hours. */
   Type.Literal('first'),
   /** The write matches a filter of the query. */
   Type.Literal('filter'),
@@ -113,7 +113,9 @@ export const activityEntry = Type.Union([
       kind: Type.Literal('write'),
       write: activityWrite,
       reason: activityReason,
-      /** Number of similar writes that follow within minutes, and the time of the last one. */
+      /**
+       * `more` is the number of similar writes that followed within minutes; `lastAtMs` is the time of the last one.
+       */
       more: Type.Integer(),
       lastAtMs: wallMs,
     },
@@ -176,7 +178,7 @@ export const activityPage = Type.Object(
 );
 export type ActivityPage = Static<typeof activityPage>;
 
-/** Query for the writes that are collapsed into a `fold` entry. */
+/** Query for the individual writes behind a `fold` entry, which collapses ordinary writes into one line. */
 export const foldQuery = Type.Object({ from: position, to: position, ...filters }, closed);
 export type FoldQuery = Static<typeof foldQuery>;
 

@@ -18,11 +18,11 @@ export const applicationFacts = Type.Union([
   Type.Object(
     {
       kind: Type.Literal('clickhouse'),
-      /** Number of ClickHouse servers, counted as the sessions that keep a replica active. */
+      /** Number of ClickHouse servers, counted as the number of sessions that have an active table replica. */
       servers: known,
       tables: Type.Integer({ minimum: 0 }),
       replicas: Type.Integer({ minimum: 0 }),
-      /** Replicas without a live server. */
+      /** Number of table replicas whose ClickHouse server is not connected. */
       inactive: known,
       /** Whether there are more tables than were read. */
       isPartial: Type.Boolean(),

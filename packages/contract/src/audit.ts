@@ -83,7 +83,10 @@ export type AuditPage = Static<typeof auditPage>;
 export const auditCheck = Type.Object(
   {
     lines: Type.Integer(),
-    /** Number of lines left incomplete by a crash. Their writes were never sent, and they do not break the chain. */
+    /**
+     * Number of lines left incomplete by a crash. They do not break the chain, and the writes that they describe were
+     * never sent to ZooKeeper.
+     */
     torn: Type.Integer(),
     /** First line that breaks the hash chain, numbered across all files of the log; null if the chain is intact. */
     firstBrokenLine: orNull(Type.Integer()),

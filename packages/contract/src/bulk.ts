@@ -33,7 +33,10 @@ export const deleteTreeBody = Type.Object(
 );
 export type DeleteTreeBody = Static<typeof deleteTreeBody>;
 
-/** Starts a `copy` or `move` job. Its `counts` are: copied, same, skipped (ephemerals), deleted (by a move), failed. */
+/**
+ * Starts a `copy` or `move` job. Its `counts` are: copied, same (the copy already existed), skipped (ephemerals),
+ * failed. A move also counts deleted and gone (deleted by another client meanwhile).
+ */
 export const copyTreeBody = Type.Object(
   {
     kind: Type.Union([Type.Literal('copy'), Type.Literal('move')]),
@@ -46,7 +49,10 @@ export const copyTreeBody = Type.Object(
 );
 export type CopyTreeBody = Static<typeof copyTreeBody>;
 
-/** Starts an `acl` job, which sets the same ACL on every znode of a subtree. Its `counts` are: set, same, failed. */
+/**
+ * Starts an `acl` job, which sets one ACL on every znode of a subtree. Its `counts` are: set, same (the znode already
+ * had this ACL), failed.
+ */
 export const aclTreeBody = Type.Object(
   {
     path: znodePath,

@@ -16,7 +16,7 @@ export const connectionStep = Type.Union([
 ]);
 export type ConnectionStep = Static<typeof connectionStep>;
 
-/** Why a step of connecting to a server failed. The page explains each one and suggests a fix. */
+/** Why a step of connecting to a server failed. The page explains each kind of problem and suggests a fix. */
 export const problemKind = Type.Union([
   Type.Literal('noAddress'),
   Type.Literal('noNameServer'),
@@ -34,7 +34,7 @@ export const problemKind = Type.Union([
   Type.Literal('handshake'),
   /** One of our own certificates, keys or secrets cannot be read. */
   Type.Literal('ownFiles'),
-  /** The port uses TLS, but none is configured. */
+  /** The port uses TLS, but the dashboard is not configured to use TLS. */
   Type.Literal('wantsTls'),
   Type.Literal('closed'),
   Type.Literal('notZooKeeper'),

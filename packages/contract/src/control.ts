@@ -86,9 +86,9 @@ const serverList = Type.String({ minLength: 1, maxLength: 2_000 });
 /** A change of the members with `reconfig`, for ensembles with `reconfigEnabled=true`. */
 export const membersBody = Type.Object(
   {
-    /** Server lines that join or change, separated by commas: `server.4=zk4:2888:3888:observer;2181`. */
+    /** Comma-separated lines of the servers to add or change, such as `server.4=zk4:2888:3888:observer;2181`. */
     joining: orNull(serverList),
-    /** Server ids that leave, separated by commas. */
+    /** Comma-separated ids of the servers to remove. */
     leaving: orNull(serverList),
     /** Version of the configuration that the user last read, in hexadecimal. */
     version: Type.String({ pattern: '^[0-9a-f]{1,16}$' }),

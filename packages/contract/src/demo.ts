@@ -94,7 +94,7 @@ export const demoActor = Type.Object(
     clients: Type.Array(demoClient),
     /** Why the actor is idle (no quorum, no connection), in English; null if there is no problem. */
     trouble: orNull(Type.String()),
-    /** A root path that the actor needs but another client has created. The actor waits until it is deleted. */
+    /** A root path that the actor needs but another client has created. The actor waits until that znode is deleted. */
     takenRoot: orNull(znodePath),
   },
   closed,
@@ -111,7 +111,7 @@ export const demoView = Type.Object(
     /** Whether the demo can run. False for external ensembles, to which the demo never writes. */
     isAvailable: Type.Boolean(),
     isPaused: Type.Boolean(),
-    /** Acknowledged and attempted writes of the last ten seconds, per second. */
+    /** Average writes per second over the last ten seconds. Every attempted write counts, acknowledged or not. */
     writesPerSecond: Type.Number(),
     /** Rate limit of the demo: maximum number of writes in any one second. */
     writesPerSecondMax: Type.Integer(),

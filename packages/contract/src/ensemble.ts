@@ -16,7 +16,7 @@ export const modeView = Type.Union([
 ]);
 export type ModeView = Static<typeof modeView>;
 
-/** A vote of the leader election: the leader it is for, and the fields that votes are compared by. */
+/** A vote in a leader election: the proposed leader, and the fields by which votes are compared. */
 export const voteView = Type.Object(
   { leader: Type.Integer(), zxid: hex64, epoch: Type.Integer(), round: Type.Integer() },
   closed,
@@ -158,7 +158,7 @@ export const verdictView = Type.Union([
     closed,
   ),
   Type.Object({ kind: Type.Literal('unreachable'), silent: Type.Array(silentMember) }, closed),
-  /** The servers are not one ensemble: standalone servers beside others, or several leaders. */
+  /** The servers do not form one ensemble: at least one of them runs standalone, or there are several leaders. */
   Type.Object(
     {
       kind: Type.Literal('split'),
@@ -177,8 +177,9 @@ export type CutLink = Static<typeof cutLink>;
 const seen = {
   seenBy: Type.Array(Type.Integer()),
   /**
-   * How the configuration problem was detected: from members in this process, the extra lines that Vivarium members
-   * append to `srvr`, or inference from the members' `conf` or from /zookeeper/config.
+   * How the configuration problem was detected. `member-feed`: a member in this process reported it. `srvr`: from the
+   * extra lines that Vivarium members append to `srvr`. `conf`: inferred from the members' replies to `conf`. `config`:
+   * inferred from /zookeeper/config.
    */
   means: Type.Optional(
     Type.Union([
@@ -197,7 +198,7 @@ const seen = {
 export const reasonView = Type.Union([
   /** The number of voters is even. An ensemble with one voter fewer would tolerate just as many failures. */
   Type.Object({ kind: Type.Literal('evenVoters'), voters: Type.Integer(), ...seen }, closed),
-  /** Two servers use the same server id; the address is what the second one reports. */
+  /** Two servers use the same server id. `address` is the address that one of them reports. */
   Type.Object(
     { kind: Type.Literal('sidTwice'), sid: Type.Integer(), address: orNull(Type.String()), ...seen },
     closed,
@@ -246,7 +247,7 @@ export const standingView = Type.Object(
     cuts: Type.Array(cutLink),
     /** Start of the current write outage; null while writes are acknowledged. */
     gapSinceMs: orNull(wallMs),
-    /** Our own session that measures write outages by writing; null if there is none. */
+    /** The dashboard's test session, which keeps writing to a znode to measure write outages; null if there is none. */
     canary: orNull(
       Type.Object(
         {
@@ -273,8 +274,8 @@ export const ensembleView = Type.Object(
     embeddedSize: Type.Optional(embeddedSize),
     embedded: Type.Boolean(),
     /**
-     * How and how often members are polled, which limits the precision of their figures. `stratumMs` is the length of
-     * one bar of the transaction timeline if it differs from `intervalMs`.
+     * How and how often members are polled; this limits the precision of their figures. `stratumMs` is the time that
+     * one bar of the transaction timeline covers, and is present only if it differs from `intervalMs`.
      */
     poll: Type.Object(
       {
@@ -318,7 +319,7 @@ export const znodeChange = Type.Union([
   Type.Literal('created'),
   Type.Literal('deleted'),
   Type.Literal('changed'),
-  /** The list of children changed; the reader must list them again. */
+  /** The znode's list of children changed; the page must fetch it again. */
   Type.Literal('children'),
   /** The stat of a znode that the page displays has changed. */
   Type.Literal('stat'),

@@ -53,7 +53,10 @@ export const ensembleCard = Type.Object(
     alerts: Type.Array(alertView),
     /** Kinds of applications detected on this ensemble, such as Kafka. */
     uses: Type.Array(Type.String()),
-    /** Names of other users who are viewing this ensemble; sent only to operators, while it is unhealthy. */
+    /**
+     * Names of other users who are viewing this ensemble. Sent only to operators, and only if the ensemble is
+     * unhealthy.
+     */
     openBy: Type.Array(Type.String()),
     /** Whether the ensemble was added in the web UI, and so can be removed there. */
     isAdded: Type.Boolean(),
@@ -104,7 +107,10 @@ export const addEnsembleBody = Type.Object(
     tag: orNull(Type.String({ pattern: '^[A-Za-z0-9_-]{1,20}$' })),
     /** `user:password` for the scheme digest. */
     login: orNull(Type.String({ pattern: '^[^:]+:.+$', maxLength: 1_000 })),
-    /** In PEM: the CA certificates, and the client certificate with its key; empty for none. Null without TLS. */
+    /**
+     * TLS settings; null for plain TCP. `ca` holds the CA certificates, `own` the client certificate and its key. Both
+     * are PEM text and may be empty.
+     */
     tls: orNull(
       Type.Object(
         { ca: Type.String({ maxLength: 32_768 }), own: Type.String({ maxLength: 32_768 }) },

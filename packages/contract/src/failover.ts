@@ -51,14 +51,14 @@ export const failoverSummary = Type.Object(
     /** Highest election round observed. */
     round: orNull(Type.Integer()),
     /**
-     * Duration of the election: from the first electing member until a quorum established the epoch of the
-     * new leader.
+     * Duration of the election: from when the first member started electing until a quorum established the new leader's
+     * epoch.
      */
     electionMs: orNull(Type.Number()),
     /**
-     * How long no write could be acknowledged: from the moment when the old leader could commit no more to
-     * the next write acknowledged to a client. Null while the outage lasts, or if writes were never
-     * interrupted (then `gapSinceMs` is null too).
+     * How long no write could be acknowledged: from when the old leader could no longer commit until the next write was
+     * acknowledged to a client. Null while the outage lasts, or if writes were never interrupted (then `gapSinceMs` is
+     * null too).
      */
     gapMs: orNull(Type.Number()),
     gapSinceMs: orNull(wallMs),
@@ -74,7 +74,7 @@ export const failoverSummary = Type.Object(
       ]),
     ),
     gapResolutionMs: orNull(Type.Number()),
-    /** Number of events (marks) in this election so far, including those dropped beyond FAILOVER_MARKS_MAX. */
+    /** Number of events (marks) in this election so far, including those dropped because of FAILOVER_MARKS_MAX. */
     marks: Type.Integer(),
   },
   closed,
@@ -96,8 +96,8 @@ export const voteDecision = Type.Union([
 export type VoteDecision = Static<typeof voteDecision>;
 
 /**
- * Data source that observed an election event from outside the member, and the uncertainty of its time in ± ms. Both
- * are absent if the member itself reported the event.
+ * For an election event observed from outside the member: `means` is the data source, and `resolutionMs` is the
+ * uncertainty of the event's time in ± ms. Both are absent if the member itself reported the event.
  */
 const seenBy = {
   means: Type.Optional(meansName),

@@ -53,9 +53,9 @@ const FINAL_ERROR: Record<FinalState, number> = {
 };
 
 /**
- * State machine for the client's side of a session. It has no socket, clock or timer: the caller passes in events
- * (`step`) and does what the outbox asks; bytes to send collect in `outgoing`. This class moves the session from server
- * to server; `Conversation` handles requests and replies on a live connection.
+ * State machine for the client's side of a session. It has no socket, clock or timer: the caller passes events to
+ * `step`, performs the side effects listed in the outbox, and sends the bytes in `outgoing`. This class moves the
+ * session from server to server; `Conversation` handles requests and replies on a live connection.
  */
 export class ConnectionMachine<R extends Request> {
   /** Server that we are connecting or connected to. */
@@ -264,8 +264,8 @@ export class ConnectionMachine<R extends Request> {
   }
 
   /**
-   * Ends the connection after two thirds of the timeout without data from the server; sends a ping after one third
-   * without sending.
+   * Closes the connection if the server has sent nothing for two thirds of the session timeout. Sends a ping if we have
+   * sent nothing for one third of it, or for `LONGEST_PING_INTERVAL_MS` if that is shorter.
    */
   private keepAlive(nowMs: number): void {
     const silentMs = nowMs - this.lastHeardMs;

@@ -24,9 +24,9 @@ const MAX_XID = 0x7fff_ffff;
 export type Ending = 'closed' | 'auth-refused' | 'too-old' | 'login-required';
 
 /**
- * Requests and replies of a session, across connections. Replies are delivered in the order of the requests, and a
- * watch event before the reply that follows it. Requests in flight on a lost connection fail with connectionLoss and
- * are never sent again; requests made without a connection wait for the next one.
+ * Requests and replies of a session, across connections. Replies are delivered in the order of the requests, and watch
+ * events keep their position among the replies. If the connection is lost, requests in flight fail with connectionLoss
+ * and are never sent again. Requests made while disconnected wait for the next connection.
  */
 export class Conversation<R extends Request> {
   readonly outgoing = new ByteWriter(16 * 1024);
@@ -188,7 +188,7 @@ export class Conversation<R extends Request> {
       const expected = request === undefined ? 'none' : `xid ${request.xid}`;
       throw new JuteError('malformed', `a reply with xid ${xid}, expected ${expected}`, reader.offset);
     }
-    // Decode before removing the request from the queue: if the bytes are malformed, it then fails with the connection.
+    // Decode before dequeuing: after a malformed reply, the request must still be queued to fail with the connection.
     if (err === ErrorCode.ok && request.shape.replyCodec !== null && request.phase === 'sent') {
       request.body = request.shape.replyCodec.read(reader);
     }

@@ -21,7 +21,7 @@ export type MachineInput<R extends Request> =
   | { readonly type: 'addAuth'; readonly request: R }
   /** The caller stopped waiting (AbortSignal). */
   | { readonly type: 'abandon'; readonly request: R }
-  /** Forgets watchers of this client. Later events of a watch that remains on the server are ignored. */
+  /** Removes watchers in this client only. If the watch remains on the server, its later events are ignored. */
   | {
       readonly type: 'forgetWatch';
       readonly kind: WatchKind;
@@ -65,8 +65,8 @@ export type Delivery<R extends Request> =
 export class MachineOutbox<R extends Request> {
   deliveries: Delivery<R>[] = [];
   /**
-   * Close the current connection, also one that is still being established. The text is the reason, for the log. Done
-   * before `dial`.
+   * If not null, close the current connection, even if it is still being established. The value is the reason, for the
+   * log. The caller does this before `dial`.
    */
   hangUp: string | null = null;
   dial: Endpoint | null = null;

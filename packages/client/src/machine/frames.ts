@@ -32,8 +32,8 @@ export function writeGreeting(out: ByteWriter, greeting: Greeting): void {
 }
 
 /**
- * Appends the request's frame and returns 0. On an error it appends nothing and returns the code: marshallingError if
- * the request is too long, badArguments if a value has a type that cannot be encoded (callers without TypeScript).
+ * Appends the request's frame and returns 0. On an error, appends nothing and returns the code: marshallingError if the
+ * request is too long, badArguments if a value's type cannot be encoded (possible only from plain JavaScript).
  */
 export function writeRequest(out: ByteWriter, request: Request, xid: number, maxBytes: number): ErrorCode {
   const start = out.skipI32();

@@ -31,7 +31,7 @@ export class LoginRefused extends Error {
   }
 }
 
-/** A login counts as refused after this many consecutive disconnects during it; a single one may be a coincidence. */
+/** Number of consecutive disconnects during a login after which it counts as refused; one may be a coincidence. */
 const CLOSED_IS_REFUSED = 2;
 
 /** Sends the configured credentials on each new connection and waits until the server has accepted them. */
@@ -112,8 +112,8 @@ export class Login {
   }
 
   /**
-   * Returns an explanation if a connection that closed during the login was a refusal, else null. Servers of 3.4 refuse
-   * a SASL login only by closing the connection.
+   * Call when the connection closes during the login. Returns an error message if the close counts as a refusal,
+   * otherwise null. ZooKeeper 3.4 refuses a SASL login only by closing the connection.
    */
   closed(): string | null {
     if (this.sasl === null || !this.hasProved) return null;
@@ -121,7 +121,7 @@ export class Login {
     return this.closedAfterProof < CLOSED_IS_REFUSED ? null : wrongPassword(this.sasl);
   }
 
-  /** Xid of the last login packet; requests continue from it. */
+  /** Xid of the last login packet; the xids of ordinary requests continue from there. */
   get lastXid(): number {
     return this.saslXid;
   }

@@ -26,8 +26,8 @@ export interface RequestShape {
 }
 
 /**
- * One request from its call to its end. The same object is the state machine's input, waits in its queues, and returns
- * in the outbox with `err` and the reply's `body` filled in. This avoids further allocations per request.
+ * One request, from the call until its result. To avoid further allocations, the same object is the state machine's
+ * input, waits in its queues, and is returned in the outbox with `err` and the reply's `body` filled in.
  */
 export interface Request {
   readonly type: 'request';
@@ -42,7 +42,7 @@ export interface Request {
   /** Deadline in ms, by the clock of the state machine's `tick` inputs; Infinity for none. */
   readonly deadlineAtMs: number;
   phase: 'new' | 'queued' | 'sent' | 'settled';
-  /** 0 until the request may have reached a server; after that, a lost connection leaves its outcome unknown. */
+  /** 0 while the request is unsent. Once it has an xid, a lost connection leaves its outcome unknown. */
   xid: number;
   /**
    * Result: 0, the server's error code, or one set by the client (connectionLoss, sessionExpired, authFailed,

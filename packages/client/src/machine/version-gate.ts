@@ -5,7 +5,7 @@ import { isRecent, ServerAbilities } from './server-abilities.ts';
 /** If a server closes the connection within this time after a request, the request is considered the cause. */
 const AT_ONCE_MS = 1_000;
 /**
- * Operations that may be disabled on a server that supports them: it answers UNIMPLEMENTED and keeps the connection.
+ * Operations that a server may support but have disabled. It then answers UNIMPLEMENTED and keeps the connection open.
  */
 const SWITCHABLE: readonly number[] = [OpCode.createTTL, OpCode.reconfig];
 
@@ -52,7 +52,7 @@ export class VersionGate {
     return this.abilities.refusal(shape.needs ?? shape.op, server);
   }
 
-  /** Returns true if the reply says that the server does not support the operation; it then closes the connection. */
+  /** Returns true if the reply means that the operation is unsupported. The server then closes the connection. */
   isRefusal(op: number, err: number): boolean {
     this.maybeUnknown = null;
     if (err !== ErrorCode.unimplemented || !isRecent(op)) return false;

@@ -6,8 +6,8 @@ import type { Watcher, WatchKind, WatchRegistration } from './request.ts';
 export const LASTING_KINDS = ['persistent', 'persistentRecursive'] as const satisfies WatchKind[];
 const KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'persistentRecursive'];
 /**
- * Up to this number of recursive watches, checking each of them is faster than checking every ancestor of a path, of
- * which there may be thousands.
+ * Up to this number of recursive watches, checking each watch is faster than looking up every ancestor of the event's
+ * path. A path may have thousands of ancestors.
  */
 const FEW = 16;
 
@@ -55,7 +55,7 @@ export class WatchTable {
     return [...(this.of(kind).get(path) ?? [])];
   }
 
-  /** Returns every watcher of the given kinds once. */
+  /** Returns all watchers of the given watch kinds, without duplicates. */
   all(kinds: readonly WatchKind[] = KINDS): Watcher[] {
     const found = new Set<Watcher>();
     for (const kind of kinds)

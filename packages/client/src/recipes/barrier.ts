@@ -4,7 +4,7 @@ import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
 import { hasCode, type RecipeOptions, within } from './term.ts';
 
-/** A barrier for several processes, with the layout of Curator's DistributedBarrier: closed while its node exists. */
+/** A barrier between processes that is closed while its znode exists, like Curator's DistributedBarrier. */
 export class Barrier {
   readonly path: string;
   private readonly client: ZooKeeper;

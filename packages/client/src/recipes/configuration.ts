@@ -8,7 +8,7 @@ import { TreeCache } from './tree-cache.ts';
 /** One version of a configuration. */
 export interface ConfigurationVersion {
   readonly data: Uint8Array;
-  /** Version of the node. It restarts at 0 when the node is created again; compare `mzxid` to find the later one. */
+  /** Data version of the node. It restarts at 0 if the node is recreated, so order versions by `mzxid` instead. */
   readonly version: number;
   readonly mzxid: number;
 }

@@ -37,9 +37,9 @@ export interface Participant {
 }
 
 /**
- * A candidate for leadership. `start` creates its node at the end of the line; the first in line is the leader. If
- * somebody deletes its node, it joins again at the end; if its session ends, it is lost for good. While a leader has no
- * connection, its lease is `unconfirmed` and it should not act as leader.
+ * A candidate for leadership. `start` creates its node at the end of the waiting line; the first in line is the leader.
+ * If somebody deletes the node, the candidate joins again at the end. If the session ends, its state becomes `lost` for
+ * good. While a leader has no connection, its lease is `unconfirmed` and it should not act as leader.
  */
 export class LeaderElection {
   readonly id: string;

@@ -54,7 +54,7 @@ export class Membership {
     return () => this.listeners.delete(listener);
   }
 
-  /** Resolves when the member's node exists. Rejects if the membership is lost or left before, or at the deadline. */
+  /** Resolves when the member's node exists. Rejects if the membership ends first, or at the deadline. */
   joined(options: RecipeOptions = {}): Promise<void> {
     return within(this.client, options, (term) =>
       term.until(
@@ -103,7 +103,7 @@ export class Membership {
     }
   }
 
-  /** Creates the member's node if it is missing; otherwise waits for its next change, whoever owns it. */
+  /** Creates the member's node if it is missing. Otherwise waits until the node changes, whichever session owns it. */
   private async stand(term: Term): Promise<void> {
     const { client, path } = this;
     const { watch, fired } = oneShotWatch();

@@ -5,7 +5,7 @@ import { finalCause, type RecipeOptions, within } from './term.ts';
 
 /**
  * State of a lease. `held`: the session is connected. `unconfirmed`: there is no connection and the session may have
- * expired, so do not start anything that must not be done twice at once. `lost` and `released` are final.
+ * expired, so do not start work that needs mutual exclusion. `lost` and `released` are final.
  */
 export type LeaseState = 'held' | 'unconfirmed' | 'lost' | 'released';
 
@@ -45,8 +45,8 @@ export class Lease {
   }
 
   /**
-   * Aborts with SessionLostError or PlaceLostError when the lease is lost, but not on release. Pass it to the protected
-   * work.
+   * A signal that aborts with SessionLostError or PlaceLostError when the lease is lost, but not on release. Pass it to
+   * the work that the lease protects.
    */
   get signal(): AbortSignal {
     return this.controller.signal;

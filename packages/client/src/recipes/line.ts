@@ -130,7 +130,7 @@ export class Place {
     return place;
   }
 
-  /** Resolves when it is this node's turn. `told` receives the path that it waits for, each time that changes. */
+  /** Resolves when it is this node's turn. Calls `told` with each new path that this node has to wait for. */
   async turn(term: Term, waitsFor: WaitsFor, told: (path: string) => void = () => {}): Promise<void> {
     const { client, line } = this;
     let before: string | null = null;

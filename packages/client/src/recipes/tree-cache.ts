@@ -182,7 +182,9 @@ export class TreeCache {
     this.tell({ type: 'lost', error: this.failure });
   }
 
-  /** Handles an event of the recursive watch. Descendants have their own events, so one node is read at most. */
+  /**
+   * Handles an event of the recursive watch. Rereads only the event's node, because descendants get their own events.
+   */
   private take(event: Extract<WatchEvent, { path: string }>): void {
     if (event.type === 'childrenChanged' || this.depthOf(event.path) > this.maxDepth) return;
     if (event.type !== 'deleted') {

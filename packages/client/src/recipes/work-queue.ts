@@ -281,7 +281,10 @@ export class WorkQueue {
     };
   }
 
-  /** Deletes a claim, unless a later one has replaced it, such as the claim on the next item of the same node. */
+  /**
+   * Deletes the claim node if its czxid is still `token`. A later claim may have reused the path, for example for the
+   * next item of the same queue node.
+   */
   private async release(term: Term, claimPath: string, token: number): Promise<void> {
     const { client } = this;
     await term.repeat(async (call) => {
@@ -290,9 +293,7 @@ export class WorkQueue {
     });
   }
 
-  /**
-   * Removes the item and its claim in one transaction. So an item that is in the queue without a claim is unfinished.
-   */
+  /** Removes the item and its claim in one transaction, so that a finished item never stays in the queue unclaimed. */
   private async finish(
     term: Term,
     path: string,
@@ -318,7 +319,7 @@ export class WorkQueue {
         if (!(error instanceof ZooKeeperError) || !error.outcomeUnknown) throw error;
         await term.repeat((call) => client.sync(path, call));
         const claim = await term.repeat((call) => client.exists(claimPath, call));
-        // Only we delete our claim while the session is alive, so its absence means that the transaction succeeded.
+        // While the session lives, only we delete our claim. So if the claim is gone, the transaction succeeded.
         if (claim === null) return;
         if (claim.czxid === token) continue;
         // If the node has more items, another consumer may already have claimed the next one.

@@ -57,7 +57,7 @@ export class Rig {
     return client;
   }
 
-  /** Creates a client behind a relay, with the shortest possible session timeout. */
+  /** Creates a client whose session a test can expire. It connects through a relay and has the shortest timeout. */
   async mortal(): Promise<{ client: ZooKeeper; relay: Relay; expire: () => Promise<void> }> {
     const relay = await this.relay();
     const client = await this.client(relay.connectString, { sessionTimeoutMs: 1_000 });
