@@ -24,10 +24,10 @@ test('the overview names a stopped member, and what to do without a quorum', asy
   await confirm(page, true);
   const todo = page.getByRole('region', { name: 'What to do' });
   await expect(todo).toContainText(/Start zk-\d or zk-\d/);
-  await expect(todo).toContainText('Starting one is enough: electing a leader needs 2 of 3 voters.');
+  await expect(todo).toContainText('Starting one member is enough: electing a leader needs 2 of 3 voters.');
   // Without a quorum, the page still shows the last known tree and its timestamp.
   await expect(
-    page.getByText(/^As it was at .* Nothing can change until a leader is elected\.$/),
+    page.getByText(/^The tree as it was at .* Nothing can change until a leader is elected\.$/),
   ).toBeVisible();
   await expect(page.getByRole('button', { name: '/orchard, persistent' })).toBeVisible();
   expect(await accessibilityProblems(page)).toEqual([]);

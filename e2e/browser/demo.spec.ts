@@ -128,7 +128,7 @@ test('the demo’s Kafka data are shown and labelled as simulated', async ({ pag
   await expect(broker).toHaveAttribute('aria-checked', 'false');
   await page.keyboard.press('Escape');
   await expect(page.getByText('Broker 2 left')).toBeVisible();
-  await expect(partitions.getByText('missing 2').first()).toBeVisible();
+  await expect(partitions.getByText('broker 2 out of sync').first()).toBeVisible();
 });
 
 test('deleting the demo lists its data first and then removes them', async ({ page }) => {

@@ -129,6 +129,6 @@ test('other pages stay at the moment, and a time before the first record offers 
   await page.goto(`${vivarium.origin}${treeUrl('/', '&at=2020-01-01T00:00:00Z')}`);
   await expect(page.getByTestId('past-band')).toContainText('The recorded history starts on');
   await expectClean(page);
-  await page.getByRole('button', { name: 'Show that moment' }).click();
+  await page.getByRole('button', { name: 'Show the earliest state' }).click();
   await expect(page.getByTestId('past-band')).toContainText('As it was at');
 });

@@ -28,7 +28,7 @@ test('a lock is found, and the next client is shown when its holder releases it'
   const lease = await waiting;
   await expect(recipe).toContainText('lock-0001 holds the lock, nobody is waiting.');
   await lease.release();
-  await expect(recipe.getByText(/Nobody holds it|This node was deleted/)).toBeVisible();
+  await expect(recipe.getByText(/Nobody holds the lock|This node was deleted/)).toBeVisible();
   await second.close();
 });
 
@@ -123,7 +123,7 @@ test('the Kafka page explains missing data, and reads them from a given path', a
   await expect(page.getByText('There is no controller.')).toBeVisible();
   await expect(page.getByRole('row', { name: /^leaving/ })).toContainText(/being deleted.*unknown/);
   await page.getByRole('link', { name: 't', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('missing 8');
+  await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('broker 8 out of sync');
 });
 
 test('the demo is hidden if there is none', async ({ page, vivarium }) => {

@@ -44,7 +44,7 @@ export const en = {
   copy: 'Copy request',
   copied: 'Request copied.',
   request: ({ what, on, who, role, url }) =>
-    `Please let ${who} ${what} in ${on}. It needs the role ${role}. ${url}`,
+    `Please let ${who} ${what} in ${on}. This needs the role ${role}. ${url}`,
   rows: 'Rights by ensemble',
   'rows.caption': 'ensembles with the same rights share a row',
   ensemble: 'Ensemble',

@@ -77,7 +77,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.more': ({ n, time }) => `到 ${time} 还有 ${count(n)} 次类似操作`,
   removed: ({ n }) => `移除了 ${count(n)} 个临时节点`,
   version: ({ n }) => `版本 ${n}`,
-  withSession: '其会话已结束',
+  withSession: '所属会话已结束',
   'event.elected': '\0 成为 leader',
   'event.replaced': ({ from }) => `\0 接替了 ${from}`,
   'event.epoch': ({ epoch }) => `epoch ${epoch}`,

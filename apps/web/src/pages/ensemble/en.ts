@@ -31,7 +31,7 @@ export const en = {
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
-    `An ensemble of ${n} voters can lose ${spare} of them, the same as an ensemble of ${fewer}. Add a voter, or make one an observer.`,
+    `An ensemble of ${n} voters can lose ${spare} of them, the same as an ensemble of ${fewer}. Add a voter, or turn a voter into an observer.`,
   'reason.sidTwice': ({ sid, address }) =>
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
@@ -46,8 +46,8 @@ export const en = {
       : `Safe to stop; the ensemble can then still lose ${voters(n)}`,
   'stop.newElection': ({ n }) =>
     Number(n) === 0
-      ? 'Stopping it starts an election; then the ensemble cannot lose another voter'
-      : `Stopping it starts an election; the ensemble can then still lose ${voters(n)}`,
+      ? 'Stopping this member starts an election; then the ensemble cannot lose another voter'
+      : `Stopping this member starts an election; the ensemble can then still lose ${voters(n)}`,
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
   'stop.noQuorum': 'Do not stop: there is no quorum',

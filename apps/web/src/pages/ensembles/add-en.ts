@@ -11,9 +11,9 @@ export const en = {
   user: 'User for digest login (optional)',
   password: 'Password',
   tls: 'The client port uses TLS',
-  ca: 'Certificates of its CA, as PEM',
+  ca: 'CA certificates of the servers, as PEM',
   own: 'Client certificate with its key, as PEM (optional)',
-  kept: 'Vivarium keeps this in its data folder, in a file that only you can read. The password and the key are never sent back to a page.',
+  kept: 'Vivarium keeps these details in its data folder, in a file that only you can read. The password and the key are never sent back to a page.',
   add: 'Test and add',
   testing: 'Testing…',
   added: 'Added.',
@@ -21,12 +21,12 @@ export const en = {
   unreadable:
     'No server address recognised. Enter host:port pairs separated by commas, or paste a zoo.cfg that has server lines and a client port.',
   fromFile:
-    'Ensembles of this server come from its configuration file. Add an entry below “ensembles:” there.',
+    'This Vivarium server reads the list of ensembles from its configuration file. Add an entry below “ensembles:” there.',
   list: 'Added on this page',
   remove: 'Remove',
   removeIt: ({ name }) => `Remove ${name}`,
   removeNote:
-    'Vivarium disconnects and forgets how to reach it. The ensemble itself does not change. Its records stay in the data folder.',
+    'Vivarium disconnects and forgets the connection details. The ensemble itself does not change. Vivarium’s records of the ensemble stay in the data folder.',
   keep: 'Cancel',
 } satisfies Catalogue;
 

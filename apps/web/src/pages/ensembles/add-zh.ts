@@ -19,7 +19,7 @@ export const zh: Record<keyof typeof en, Message> = {
   added: '已添加。',
   notAdded: '没有服务器通过全部测试，因此未添加。',
   unreadable: '无法识别服务器。请输入以逗号分隔的 host:port，或粘贴包含 server 行和客户端端口的 zoo.cfg。',
-  fromFile: '此服务器的集群来自配置文件。请在其中的“ensembles:”下添加。',
+  fromFile: '此 Vivarium 服务器的集群来自配置文件。请在其中的“ensembles:”下添加。',
   list: '在此页面添加的集群',
   remove: '移除',
   removeIt: ({ name }) => `移除 ${name}`,

@@ -35,7 +35,7 @@ export const en = {
   leader: 'Leader',
   lag: 'Lag, txns',
   writes: 'Writes/s',
-  hour: 'Last hour',
+  hour: 'Writes/s, last hour',
   alerts: 'Alerts',
 
   since: 'Since',
@@ -51,7 +51,8 @@ export const en = {
   'is.behind': ({ name, mode }) => `${name}: ${mode}, behind`,
   'is.mode': ({ name, mode }) => `${name}: ${mode}`,
 
-  emptyTeam: 'You are signed in, but have no access to any ensemble yet. Ask the people who run this server.',
+  emptyTeam:
+    'You are signed in, but have no access to any ensemble yet. Ask the people who run this Vivarium server.',
   emptyOwn: 'Add the first ensemble by entering its address.',
   badConfig: 'The configuration file has an error; the last valid version still applies.',
   lost: ({ time }) => `Vivarium server unreachable. Last heard ${time}.`,

@@ -33,7 +33,7 @@ export const zh: Record<keyof typeof en, Message> = {
   leader: 'Leader',
   lag: '落后事务',
   writes: '写入/秒',
-  hour: '最近一小时',
+  hour: '最近一小时写入速率',
   alerts: '告警',
 
   since: '始于',
@@ -49,7 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'is.behind': ({ name, mode }) => `${name}：${mode}，落后`,
   'is.mode': ({ name, mode }) => `${name}：${mode}`,
 
-  emptyTeam: '你已登录，但没有任何集群的访问权限。请联系此服务器的管理员。',
+  emptyTeam: '你已登录，但没有任何集群的访问权限。请联系此 Vivarium 服务器的管理员。',
   emptyOwn: '输入地址以添加第一个集群。',
   badConfig: '配置文件有错误，仍使用上一个有效版本。',
   lost: ({ time }) => `无法连接 Vivarium 服务器。最后一次应答：${time}。`,

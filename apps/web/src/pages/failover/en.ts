@@ -17,7 +17,7 @@ export const en = {
   keys: 'Space plays, ← → step by event, Shift ← → by phase',
   folded: ({ took }) => `${took} without changes`,
   sessions: 'sessions',
-  sessionsBack: ({ n, took }) => `${n} reconnected after ${took}`,
+  sessionsBack: ({ n, took }) => `${n} reconnected, the last after ${took}`,
   sessionsExpired: ({ n }) => `${n} expired`,
   notJson: 'This file is not JSON. Choose one that was exported here.',
   notRecording: 'This file holds no record of an election. Choose one that was exported here.',

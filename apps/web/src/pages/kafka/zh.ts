@@ -59,8 +59,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'partition.epoch': 'Leader epoch',
   'partition.noLeader': '无',
   'partition.noState': '未知：没有保存状态',
-  'partition.shrunk': ({ ids }) => `缺少 ${ids}`,
-  'partition.whole': '完整',
+  'partition.shrunk': ({ ids }) => `broker ${ids} 未同步`,
+  'partition.whole': '全部同步',
   'partition.gone': '该 topic 不存在。',
 
   'admin.none': '没有等待 controller 处理的任务。',

@@ -65,7 +65,7 @@ export const en = {
     'Vivarium started these members together, and their number is fixed. To change members here, connect to an ensemble that runs elsewhere.',
   byHand:
     'This ensemble runs without reconfigEnabled=true, so a membership change needs a rolling restart. Restart one member at a time, and wait until all are in sync before the next.',
-  'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these',
+  'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these lines',
   'hand.stop': ({ id }) => `Stop server ${id} permanently`,
   'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its myid file`,
   'hand.restart': ({ id }) => `Restart server ${id}`,

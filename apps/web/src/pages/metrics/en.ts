@@ -40,7 +40,7 @@ export const en = {
   'chart.lag': 'Transactions behind the leader',
   'chart.latencyMs': 'Request latency, average',
   'chart.fsyncMs': 'Disk sync (fsync), average',
-  'chart.jvmPauseMs': 'JVM pauses per minute',
+  'chart.jvmPauseMs': 'JVM pause time per minute',
   'chart.answerMs': 'Status request latency',
   'chart.znodes': 'Znodes',
   'chart.dataBytes': 'Data size',
@@ -48,7 +48,7 @@ export const en = {
   'chart.sessions': 'Sessions',
   'chart.ephemerals': 'Ephemeral znodes',
   'chart.openFiles': 'Open files',
-  'chart.busiestHost': 'Connections from the busiest host',
+  'chart.busiestHost': 'Most connections from one host',
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
 

@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.lag': '落后 leader 的事务数',
   'chart.latencyMs': '请求平均延迟',
   'chart.fsyncMs': '磁盘同步（fsync）平均耗时',
-  'chart.jvmPauseMs': '每分钟 JVM 停顿',
+  'chart.jvmPauseMs': '每分钟 JVM 停顿时长',
   'chart.answerMs': '状态查询的应答时间',
   'chart.znodes': 'znode 数量',
   'chart.dataBytes': '数据大小',

@@ -118,7 +118,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'app.jobs.unknown': '作业数量未知',
   'app.bookies': ({ n }) => `${count(n)} 个 bookie 在线`,
   'app.bookies.unknown': 'bookie 数量未知',
-  'app.readOnly': ({ n }) => `另有 ${count(n)} 个只读`,
+  'app.readOnly': ({ n }) => `另有 ${count(n)} 个只读 bookie`,
   'app.services': ({ n }) => `${count(n)} 个服务`,
   'app.providers': ({ n }) => `${count(n)} 个提供者在线`,
   'app.consumers': ({ n }) => `${count(n)} 个消费者在线`,

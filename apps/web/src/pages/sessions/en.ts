@@ -48,7 +48,7 @@ export const en = {
   noTimeouts: 'Sessions do not expire while there is no leader.',
   'next.title': 'Expires next',
   'next.fine': 'all heartbeats on time',
-  'next.late': ({ n }) => `${many(n, 'client is', 'clients are')} late`,
+  'next.late': ({ n }) => `${many(n, 'heartbeat is', 'heartbeats are')} late`,
   'next.none': 'No client session with a known timeout.',
   late: 'late',
   rest: ({ n }) => `${n} more`,
@@ -118,7 +118,7 @@ export const en = {
   'impact.consumer': ({ who }) => `${capital(who)} is no longer listed. Providers are not affected.`,
   'impact.instance': ({ who }) => `Clients no longer find this ${who}.`,
   'impact.member': ({ who }) => `${capital(who)} leaves the group.`,
-  asking: 'Asking the members what it holds…',
+  asking: 'Asking the members what this session holds…',
   since: 'Connected',
   lastOp: 'Last operation',
   traffic: 'Packets received, sent',
@@ -139,9 +139,9 @@ export const en = {
   watchedBy: ({ names }) => `notifies ${names}`,
   ownWatches: ({ n }) =>
     Number(n) === 1 ? 'Its own watch is removed' : `Its own ${many(n, 'watch is', 'watches are')} removed`,
-  ownWatchesNone: 'It has no watches.',
-  ownWatchesUnknown: 'Its watches are unknown.',
-  recipes: 'What it holds',
+  ownWatchesNone: 'This session has no watches.',
+  ownWatchesUnknown: 'This session’s watches are unknown.',
+  recipes: 'Locks, elections and groups',
   'holds.lock': ({ path }) => `holds the lock ${path}`,
   'waits.lock': ({ path }) => `waits for the lock ${path}`,
   'holds.election': ({ path }) => `is the leader of ${path}`,
@@ -152,21 +152,22 @@ export const en = {
   closeTitle: ({ alias }) => `Close ${alias}?`,
   closeOp: ({ alias, member }) => `closeSession ${alias} at ${member}`,
   closeFollows: ({ ephemerals, told }) =>
-    `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted and ${many(told, 'other session is', 'other sessions are')} notified. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
+    `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted and ${many(told, 'other session is', 'other sessions are')} notified. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
   closeUnknown:
-    'Its ephemeral nodes are deleted; how many is unknown. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.',
-  closeOwn: 'This is Vivarium’s own session: this page opens a new one at once.',
+    'This session’s ephemeral nodes are deleted; how many is unknown. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.',
+  closeOwn: 'This is Vivarium’s own session: the dashboard opens a new one at once.',
   keep: 'Cancel',
   closed: ({ alias }) => `${alias} is closed`,
   closedVanished: ({ alias, n }) =>
     `${alias} is closed, ${many(n, 'ephemeral node', 'ephemeral nodes')} deleted`,
-  notOurs: 'This session cannot be closed from here. Stop its client, then it expires after its timeout.',
+  notOurs:
+    'This session cannot be closed from here. Stop its client; the session then expires after its timeout.',
   of: ({ path }) => `Sessions that own or watch ${path}`,
   'of.owner': 'owned by',
   'of.noOwner': 'owned by no session: it is not ephemeral',
   'of.watched': 'watched by',
   'of.unwatched': 'not watched',
-  'of.watchesUnknown': 'its watches are unknown',
+  'of.watchesUnknown': 'watchers unknown',
   'of.close': 'Close',
 } satisfies Catalogue;
 

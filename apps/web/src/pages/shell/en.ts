@@ -17,7 +17,7 @@ export const en = {
       : `${writes} of ${n} commands may write. Press Enter to run them, or edit the text to cancel.`,
   notRun: ({ n }) =>
     Number(n) === 1 ? 'Stopped here. Not run:' : `Stopped here. ${n} commands were not run:`,
-  'notRun.write': 'Edit them',
+  'notRun.write': 'Edit these commands',
   keys: 'Tab completes, ↑ ↓ earlier lines, Shift Enter adds a line, Ctrl L clears, Esc then Tab moves focus',
   clear: 'Clear',
   cleared: 'Cleared. “help” lists the commands.',
@@ -37,7 +37,7 @@ export const en = {
   sessionAnew:
     'The previous session of this page has ended. Its identities (addauth) and watches do not carry over to the new session.',
   watch: 'Watch',
-  review: 'Run it as written',
+  review: 'Run the command as written',
   confirm: ({ prefix }) => `Type ${prefix} to confirm`,
   reason: 'Reason',
   ticket: 'Ticket',

@@ -104,7 +104,7 @@ export const en = {
   'create.submit': 'Create',
   'create.cancel': 'Cancel',
   'create.made': ({ path }) => `Created ${path}`,
-  'create.ownEphemeral': 'It is deleted when the session of this dashboard ends.',
+  'create.ownEphemeral': 'The node is deleted when the session of this dashboard ends.',
   'create.needsName': 'A name is needed unless the kind is sequential.',
   'create.hasSlash': 'The name must not begin or end with / or contain //.',
   'delete.title': 'Delete this node?',
@@ -126,12 +126,12 @@ export const en = {
   'member.latency': 'Latency',
   'member.latencyValue': ({ min, avg, max }) => `${min} / ${avg} / ${max} ms`,
   'member.latencyHint': 'min / avg / max since start',
-  'member.nodes': 'Node count',
-  'member.received': 'Received',
-  'member.sent': 'Sent',
+  'member.nodes': 'Znode count',
+  'member.received': 'Packets received',
+  'member.sent': 'Packets sent',
   'member.poll': ({ command, ms }) => `polled with ${command} every ${ms}`,
   'member.address': 'Client port',
-  'client.label': 'Page’s session',
+  'client.label': 'Dashboard’s session',
   'client.connected': 'open',
   'client.connecting': 'connecting',
   'client.lost': 'lost, reconnecting',
@@ -182,7 +182,7 @@ export const en = {
 
   format: 'Format JSON',
   'draft.elsewhere': ({ view }) => `Your unsaved text is in the “${view}” view.`,
-  'draft.go': 'Open it',
+  'draft.go': 'Open that view',
   'review.watches': ({ n }) =>
     Number(n) === 0
       ? 'No client watches this node.'
@@ -262,7 +262,7 @@ export const en = {
   'history.after': ({ n }) => `After, ${n} bytes`,
   'history.noBefore': 'The data before this change is unknown, so all lines are shown as added.',
   'history.noData': 'The data of this version is unknown.',
-  'history.withheld.acl': 'No permission to read its data.',
+  'history.withheld.acl': 'No permission to read this node’s data.',
   'history.withheld.size': 'The data is too large to show here.',
   'history.withheld.masked': 'Vivarium’s configuration masks this value.',
   'masked.reveal': 'Reveal',
@@ -295,9 +295,9 @@ export const en = {
   'delete.hidden': 'Some children cannot be listed. The delete stops there.',
   'delete.undoable': 'This can be undone, except for ephemeral nodes.',
   'delete.notUndoable':
-    'This cannot be undone: there is too much data to keep, or some of it cannot be read. Export it first.',
+    'This cannot be undone: there is too much data to keep, or some of it cannot be read. Export the subtree first.',
   'delete.ephemerals': ({ n, owners }) =>
-    `Also delete the ${many(n, 'ephemeral node', 'ephemeral nodes')} of ${many(owners, 'live session', 'live sessions')}. They cannot be restored.`,
+    `Also delete the ${many(n, 'ephemeral node', 'ephemeral nodes')} of ${many(owners, 'live session', 'live sessions')}. These nodes cannot be restored.`,
   'delete.type': ({ name, n }) => `Type ${name} to delete ${many(n, 'znode', 'znodes')}`,
   'delete.start': ({ n }) => `Delete ${many(n, 'znode', 'znodes')}`,
   'copy.title': 'Copy subtree',

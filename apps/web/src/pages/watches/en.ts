@@ -19,7 +19,8 @@ export const en = {
   noTotals: 'No member reports its number of watches.',
   none: 'There are no watches.',
   unasked: 'Paths and sessions are listed only on request:',
-  costly: 'Each member then lists every watch it keeps (wchc). Very many watches can block it for a moment.',
+  costly:
+    'Each member then lists every watch it keeps (wchc). Very many watches can block a member for a moment.',
   list: 'List',
   'by.path': 'By path',
   'by.session': 'By session',

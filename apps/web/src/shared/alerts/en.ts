@@ -31,7 +31,8 @@ export const en = {
   'alert.member-silent': ({ about }) => `${about} does not answer`,
   'alert.leader-changes': ({ value }) => `${value} leader changes in 10 min`,
   'alert.outstanding': ({ about, value }) => `${about} has ${count(value)} outstanding requests`,
-  'alert.fsync': ({ about, value }) => `${about} takes ${count(value)} ms to write its log to disk`,
+  'alert.fsync': ({ about, value }) =>
+    `${about} takes ${count(value)} ms to write its transaction log to disk`,
   'alert.open-files': ({ about, value }) => `${about} uses ${value} % of its file descriptors`,
   'alert.lag': ({ about, value }) =>
     `${about} is ${count(value)} transactions behind the leader, and the lag is growing`,

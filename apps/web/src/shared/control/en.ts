@@ -48,7 +48,7 @@ export const en = {
   'outcome.quorumLost': ({ after, voters, needed }) =>
     `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left, ${needed} needed: all writes stop.`,
   'outcome.notInSync': ({ after, voters, needed }) =>
-    `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another has caught up.`,
+    `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another voter has caught up.`,
   'outcome.stillNoQuorum': ({ after, voters, needed }) =>
     `${after} of ${many(voters, 'voter', 'voters')} available, ${needed} needed: writes are still not possible.`,
   'outcome.quorumRegained': ({ after, voters }) =>

@@ -39,7 +39,7 @@ export const en = {
   'remove.what':
     'Ends the sessions of all demo clients and deletes /demo and these paths, with everything below them:',
   'remove.other':
-    'That includes znodes that other clients created there, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
+    'Znodes that other clients created there are deleted too, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
   'remove.again': 'The demo can be started again from the command palette.',
   'remove.submit': 'Remove',
   'remove.keep': 'Cancel',

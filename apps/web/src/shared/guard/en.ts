@@ -68,7 +68,8 @@ export const en = {
   'doubt.gone': ({ zxid, path }) => `last zxid ${zxid}; ${path} does not exist`,
   'doubt.zxid': ({ zxid }) => `last zxid ${zxid}`,
   'doubt.new': 'Accept as a new ensemble',
-  'doubt.newNote': 'It gets its own jobs and undo history, and keeps the safety settings.',
+  'doubt.newNote':
+    'The new ensemble gets its own jobs and undo history. The current safety settings still apply.',
   'doubt.same': 'It is the same ensemble',
   'doubt.sameNote': 'For example, after a backup was restored.',
   'undo.failed': ({ code, meaning }) => `Not undone. ${code}: ${meaning}`,

@@ -65,7 +65,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'doubt.gone': ({ zxid, path }) => `最后的 zxid 为 ${zxid}；${path} 不存在`,
   'doubt.zxid': ({ zxid }) => `最后的 zxid 为 ${zxid}`,
   'doubt.new': '作为新集群接受',
-  'doubt.newNote': '它有自己的任务和撤销记录，并沿用现有的保护设置。',
+  'doubt.newNote': '新集群有自己的任务和撤销记录。现有的保护设置仍然有效。',
   'doubt.same': '仍是同一个集群',
   'doubt.sameNote': '例如刚恢复过备份。',
   'undo.failed': ({ code, meaning }) => `未能撤销。${code}：${meaning}`,

@@ -113,8 +113,8 @@ export const zh = {
   'event.memberDown': ({ member, detail }) => `${member} 没有应答：${detail}`,
   'event.modeChanged': ({ member, detail }) =>
     detail === 'looking' ? `${member} 正在选举 leader` : `${member} 现为 ${detail}`,
-  'event.sessionOpened': '页面的 ZooKeeper 会话已建立',
-  'event.sessionLost': '页面的 ZooKeeper 会话已丢失',
+  'event.sessionOpened': '仪表盘的 ZooKeeper 会话已建立',
+  'event.sessionLost': '仪表盘的 ZooKeeper 会话已丢失',
   'event.changesMissed': '可能漏掉了变更，正在重新读取',
 
   'event.eventsThinned': ({ n }) => `该秒内另有 ${count(n)} 个变更未列出`,
@@ -129,7 +129,7 @@ export const zh = {
   'timeline.zxid': 'zxid',
   'timeline.rate': ({ n }) => `${n} 事务/秒`,
   'timeline.now': '现在',
-  'timeline.each': ({ ms }) => `每 ${ms}`,
+  'timeline.each': ({ ms }) => `每格 ${ms}`,
   'timeline.noWrites': ({ s }) => `已 ${s} 秒无法写入`,
   'timeline.resolution': ({ command, ms }) => `来自 ${command}，每 ${ms} 一次`,
   'timeline.reads': ({ ms }) => `来自对每个成员的读取，每 ${ms} 一次`,
@@ -185,7 +185,7 @@ export const zh = {
   'plate.notRunning': '未运行',
   'plate.noAnswer': '无应答',
   'plate.notServing': '未提供服务',
-  'plate.behind': ({ n }) => `落后 ${n}`,
+  'plate.behind': ({ n }) => `落后 ${n} 个事务`,
   'plate.inStep': '已同步',
   'plate.lagUnknown': '差距未知',
   'plate.pausedFor': ({ s }) => `还将暂停 ${s} 秒`,

@@ -18,7 +18,7 @@ export const en = {
   reading: 'Reading the past state…',
   'early.title': ({ day, time }) => `The recorded history starts on ${day} at ${time}`,
   'early.none': 'Vivarium has no record of this ensemble yet',
-  'early.go': 'Show that moment',
+  'early.go': 'Show the earliest state',
   'gap.title': 'Vivarium was not observing at that moment',
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Earlier states are not known',

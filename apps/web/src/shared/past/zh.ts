@@ -18,7 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   reading: '正在读取该时刻…',
   'early.title': ({ day, time }) => `Vivarium 对此集群的记录始于 ${day} ${time}`,
   'early.none': 'Vivarium 还没有此集群的记录',
-  'early.go': '显示该时刻',
+  'early.go': '显示最早的状态',
   'gap.title': '那一时刻 Vivarium 没有在观察',
   'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '无法得知更早的状态',

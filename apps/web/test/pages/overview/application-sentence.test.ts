@@ -45,8 +45,8 @@ it.each<[ApplicationFacts, string, string]>([
   ],
   [
     { kind: 'bookkeeper', bookies: 3, readOnly: 1 },
-    '3 bookies online, 1 more read-only',
-    '3 个 bookie 在线，另有 1 个只读',
+    '3 bookies online, 1 more bookie is read-only',
+    '3 个 bookie 在线，另有 1 个只读 bookie',
   ],
   [
     { kind: 'dubbo', services: 80, providers: 9, consumers: 4, isPartial: true },

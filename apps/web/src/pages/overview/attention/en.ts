@@ -19,7 +19,7 @@ export const en = {
   'memberBehind.text': ({ span }) =>
     `It has lagged for ${span}. Its clients read stale data. Check its disk and its network.`,
   'sessionSilent.title': ({ who }) => `${who} has gone silent`,
-  'sessionSilent.text': ({ heard, left }) => `Last heard ${heard} ago, its session expires in ${left}.`,
+  'sessionSilent.text': ({ heard, left }) => `Last heard ${heard} ago; the session expires in ${left}.`,
   'sessionSilent.loses': ({ n }) => `Then ${many(n, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
   'sessionSilent.next': 'Show session',
   'role.other': ({ name }) => `The client at ${name}`,
@@ -32,7 +32,7 @@ export const en = {
   'shrunkIsr.title': ({ n }) =>
     `${many(n, 'Kafka partition has', 'Kafka partitions have')} replicas out of sync`,
   'shrunkIsr.text': ({ span, topics }) =>
-    `Out of sync for ${span}, in ${topics}. If another broker fails, their data may be unavailable. Check the brokers that are missing.`,
+    `Out of sync for ${span}, in ${topics}. If another broker fails, these partitions may become unavailable. Check the brokers that are missing from the ISR.`,
   'shrunkIsr.next': 'Open topics',
   'shrunkIsr.clause': ({ n }) => `${many(n, 'partition', 'partitions')} out of sync.`,
   'lockHeld.title': ({ holder }) => `${holder} is not releasing a lock`,
@@ -55,15 +55,15 @@ export const en = {
     `ZooKeeper refuses more than ${limit} (jute.maxbuffer), so larger writes to this znode will fail. Store less in one znode.`,
   'largeZnode.list.title': ({ name, size }) => `The child names of ${name} total ${size}`,
   'largeZnode.list.text': ({ limit }) =>
-    `Above ${limit} (jute.maxbuffer) nobody can list them. Delete some, or spread them over several parents.`,
+    `Above ${limit} (jute.maxbuffer) nobody can list the children. Delete some children, or spread them over several parents.`,
   'largeZnode.assumed': ' The limit shown is the default; the members may use a different one.',
   'largeZnode.next': 'Open znode',
   'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.one': ({ needed, voters }) =>
-    `Starting one is enough: electing a leader needs ${needed} of ${voters} voters.`,
+    `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>
-    `Start at least ${n} of them: electing a leader needs ${needed} of ${voters} voters.`,
+    `Start at least ${n} of these members: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.none': 'No voter answers. Check whether the servers are running and can be reached from here.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',

@@ -15,7 +15,7 @@ export const en = {
   quorumLost: 'Quorum lost',
   memberDown: ({ name }) => `${name} stopped answering`,
   memberBack: ({ name }) => `${name} is back`,
-  'memberBack.away': ({ took }) => `after ${took}`,
+  'memberBack.away': ({ took }) => `no answer for ${took}`,
   roleTaken: ({ name, path }) => `${name} took over ${path}`,
   'roleTaken.expired': 'its predecessor’s session expired',
   'roleTaken.closed': 'its predecessor left',

@@ -56,7 +56,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.planning': '正在与现在比较…',
   'dialog.nothing': '无需恢复：一切都与当时相同。',
   'dialog.changedSince': ({ version, time }) =>
-    `此 znode 在那之后已更改：现为版本 ${version}，写入于 ${time}。恢复会覆盖它。`,
+    `此 znode 在那之后已更改：现为版本 ${version}，写入于 ${time}。恢复会覆盖该版本。`,
   'dialog.create': ({ n }) => `创建 ${count(n)} 个 znode`,
   'dialog.change': ({ n }) => `覆盖 ${count(n)} 个 znode`,
   'dialog.same': ({ n }) => `${count(n)} 个已经相同`,
