@@ -41,6 +41,8 @@ export async function withWords<T>(code: Promise<T>): Promise<T> {
 
 /** Switches the language. All Chinese texts are loaded before the switch, so that nothing flickers. */
 export async function speak(language: Language, remember: boolean): Promise<void> {
+  // Store the choice first, so that it survives a reload while the texts are loading.
+  if (remember) store(language);
   if (language === 'zh') {
     const [{ zh }, { zhFaults }, { zhReasons }] = await Promise.all([
       import('./zh.ts'),
@@ -51,7 +53,9 @@ export async function speak(language: Language, remember: boolean): Promise<void
     speech.set({ language, messages: zh, faults: zhFaults, reasons: zhReasons });
   } else speech.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
-  if (!remember) return;
+}
+
+function store(language: Language): void {
   try {
     localStorage.setItem('vivarium.language', language);
   } catch {
