@@ -10,7 +10,7 @@ import { expect } from 'vitest';
  */
 function resolvePackages(): void {
   const links = join(import.meta.dirname, '../../node_modules/@vivarium');
-  // Make sure that the last `stat` did not find a socket.
+  // Call `stat` on a directory, so that the most recent `stat` result is not a socket (see above).
   statSync(links);
   const withoutIndex = ['e2e', 'tooling', 'web'];
   for (const name of readdirSync(links))

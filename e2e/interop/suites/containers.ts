@@ -124,7 +124,7 @@ function servicesOf(composed: string): Map<string, string[]> {
   return found;
 }
 
-/** Replacements in the files and commands of the image that let it run as a plain process. */
+/** Addresses and ports to substitute in the image's files and commands, so that they work without a container. */
 interface Settings {
   readonly replaced: readonly (readonly [string, string])[];
   readonly pagePort: number;

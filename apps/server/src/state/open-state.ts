@@ -33,7 +33,8 @@ export async function openEmbeddedState(options: StateOptions): Promise<OpenedSt
 }
 
 /**
- * Opens the state of an ensemble that runs elsewhere, after reading facts about its tree.
+ * Opens Vivarium's stored state for an external ensemble. Reads the tree's fingerprint first, to recognise an ensemble
+ * that it has seen before.
  *
  * @param name name given by the user
  * @throws StartError for an invalid name

@@ -7,7 +7,7 @@ import type { DataTree, NodeId } from '../tree/data-tree.ts';
 import type { WatchTable } from '../watch/watch-table.ts';
 import type { PendingChanges } from './pending-changes.ts';
 
-/** State of a member that requests read and change. */
+/** The member's state that is read and changed during request processing. */
 export interface ServerState {
   readonly config: MemberConfig;
   readonly tree: DataTree;

@@ -16,8 +16,8 @@ type EpochName = keyof Epochs;
  * 2. A crash in between leaves a last zxid whose epoch is above currentEpoch. Mixed-up data files look the same.
  * 3. So the later epoch is first written durably to currentEpoch's temporary file, as in Apache. At the next start,
  *    that file shows that the cause was a crash.
- * 4. After such a crash the member may only claim the epoch of its last zxid, because it has no more of its
- *    leader's history than an ordinary follower of that epoch.
+ * 4. After such a crash, the member uses the epoch of its last zxid, even if the temporary file has a later one. The
+ *    sync did not finish, so the member may lack transactions that the later epoch would imply.
  */
 export class EpochFiles {
   private readonly directory: string;
