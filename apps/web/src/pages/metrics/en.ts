@@ -70,7 +70,7 @@ export const en = {
   'growth.subtree': ({ n }) => `, by ${many(n, 'znode', 'znodes')} a day.`,
   'growth.znodes': ({ n }) => `The tree, by ${many(n, 'znode', 'znodes')} in this period.`,
   'growth.fine': 'Nothing, or hardly anything.',
-  'limits.near': ({ what, member, percent }) => `${what} at ${member}: ${percent} % of the limit.`,
+  'limits.near': ({ what, member, percent }) => `At ${percent} % of the limit: ${what} on ${member}.`,
   'limits.fine': ({ what, percent }) => `Closest to its limit: ${what}, ${percent} %.`,
   'limits.unknown': 'No limit is known.',
   'what.openFiles': 'open files',

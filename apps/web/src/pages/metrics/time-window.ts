@@ -8,6 +8,8 @@ const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '7d': 168 * HOUR_MS,
   '90d': 2_160 * HOUR_MS,
 };
+/** Spans that stand in for the shortest range while less has been recorded. */
+const YOUNG_SPANS_MS = [HOUR_MS / 12, HOUR_MS / 4, HOUR_MS / 2];
 /** Longest range that is selected by default. */
 const USUAL: MetricRange = '24h';
 
@@ -32,8 +34,18 @@ export function rangeOf({ range }: MetricsSearch, offered: readonly MetricRange[
   return offered.findLast((each) => RANGE_MS[each] <= RANGE_MS[USUAL]) ?? '1h';
 }
 
-/** Returns the time window to display: the zoomed interval in the URL, or else `range` up to now. */
-export function windowOf({ from, to }: MetricsSearch, range: MetricRange, nowMs: number): TimeWindow {
+/**
+ * Returns the time window to display: the zoomed interval in the URL, or else `range` up to now. In the first hour of
+ * recording, which began at `sinceMs`, the window grows with the data, so that the charts are not nearly empty.
+ */
+export function windowOf(
+  { from, to }: MetricsSearch,
+  range: MetricRange,
+  nowMs: number,
+  sinceMs: number | null = 0,
+): TimeWindow {
   if (from !== undefined && to !== undefined) return { fromMs: Number(from), toMs: Number(to) };
-  return { fromMs: nowMs - RANGE_MS[range], toMs: nowMs };
+  const ageMs = nowMs - (sinceMs ?? nowMs);
+  const young = range === '1h' ? YOUNG_SPANS_MS.find((spanMs) => ageMs <= spanMs) : undefined;
+  return { fromMs: nowMs - (young ?? RANGE_MS[range]), toMs: nowMs };
 }

@@ -24,18 +24,16 @@ export function useSeries(search: MetricsSearch) {
     queryFn: async ({ signal }) => {
       const nowMs = Date.now() + skewMs;
       const shown = rangeOf(search, rangesWithData(since.current, nowMs));
-      const page = await metricsApi.series(windowOf(search, shown, nowMs), signal);
+      const asked = windowOf(search, shown, nowMs, since.current);
+      const page = await metricsApi.series(asked, signal);
       const offered = rangesWithData(page.sinceMs, nowMs);
       since.current = page.sinceMs;
-      // The default range depends on when recording began, which is known only from the response. Fetch again if the
-      // range that was just fetched turns out to be the wrong one.
+      // The time window depends on when recording began, which is known only from the response. Fetch again if the
+      // window that was just fetched turns out to be the wrong one.
       const better = rangeOf(search, offered);
-      if (better === shown || from !== undefined) return { page, shown, offered };
-      return {
-        page: await metricsApi.series(windowOf(search, better, nowMs), signal),
-        shown: better,
-        offered,
-      };
+      const wanted = windowOf(search, better, nowMs, page.sinceMs);
+      if (wanted.fromMs === asked.fromMs) return { page, shown, offered };
+      return { page: await metricsApi.series(wanted, signal), shown: better, offered };
     },
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) =>

@@ -219,4 +219,14 @@ describe('time ranges', () => {
     expect(windowOf({ from: '5', to: '9' }, '1h', 99)).toEqual({ fromMs: 5, toMs: 9 });
     expect(windowOf({}, '1h', HOUR_MS)).toEqual({ fromMs: 0, toMs: HOUR_MS });
   });
+
+  it.each([
+    [1, 5],
+    [6, 15],
+    [29, 30],
+    [31, 60],
+  ])('grow with a recording of %i minutes, to %i minutes', (recorded, shown) => {
+    const { fromMs, toMs } = windowOf({}, '1h', HOUR_MS, HOUR_MS - recorded * 60_000);
+    expect(toMs - fromMs).toBe(shown * 60_000);
+  });
 });
