@@ -25,6 +25,9 @@ test('at 390 by 844 px the tree, the node and the member are each one tap away',
   await other.create('/narrow', 'small');
   await page.setViewportSize(PHONE);
   await vivarium.open(page, treeUrl('/narrow'));
+  // A link to a znode without children opens its data.
+  await expect(editor(page)).toBeVisible();
+  await page.getByRole('button', { name: 'Tree', exact: true }).click();
   await expect(row(page, '/narrow')).toBeVisible();
   await expectFitting(page);
   await page.getByRole('button', { name: 'Node', exact: true }).click();

@@ -61,7 +61,9 @@ function LiveTreePage() {
   const { path, search, go } = usePlace();
   const { data: node } = useNode(path);
   const [asked, setAsked] = useState<Asked | null>(null);
-  const pane: Pane = search.pane ?? 'tree';
+  // Phones show one pane at a time. A link to a znode without children opens its data.
+  const [linked] = useState(path);
+  const pane: Pane = search.pane ?? (path === linked && node?.stat.numChildren === 0 ? 'node' : 'tree');
   useEffect(() => {
     tree.focus(path);
     void tree.reveal(path);
