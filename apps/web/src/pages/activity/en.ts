@@ -133,7 +133,7 @@ export const en = {
   dataBefore: 'Data before',
   before: 'before',
   after: 'after',
-  notKept: 'The history no longer has the data from that time, or this connection may not read it.',
+  notKept: 'The data from that time is no longer in the history, or Vivarium has no permission to read it.',
   binary: 'The data is not text.',
   empty: 'no data',
   deletedBelow: 'Descendants also deleted',
