@@ -3,10 +3,10 @@ import type { FoundRecipe, RecipeKind, RecipeSummary } from '@vivarium/contract'
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { shortPath, visible } from '../../shared/path.ts';
+import { visible } from '../../shared/path.ts';
 import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
-import { SessionName } from '../../shared/ui/links.tsx';
+import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import table from '../../shared/ui/table.module.css';
@@ -62,7 +62,7 @@ export function AllPane({ page, kind, recipes, atMs, rt }: AllPaneProps) {
                     className="mono"
                     title={visible(path)}
                   >
-                    {shortPath(visible(path), 80)}
+                    <WrappingPath path={path} charsMax={80} />
                   </Link>
                 </th>
                 {hasHolder ? (

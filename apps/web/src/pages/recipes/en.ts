@@ -54,7 +54,8 @@ export const en = {
       ? `${many(n, 'election has', 'elections have')} a leader.`
       : `${count(n)} of ${many(total, 'election has', 'elections have')} a leader.`,
   'heading.queue': ({ n, total }) =>
-    `${many(n, 'item is', 'items are')} waiting in ${many(total, 'queue', 'queues')}.`,
+    `${many(n, 'item is', 'items are')} in ${many(total, 'queue', 'queues')}.`,
+  'heading.configuration': ({ total }) => `${many(total, 'configuration', 'configurations')} detected.`,
   'heading.group': ({ n, total }) =>
     `${many(n, 'member is', 'members are')} online in ${many(total, 'group', 'groups')}.`,
 
@@ -164,7 +165,7 @@ export const en = {
   'queue.claimed': ({ session, age }) => `${session} for ${age}`,
   'queue.noData': 'no data',
   'queue.bytes': ({ n }) => many(n, 'byte', 'bytes'),
-  'queue.strip': ({ n, claimed }) => `${many(n, 'item', 'items')} waiting, ${count(claimed)} being processed`,
+  'queue.strip': ({ n, claimed }) => `${many(n, 'item', 'items')}, ${count(claimed)} being processed`,
   'queue.claims': 'Consumers claim items at',
   'queue.grows': ({ n }) => `Backlog is growing by ${n} items/s.`,
 

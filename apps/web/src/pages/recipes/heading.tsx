@@ -12,8 +12,8 @@ export interface HeadingProps {
 /** Summarises all recipes of a kind, such as how many locks are held and how many clients wait. */
 export function Heading({ kind, recipes, rt }: HeadingProps) {
   const summaries = recipes.flatMap(({ summary }) => (summary === undefined ? [] : [summary]));
-  if (kind === 'configuration' || recipes.length === 0 || summaries.length < recipes.length)
-    return <Verdict />;
+  const isIncomplete = kind !== 'configuration' && summaries.length < recipes.length;
+  if (recipes.length === 0 || isIncomplete) return <Verdict />;
   const total = recipes.length;
   const taken = summaries.filter(({ by }) => by !== null).length;
   const waiting = summaries.reduce((sum, each) => sum + each.waiting, 0);

@@ -88,8 +88,10 @@ function Strip({ items, depth, rt }: { items: readonly QueueItem[]; depth: numbe
   const shown = items.slice(0, STRIP_MAX);
   const claimed = items.filter(({ claimedBy }) => claimedBy !== null).length;
   const left = depth - shown.length;
+  const text = rt('queue.strip', { n: depth, claimed });
   return (
-    <div className={css.strip} role="img" aria-label={rt('queue.strip', { n: depth, claimed })}>
+    <div className={css.strip} role="img" aria-label={text}>
+      <span className={`label ${css.stripText}`}>{text}</span>
       {left > 0 ? <span className={`mono ${css.stripMore}`}>+{left}</span> : null}
       {shown.toReversed().map((item) => (
         <span key={item.path} className={css.cell} data-claimed={item.claimedBy !== null} />

@@ -24,7 +24,7 @@ export interface WatchersProps {
 export function Watchers({ path, version, rt }: WatchersProps) {
   const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);
   const [isAsked, setAsked] = useState(false);
-  const { data, error } = useQuery({
+  const { data, error, isLoading } = useQuery({
     queryKey: ['recipe-watchers', path, version],
     queryFn: () => recipesApi.sessionsOf(path),
     enabled: isOurs || isAsked,
@@ -40,6 +40,7 @@ export function Watchers({ path, version, rt }: WatchersProps) {
         </p>
       ) : null}
       {error === null ? null : <FaultNote fault={faultOf(error)} />}
+      {isLoading ? <p className={css.note}>{rt('reading')}</p> : null}
       {data === undefined ? null : data.watchedBy === null ? (
         <p className={css.note}>{rt('config.notTold')}</p>
       ) : data.watchedBy.length === 0 ? (

@@ -53,7 +53,8 @@ export const zh: Record<keyof typeof en, Message> = {
       : n === total
         ? `${count(n)} 个选举都有 leader。`
         : `${count(total)} 个选举中有 ${count(n)} 个有 leader。`,
-  'heading.queue': ({ n, total }) => `${count(total)} 个队列中共有 ${count(n)} 个条目在等待。`,
+  'heading.queue': ({ n, total }) => `${count(total)} 个队列中共有 ${count(n)} 个条目。`,
+  'heading.configuration': ({ total }) => `检测到 ${count(total)} 个配置。`,
   'heading.group': ({ n, total }) => `${count(total)} 个成员组中共有 ${count(n)} 个成员在线。`,
 
   'all.lock': '所有锁',
@@ -163,7 +164,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'queue.claimed': ({ session, age }) => `${session}，已 ${age}`,
   'queue.noData': '无数据',
   'queue.bytes': ({ n }) => `${count(n)} 字节`,
-  'queue.strip': ({ n, claimed }) => `${count(n)} 个条目在等待，其中 ${count(claimed)} 个正在处理`,
+  'queue.strip': ({ n, claimed }) => `${count(n)} 个条目，其中 ${count(claimed)} 个正在处理`,
   'queue.claims': '消费者的认领记录位于',
   'queue.grows': ({ n }) => `积压每秒增加 ${n} 个。`,
 

@@ -43,7 +43,11 @@ export function AnswerRow({ name, role, aside = null, share, problem = null, ...
         <span className={css.name}>
           {role === undefined ? <Name>{name}</Name> : <span title={name}>{role}</span>}
           {problem === null ? null : <strong className={css.problem}>{problem}</strong>}
-          {aside === null ? null : <span className={`mono ${css.aside}`}>{aside}</span>}
+          {aside === null ? null : (
+            <span className={`mono ${css.aside}`} title={aside}>
+              {aside}
+            </span>
+          )}
         </span>
         <span className={css.bar} aria-hidden="true">
           <span style={{ width: `${Math.round(Math.min(1, Math.max(0, share)) * 100)}%` }} />

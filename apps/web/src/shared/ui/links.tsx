@@ -15,17 +15,22 @@ export function PathLink({ path }: { readonly path: string }) {
       className={`mono ${css.path}`}
       title={visible(path)}
     >
-      {shortPath(visible(path), 46)
-        .split(/(?<=.\/)/)
-        .map((part, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.
-          <Fragment key={at}>
-            {at === 0 ? null : <wbr />}
-            {part}
-          </Fragment>
-        ))}
+      <WrappingPath path={path} charsMax={46} />
     </Link>
   );
+}
+
+/** A path that is shortened in the middle to `charsMax` characters, and wraps after a slash. */
+export function WrappingPath({ path, charsMax }: { readonly path: string; readonly charsMax: number }) {
+  return shortPath(visible(path), charsMax)
+    .split(/(?<=.\/)/)
+    .map((part, at) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.
+      <Fragment key={at}>
+        {at === 0 ? null : <wbr />}
+        {part}
+      </Fragment>
+    ));
 }
 
 /** Link to a session. Shows its role in a recognised application, such as "broker 3", or else its alias. */
@@ -44,7 +49,7 @@ export function SessionName({
       to="/c/$conn/sessions"
       params={{ conn: here }}
       search={{ id: session }}
-      className={children === undefined && role !== undefined ? undefined : 'mono'}
+      className={known !== undefined && (children ?? role) === known.text ? undefined : 'mono'}
       title={role === undefined ? undefined : session}
     >
       {children ?? role ?? session}
