@@ -67,18 +67,16 @@ export function SearchPage() {
             search={search}
             onStart={(asked) => void start(asked)}
           />
+          {job === undefined ? <p className={css.hint}>{isSizes ? t('sizesHint') : t('hint')}</p> : null}
           {fault === null ? null : <FaultNote fault={fault} />}
         </Pane>
-        <Pane title={isSizes ? t('sizes') : t('hits')} className={css.result}>
-          {job === undefined ? (
-            <>
-              <p className={css.hint}>{isSizes ? t('sizesHint') : t('hint')}</p>
-              <LargestNow />
-            </>
-          ) : (
+        {job === undefined ? (
+          <LargestNow />
+        ) : (
+          <Pane title={isSizes ? t('sizes') : t('hits')} className={css.result}>
             <Result key={job.id} job={job} />
-          )}
-        </Pane>
+          </Pane>
+        )}
       </div>
     </>
   );
