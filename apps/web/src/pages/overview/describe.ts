@@ -33,11 +33,15 @@ export function describe(
     const { kind } = first.facts;
     const full = at(`kind.${kind}`);
     const name = isSimulated ? ct('app.simulated', { name: full }) : full;
+    // A path that holds several kinds of applications is not named after one of them.
+    const isMixed = known.some(({ facts }) => facts.kind !== kind);
     return {
-      kind: {
-        name: first.certainty === 'certain' ? name : ct('app.probably', { name }),
-        icon: iconOfApplication(first.facts.kind),
-      },
+      kind: isMixed
+        ? null
+        : {
+            name: first.certainty === 'certain' ? name : ct('app.probably', { name }),
+            icon: iconOfApplication(first.facts.kind),
+          },
       sentence: known
         .map(({ facts }) => ct('app.sentence', { text: applicationSentence(facts, ct, t) }))
         .join(t('between.sentences')),

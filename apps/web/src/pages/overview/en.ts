@@ -9,7 +9,7 @@ export const en = {
     Number(n) === 1 ? '1 thing needs attention. ' : `${count(n)} things need attention. `,
   applications: 'Applications',
   caption: 'each plant is a top-level path',
-  'caption.below': ({ path }) => `drawn as plants, mostly below ${path}`,
+  'caption.below': ({ path }) => `each plant is a path, most are children of ${path}`,
   view: 'View',
   'view.plants': 'Plants',
   'view.list': 'List',

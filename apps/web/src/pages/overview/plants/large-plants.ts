@@ -13,6 +13,8 @@ const GAP = 4;
 const EDGE = 4;
 /** Height at which flowers have their natural size, px. */
 const NATURAL_HEIGHT = 520;
+/** Height of a stem without flowers, as a share of the available height. */
+const BARE_SHARE = 0.15;
 
 /** A subtree of an application, drawn as one flower. */
 export interface LargePart {
@@ -66,7 +68,8 @@ export function largePlants(
   for (const [at, plant] of plants.entries()) {
     const { x: left, width: room } = columns[at] as Column;
     const x = Math.round(left + room / 2);
-    const tall = (ground - TOP) * (0.52 + (0.48 * sizeOf(plant)) / tallest);
+    const share = plant.parts.length === 0 ? BARE_SHARE : 0.52 + (0.48 * sizeOf(plant)) / tallest;
+    const tall = (ground - TOP) * share;
     const top = Math.round(ground - tall);
     stems.push({
       d: `M${x} ${ground}C${x - 5} ${ground - tall * 0.4} ${x + 5} ${ground - tall * 0.7} ${x} ${top}`,
