@@ -63,6 +63,7 @@ export const en = {
   alone: 'This is a single server. It has no members to change.',
   embedded:
     'Vivarium started these members together, and their number is fixed. To change members here, connect to an ensemble that runs elsewhere.',
+  addEnsemble: 'Connect to an ensemble…',
   byHand:
     'This ensemble runs without reconfigEnabled=true, so a membership change needs a rolling restart. Restart one member at a time, and wait until all are in sync before the next.',
   'hand.lines': 'In the zoo.cfg of every member, replace the server lines with these lines',

@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useNavigate, useSearch } from '@tanstack/react-router';
+import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -60,6 +60,11 @@ export function MembersPage() {
         <MembersTable {...states} />
         <Pane title={mt('plan')}>
           <p className={css.note}>{mt(ensemble.embedded ? 'embedded' : 'weighted')}</p>
+          {ensemble.embedded ? (
+            <p className={css.note}>
+              <Link to="/add">{mt('addEnsemble')}</Link>
+            </p>
+          ) : null}
         </Pane>
       </Page>
     );

@@ -60,6 +60,7 @@ export const zh: Record<keyof typeof en, Message> = {
   weighted: '此集群使用了分组或权重。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
   alone: '这是单台服务器，没有可变更的成员。',
   embedded: '这些成员由 Vivarium 一起启动，数量固定。要在这里变更成员，请连接在别处运行的集群。',
+  addEnsemble: '连接集群…',
   byHand:
     '此集群没有设置 reconfigEnabled=true，成员重启时才会读取变更。每次只重启一个成员，等所有成员都同步后再重启下一个。',
   'hand.lines': '在每个成员的 zoo.cfg 中，用以下内容替换 server 行',

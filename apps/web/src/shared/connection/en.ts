@@ -33,7 +33,7 @@ export const en = {
   cost: 'Cost for each server: one idle session, and about every 6 s one srvr or mntr, which writes a line to its log. During an election these commands are sent every 50 ms.',
   every: ({ ms }) => `time resolution ${ms} ms`,
   everyBusy: ({ ms, busy }) => `resolution ${ms} ms (election: ${busy} ms)`,
-  what: 'What is connected',
+  what: 'Connected ensemble',
   embedded: 'Members inside this process. You can also stop them and cut their links.',
   connected:
     'Members that run outside this process. You can read and write, but not stop them or cut their links.',
