@@ -3,7 +3,7 @@ import type { SubtreeCount, SubtreeCounts } from '@vivarium/observe';
 import type { ReplicaSource } from '../replica/replica.ts';
 import { Kept } from './kept.ts';
 
-const LISTED = 8;
+const LISTED = 20;
 /** How long an answer is reused, ms. */
 const KEPT_MS = 10_000;
 
