@@ -17,7 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   keys: '空格播放，← → 逐个事件，Shift ← → 逐个阶段',
   folded: ({ took }) => `其间没有变化：${took}`,
   sessions: '会话',
-  sessionsBack: ({ n, took }) => `其中 ${n} 个已恢复，最久 ${took}`,
+  sessionsBack: ({ n, took }) => `${n} 个已重连，用时 ${took}`,
   sessionsExpired: ({ n }) => `${n} 个已过期`,
   notJson: '该文件不是 JSON。请选择从这里导出的文件。',
   notRecording: '该文件不含选举记录。请选择从这里导出的文件。',

@@ -12,7 +12,7 @@ import type { TimeWindow } from './time-window.ts';
 
 const FONT = '600 11px "Instrument Sans Variable"';
 /** `SPACE_PX` is the minimum gap between two labels; `TICK_PX` is the width reserved for each tick. */
-const SPACE_PX = 4;
+const SPACE_PX = 10;
 const TICK_PX = 74;
 /** If the axis is narrower than this, px, the labels of elections and restarts omit the time and the member. */
 const SHORT_PX = 260;

@@ -47,7 +47,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.sessions': '会话',
   'chart.ephemerals': '临时节点',
   'chart.openFiles': '打开的文件',
-  'chart.busiestHost': '连接最多的主机的连接数',
+  'chart.busiestHost': '单个主机的最大连接数',
   'chart.largestZnodeBytes': '最大的 znode',
   'chart.connections': '连接',
 
@@ -69,7 +69,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'growth.subtree': ({ n }) => `，每天增加 ${count(n)} 个 znode。`,
   'growth.znodes': ({ n }) => `整棵树在这段时间增加了 ${count(n)} 个 znode。`,
   'growth.fine': '几乎没有。',
-  'limits.near': ({ what, member, percent }) => `${member} 的${what}已达上限的 ${percent}%。`,
+  'limits.near': ({ what, member, percent }) => `${member} 上，${what}已达上限的 ${percent}%。`,
   'limits.fine': ({ what, percent }) => `最接近上限的是${what}，${percent}%。`,
   'limits.unknown': '没有已知的上限。',
   'what.openFiles': '打开的文件数',

@@ -49,16 +49,16 @@ export const zh: Record<keyof typeof en, Message> = {
   'heading.waiting': ({ n }) => (n === 0 ? '无人等待。' : `${count(n)} 个客户端在等待。`),
   'heading.election': ({ n, total }) =>
     total === 1 && n === 1
-      ? '1 个选举，已有 leader。'
+      ? '1 组选主，已有主节点。'
       : n === total
-        ? `${count(n)} 个选举都有 leader。`
-        : `${count(total)} 个选举中有 ${count(n)} 个有 leader。`,
+        ? `${count(n)} 组选主都有主节点。`
+        : `${count(total)} 组选主中，${count(n)} 组有主节点。`,
   'heading.queue': ({ n, total }) => `${count(total)} 个队列中共有 ${count(n)} 个条目。`,
   'heading.configuration': ({ total }) => `检测到 ${count(total)} 个配置。`,
   'heading.group': ({ n, total }) => `${count(total)} 个成员组中共有 ${count(n)} 个成员在线。`,
 
   'all.lock': '所有锁',
-  'all.election': '所有选举',
+  'all.election': '所有选主',
   'all.queue': '所有队列',
   'all.group': '所有成员组',
   'all.configuration': '所有配置',
@@ -68,7 +68,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'all.order.group': '成员最多的在前',
   'all.order.configuration': '最近修改的在前',
   'all.by.lock': '持有者',
-  'all.by.election': 'leader',
+  'all.by.election': '主节点',
   'all.since.lock': '已持有',
   'all.since.election': '已担任',
   'all.since.queue': '最早条目',
@@ -84,7 +84,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'confidence.possible': '可能',
   'confidence.told': '人工指定',
   'evidence.protectedNames': '名称带有 Curator 的保护前缀',
-  'evidence.recipePrefix': '子节点名称属于此种用法',
+  'evidence.recipePrefix': '子节点命名符合此用法',
   'evidence.sequentialEphemerals': '子节点是带序号的临时节点',
   'evidence.sequentialPersistents': '子节点带序号且不随会话消失',
   'evidence.namedEphemerals': '子节点是各有名称的临时节点',
@@ -117,7 +117,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'access.read': '读',
   'access.write': '写',
   watches: ({ name }) => `watch ${name}`,
-  inferred: '箭头表示 watch。虚线：按此用法的规则推断。实线：在服务器上看到。',
+  inferred: '箭头表示 watch。虚线：按规则推断；实线：服务器报告。',
   token: 'fencing token',
   noSession: '不属于任何会话',
   more: ({ n }) => `还有 ${count(n)} 个未列出。`,
@@ -161,7 +161,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'queue.data': '数据',
   'queue.claim': '处理者',
   'queue.unclaimed': '无',
-  'queue.claimed': ({ session, age }) => `${session}，已 ${age}`,
+  'queue.claimed': ({ session, age }) => `${session}，已处理 ${age}`,
   'queue.noData': '无数据',
   'queue.bytes': ({ n }) => `${count(n)} 字节`,
   'queue.strip': ({ n, claimed }) => `${count(n)} 个条目，其中 ${count(claimed)} 个正在处理`,

@@ -16,7 +16,7 @@ export const en = {
   'heading.late': ({ n }) => `${many(n, 'session is', 'sessions are')} about to expire.`,
   'heading.others': ({ n }) => ` ${many(n, 'other is', 'others are')} fine.`,
   'heading.clients': ({ n }) =>
-    Number(n) === 0 ? 'No client is connected.' : `${many(n, 'client is', 'clients are')} connected.`,
+    Number(n) === 0 ? 'No client has a session.' : `${many(n, 'client has', 'clients have')} a session.`,
   'heading.fine': ' Heartbeats are on time.',
   'heading.hosts': ({ n, hosts }) => `${many(n, 'session', 'sessions')} from ${many(hosts, 'host', 'hosts')}`,
   'heading.own': ({ n }) => `, including ${n} of Vivarium’s own`,

@@ -162,7 +162,7 @@ export const zh = {
   'glyph.unknown': '未知',
   'ring.epoch': 'epoch',
   'ring.lookingRound': ({ round }) => `选举中，第 ${round} 轮`,
-  'ring.leads': ({ epoch }) => `epoch ${epoch} 的 leader`,
+  'ring.leads': ({ epoch }) => `epoch ${epoch}`,
   'ring.votes': ({ vote }) => `投票给 ${vote}`,
   'ring.syncing': ({ how, n }) => `以 ${how} 同步，${count(n)} 个事务`,
   'ring.observes': '只接收，不投票',
@@ -252,7 +252,7 @@ export const zh = {
   'mark.elected': ({ member, leader, round }) =>
     member === leader
       ? `${member} 获得多数票，第 ${round} 轮`
-      : `${member} 认可 ${leader} 获得多数票，第 ${round} 轮`,
+      : `${member} 认可 ${leader} 为 leader，第 ${round} 轮`,
   'mark.epochProposed': ({ member, epoch }) => `${member} 提议 epoch ${epoch}`,
   'mark.epochAccepted': ({ member, epoch }) => `${member} 接受 epoch ${epoch}`,
   'mark.syncing': ({ member, learner, how, n }) => `${member} 以 ${how} 同步 ${learner}，${count(n)} 个事务`,
