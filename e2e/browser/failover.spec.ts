@@ -58,5 +58,5 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill(`Start ${killed}`);
   await page.keyboard.press('Enter');
   // The heading names the last failover once all voters are in sync.
-  await expect(page.getByTestId('verdict')).toContainText(/leads (now|again)/);
+  await expect(page.getByTestId('verdict')).toContainText(/became leader|elected again/);
 });

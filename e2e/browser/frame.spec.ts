@@ -116,7 +116,7 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
     });
   await expect.poll(async () => (await restart()).status()).toBe(200);
   // The heading names the last failover once all voters are in sync.
-  await expect(verdict).toContainText(/leads (now|again)/);
+  await expect(verdict).toContainText(/became leader|elected again/);
 });
 
 test('a page in Chinese stays visible until the next one is ready', async ({ browser, vivarium }) => {

@@ -31,7 +31,7 @@ const impact = (
 
 it('names the impact in the words of the application', () => {
   const kafka = { kind: 'kafka', brokers: 3, controller: { is: 'held', by: '3' }, topics: 9 } as const;
-  expect(impact('broker', '2', kafka)).toMatch(/^Broker 2 leaves the cluster\. .* replica of\.$/);
+  expect(impact('broker', '2', kafka)).toMatch(/^Broker 2 leaves the cluster\. .* a replica\.$/);
   expect(impact('broker', '3', kafka)).toMatch(/^Broker 3 leaves .* It is the controller/);
   expect(impact('broker', '2', kafka, 'probable')).toMatch(/^Probably: Broker 2 leaves/);
   const hbase = { kind: 'hbase', regionServers: 3, master: { is: 'held', by: 'hb-1' } } as const;
