@@ -8,6 +8,7 @@ import { maxBufferBytesOf } from './chosen-settings.ts';
 import { EventMerge } from './event-merge.ts';
 import { type EnsembleSize, type LaidOutMember, layOut } from './layout.ts';
 import { memberConfig } from './member-config.ts';
+import { PortBlocks } from './port-blocks.ts';
 
 type EventBody = Outbox['events'][number];
 type ThreadChanged = Extract<EventBody, { type: 'threadChanged' }>;
@@ -62,6 +63,7 @@ interface Place {
 export class EmbeddedEnsemble {
   private readonly options: EmbeddedEnsembleOptions;
   private readonly places: readonly Place[];
+  private readonly blocks: PortBlocks;
   private readonly listeners = new Set<(event: MemberEvent) => void>();
   private readonly trafficListeners = new Set<EnsembleTrafficListener>();
   private readonly merge = new EventMerge((event) => {
@@ -71,8 +73,13 @@ export class EmbeddedEnsemble {
   private seq = 0;
   private isStopping = false;
 
-  private constructor(options: EmbeddedEnsembleOptions, members: readonly LaidOutMember[]) {
+  private constructor(
+    options: EmbeddedEnsembleOptions,
+    members: readonly LaidOutMember[],
+    blocks: PortBlocks,
+  ) {
     this.options = options;
+    this.blocks = blocks;
     this.places = members.map((member) => ({
       member,
       state: 'killed',
@@ -83,10 +90,17 @@ export class EmbeddedEnsemble {
 
   /** Assigns ports and directories without starting anything. @throws StartError */
   static async prepare(options: EmbeddedEnsembleOptions): Promise<EmbeddedEnsemble> {
-    return new EmbeddedEnsemble(
-      options,
-      await layOut(options.dataDir, options.size, options.anyPorts, options),
-    );
+    const { dataDir, size, anyPorts } = options;
+    const blocks = new PortBlocks();
+    try {
+      const members = await layOut(dataDir, size, anyPorts, options, await blocks.reserveAny());
+      // Ports from an earlier start may lie in other blocks.
+      for (const { quorumPort } of members) await blocks.reserve(quorumPort);
+      return new EmbeddedEnsemble(options, members, blocks);
+    } catch (error) {
+      blocks.release();
+      throw error;
+    }
   }
 
   get members(): readonly LaidOutMember[] {
@@ -229,6 +243,7 @@ export class EmbeddedEnsemble {
       }),
     );
     this.merge.stop();
+    this.blocks.release();
   }
 
   private cutsOf(sid: number): number[] {

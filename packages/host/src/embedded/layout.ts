@@ -1,8 +1,8 @@
-import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { portError, StartError } from '../server/start-error.ts';
 import { isFree, LAST_PORT, takeFreePort } from './free-ports.ts';
+import { anyBlock } from './port-blocks.ts';
 
 /** A member of the embedded ensemble, as stored between restarts. */
 export interface LaidOutMember {
@@ -32,11 +32,6 @@ export const FIRST_CLIENT_PORT = 2181;
 const LAYOUT_FILE = 'ensemble.json';
 const VOTERS_MAX = 9;
 const OBSERVERS_MAX = 9;
-/**
- * Range for quorum and election ports, and with `anyPorts` for client ports too. It lies below the system's ephemeral
- * port range; otherwise a socket that dials a stopped member's port could connect to itself (TCP simultaneous open).
- */
-const INNER_PORTS = { from: 21_000, to: 31_000 };
 
 /** Returns the data folder of a member. */
 export function memberFolder(dataDir: string, sid: number): string {
@@ -49,6 +44,7 @@ export function memberFolder(dataDir: string, sid: number): string {
  *
  * @param asked size of the ensemble; null uses the stored size, or else 3 voters and 1 observer
  * @param anyPorts use any free client ports instead of those from 2181 on
+ * @param innerFrom where the search for free quorum and election ports begins
  * @throws StartError if the directory contains an ensemble of another size, or a requested client port is in use
  */
 export async function layOut(
@@ -56,6 +52,7 @@ export async function layOut(
   asked: EnsembleSize | null,
   anyPorts: boolean,
   chosen: ChosenPorts = {},
+  innerFrom = anyBlock(),
 ): Promise<readonly LaidOutMember[]> {
   const kept = readLayout(dataDir);
   const size = asked ?? (kept === null ? { voters: 3, observers: 1 } : sizeOf(kept));
@@ -65,7 +62,7 @@ export async function layOut(
       `${dataDir} holds ${sizeText(sizeOf(kept))}; start it with ${flagsOf(sizeOf(kept))}, or choose another --data`,
     );
   }
-  const members = await withPorts(kept ?? blank(size), anyPorts, chosen);
+  const members = await withPorts(kept ?? blank(size), anyPorts, chosen, innerFrom);
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const file = join(dataDir, LAYOUT_FILE);
   writeFileSync(`${file}.new`, `${JSON.stringify({ version: 1, members }, null, 2)}\n`);
@@ -138,9 +135,9 @@ async function withPorts(
   members: readonly LaidOutMember[],
   anyPorts: boolean,
   { clientPort: first, quorumPort: firstInner, portTaken }: ChosenPorts,
+  innerFrom: number,
 ): Promise<LaidOutMember[]> {
   const taken = new Set<number>();
-  const innerFrom = randomInt(INNER_PORTS.from, INNER_PORTS.to);
   const clientFrom = anyPorts ? innerFrom : FIRST_CLIENT_PORT;
   const keep = async (port: number, from: number, skipped?: (port: number) => void): Promise<number> => {
     if (port === 0 || taken.has(port)) return takeFreePort(from, taken, skipped);
