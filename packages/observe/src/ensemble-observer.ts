@@ -32,6 +32,8 @@ export interface EnsembleObserverOptions {
   readonly tellsFaults?: boolean;
   /** Recorded elections of earlier runs, oldest first. */
   readonly failovers?: readonly FailoverRecord[];
+  /** Receives the events of the status poll, to pass them to `accept` later. Default: they are accepted at once. */
+  readonly onPolled?: (event: TimelineEvent) => void;
 }
 
 /** What a reader has missed since a given event: the later events, or the whole view if those are no longer kept. */
@@ -65,7 +67,7 @@ export class EnsembleObserver {
 
   private pollerOf(members: readonly PolledMember[]): StatusPoller {
     const { pollIntervalMs = 1_000, clock = systemClock, ask = askFourLetterWord } = this.options;
-    const { tellsFaults = true, busyIntervalMs } = this.options;
+    const { tellsFaults = true, busyIntervalMs, onPolled } = this.options;
     return new StatusPoller({
       members,
       intervalMs: pollIntervalMs,
@@ -74,7 +76,8 @@ export class EnsembleObserver {
       ask,
       tellsFaults,
       onEvent: (event) => {
-        this.accept(event);
+        if (onPolled === undefined) this.accept(event);
+        else onPolled(event);
         const member = members.find(({ id }) => id === event.member);
         if (event.type === 'statusPolled' && member !== undefined) this.links?.serves(member);
       },

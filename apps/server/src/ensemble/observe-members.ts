@@ -22,6 +22,9 @@ export function observeMembers(
     ask,
     failovers,
     tellsFaults: ensemble === undefined,
+    // Embedded members' events arrive slightly late. Merge the poll's events with them; otherwise a failed poll could
+    // overtake the kill that caused it, and the failover would be recorded with the wrong cause.
+    ...(ensemble === undefined ? {} : { onPolled: (event) => ensemble.publish(event) }),
     ...(busyPollMs === undefined ? {} : { busyIntervalMs: busyPollMs, openLink: linkOpener(clients) }),
   });
 }
