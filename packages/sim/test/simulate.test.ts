@@ -32,6 +32,14 @@ describe('a simulated run', () => {
     TIMEOUT_MS,
   );
 
+  it(
+    'accepts two events for a path that a client restores both as a data watch and as a creation watch',
+    () => {
+      expect(simulate({ members: 1, observers: 0, minutes: 10, seed: 320_395_454 }).violations).toEqual([]);
+    },
+    TIMEOUT_MS,
+  );
+
   it.each([
     ['elects a leader although a voter of a proposed change is in a later round', 2_612_250_026],
     ['wipes no disk while only two members vote', 2_612_250_010],

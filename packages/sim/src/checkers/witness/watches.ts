@@ -10,6 +10,11 @@ interface Armed {
   readonly path: string;
   /** True if the watch was set while the znode did not exist. */
   readonly isExists: boolean;
+  /**
+   * True if the client has the path both as a data watch and as a watch for its creation, because an ACL hid the event
+   * of the earlier one. A member restores the two separately, as Apache does, so each may fire.
+   */
+  readonly isInBothLists: boolean;
   /** The watch reports only changes after this zxid. */
   since: Zxid;
   /** The first change that the watch must report; null if there is none. */
@@ -89,6 +94,7 @@ class WatchChecker {
       kind,
       path: call.path,
       isExists,
+      isInBothLists: before !== undefined && (before.isInBothLists || before.isExists !== isExists),
       since: zxid,
       due,
       isCurrent: true,
@@ -106,6 +112,8 @@ class WatchChecker {
       isAwaited = true;
       this.judge.looked('I22');
       this.armed.delete(`${kind} ${path}`);
+      if (armed.isInBothLists && !armed.isCurrent)
+        this.armed.set(`${kind} ${path}`, { ...armed, isInBothLists: false, isVague: true });
       if (armed.isVague || this.isHidden(armed)) continue;
       if (armed.isCurrent && zxid !== armed.due?.zxid) {
         const due = armed.due === null ? 'nothing' : hex64(armed.due.zxid);
