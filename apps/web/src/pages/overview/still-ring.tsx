@@ -18,7 +18,7 @@ export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isHeld = standing.verdict.kind === 'led';
   const places = [
     ...voters.map((member, at) => ({ member, ...onCircle(RADIUS, at / voters.length) })),
-    // Place observers outside the ring, between the first voters.
+    // Place observers outside the ring of voters, clockwise from the top and offset by half a step.
     ...observers.map((member, at) => ({
       member,
       ...onCircle(OBSERVER_RADIUS, (at + 0.5) / Math.max(4, voters.length)),

@@ -15,7 +15,9 @@ import { faultOf } from '../../shared/wire/call.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';
-/** Data of the znode that the dashboard adds to the lock's queue. After a reload, the page finds its znode by it. */
+/**
+ * Data of the znode that the dashboard adds to the lock's queue. The text identifies that znode after a page reload.
+ */
 const MARK = 'from the dashboard';
 
 /** Offers to take the demo's lock and to change its configuration. */

@@ -4,7 +4,7 @@ import type { RecipeTranslate } from './en.ts';
 
 export interface HeadingProps {
   readonly kind: RecipeKind;
-  /** The detected recipes of this kind; empty while one of them is chosen. */
+  /** The detected recipes of this kind; empty while the user has selected a single recipe. */
   readonly recipes: readonly FoundRecipe[];
   readonly rt: RecipeTranslate;
 }

@@ -2,7 +2,10 @@ import css from './line.module.css';
 
 const LEAF = 'M0 7C8 1 6 -7 0 -11C-6 -7 -8 1 0 7Z';
 
-/** Leaf icon of an ephemeral node: filled while it holds the lock or leads, outlined if that is unconfirmed. */
+/**
+ * Leaf icon of an ephemeral node. It is filled if the node's owner holds the lock or is the leader. Its outline is
+ * dashed while the ensemble cannot confirm that state.
+ */
 export function Leaf({ x, y, look }: { readonly x: number; readonly y: number; readonly look: LeafLook }) {
   return <path d={LEAF} transform={`translate(${x} ${y + 2})`} className={css.leaf} data-look={look} />;
 }

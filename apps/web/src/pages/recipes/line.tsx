@@ -14,7 +14,7 @@ import type { Moment } from './standing.ts';
 export interface LineProps {
   readonly kind: 'lock' | 'election';
   readonly label: string;
-  /** In order, holders first. */
+  /** Clients in queue order, starting with the lock holders or the leader. */
   readonly rows: readonly RecipeParticipant[];
   readonly total: number;
   readonly moment: Moment;

@@ -23,10 +23,10 @@ export interface PresenceStrip {
 
 /** Longest time span that the chart of group membership shows, ms. */
 const STRIP_MS = 600_000;
-/** Shortest time span of the chart, ms, so that the first minute is not one thick bar. */
+/** Shortest time span that the chart shows, ms. Otherwise the first few seconds would fill its whole width. */
 const STRIP_LEAST_MS = 60_000;
 
-/** Computes when each member was present: current members first, then those who left, latest first. */
+/** Computes when each member was present. Current members are listed first, then former members, most recent first. */
 export function presenceStrip({ members, moves, observedSinceMs }: GroupFacts, nowMs: number): PresenceStrip {
   const fromMs = Math.min(Math.max(observedSinceMs, nowMs - STRIP_MS), nowMs - STRIP_LEAST_MS);
   const here = new Map(members.map((member) => [member.id, member]));

@@ -37,7 +37,8 @@ export function RecipesPage() {
   const hasDemo = usePresentDemo() !== null && !isPast;
   const listed = inOrder(found.list?.recipes ?? [], kind);
   const isCompared = search.path === undefined && listed.length > 1;
-  // Default to the first recipe of the list, not of the table, which is re-sorted whenever a holder changes.
+  // If there are only a few recipes, select the first one by default. Use the list's order, because the comparison
+  // table is re-sorted whenever a holder changes.
   const path = search.path ?? (listed.length <= FEW_RECIPES ? listed[0]?.path : undefined) ?? null;
   const as = search.as ?? null;
   const followed = useRecipe(path, as);

@@ -3,7 +3,7 @@ import type { RecipeReign } from '@vivarium/contract';
 export interface ReignBand {
   readonly reign: RecipeReign;
   readonly forMs: number;
-  /** Time without a leader before this term, ms; 0 if the handover was immediate. */
+  /** Time without a leader before this leader took over, ms; 0 if the handover was immediate. */
   readonly emptyMs: number;
   readonly widthPx: number;
 }
@@ -14,8 +14,8 @@ const WIDE_PX = 320;
 const AT_ONCE_MS = 400;
 
 /**
- * Returns previous leaders as bars, oldest first. Widths are logarithmic, so that a short term is still
- * readable.
+ * Returns one bar per leader, oldest first. A bar's width grows logarithmically with the time as leader, so that the
+ * bar of a short-lived leader is still readable.
  */
 export function reignBands(lineage: readonly RecipeReign[], nowMs: number): ReignBand[] {
   return lineage.map((reign, at) => {

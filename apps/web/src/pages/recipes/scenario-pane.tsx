@@ -24,7 +24,9 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const block = useWriteBlock();
   const run = useScenario();
   const [fault, setFault] = useState<Fault | null>(null);
-  /** Id of the run that was started here. Its recipe opens as soon as it exists. */
+  /**
+   * Id of the run that was started from this pane. The recipe that the run uses is opened as soon as its path is known.
+   */
   const [mine, setMine] = useState<number | null>(null);
   const facts = useRef<HTMLOListElement>(null);
   const shown = run?.scenario === scenario ? run : null;

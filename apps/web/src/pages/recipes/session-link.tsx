@@ -8,7 +8,7 @@ export interface SessionLinkProps {
   readonly rt: RecipeTranslate;
 }
 
-/** The owner session and its client's address. */
+/** Shows the session that owns a znode, and the address of its client. */
 export function SessionLink({ session, hosts, rt }: SessionLinkProps) {
   if (session === null) return <span>{rt('noSession')}</span>;
   return (

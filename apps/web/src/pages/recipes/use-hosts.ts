@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
 import { recipesApi } from '../../shared/recipes/recipes-api.ts';
 
-/** Minimum time between two requests for the members' clients, ms. */
+/** Minimum time between two requests for the session list, ms. */
 const AGAIN_MS = 5_000;
 
-/** Returns client addresses by session alias. Asks again when an alias is unknown. */
+/**
+ * Returns client addresses by session alias. Refetches the session list while one of `aliases` has no known address.
+ */
 export function useHosts(aliases: readonly string[]): ReadonlyMap<string, string> {
   const { data, dataUpdatedAt, refetch, isFetching } = useQuery({
     queryKey: ['recipe-hosts'],

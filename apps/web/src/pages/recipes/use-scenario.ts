@@ -31,7 +31,7 @@ export function useScenario(): ScenarioView | null {
   return useStore(run, (now) => now);
 }
 
-/** @throws ApiFault */
+/** Starts a demo scenario and returns its state. Rejects with `ApiFault`. */
 export async function playScenario(scenario: ScenarioView['scenario']): Promise<ScenarioView> {
   const next = await demoApi.perform(scenario);
   take(next);

@@ -5,7 +5,7 @@ import type { SearchSearch } from '../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 
-/** Maximum length of a search text on the server. */
+/** Maximum length of a search text that the server accepts, in characters. */
 const QUERY_MAX = 256;
 
 export interface SearchFormProps {

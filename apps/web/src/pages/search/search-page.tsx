@@ -94,7 +94,7 @@ function begin(asked: SearchSearch): Promise<JobView> {
   });
 }
 
-/** Runs the search in the URL once when the page is opened, unless its result still exists. */
+/** Starts the search that the URL describes, once. Does nothing if the server still has the job named in the URL. */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => Promise<void>): void {
   const isKnown = useStore(live, (now) => now.ensemble !== null);
   const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));

@@ -19,7 +19,10 @@ export interface AnswersProps {
   readonly onSearch: (text: string) => void;
 }
 
-/** Summary while no session is selected: next to expire, most ephemeral nodes, and hosts with most connections. */
+/**
+ * Summary shown while no session is selected. It lists the sessions that would expire next, the sessions with the most
+ * ephemeral nodes, and the hosts with the most connections.
+ */
 export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
   const language = useLanguage();

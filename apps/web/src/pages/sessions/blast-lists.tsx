@@ -11,8 +11,8 @@ import { useHeldRecipes } from './use-sessions.ts';
 const LISTED = 100;
 
 /**
- * Lists the effects of closing a session: its recipes, deleted ephemerals, notified sessions and its own
- * watches.
+ * Lists the effects of closing a session: the recipes that it leaves, the ephemeral nodes that are deleted, the
+ * sessions that are notified, and the watches that it loses.
  */
 export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
   const st = useSessionTexts();

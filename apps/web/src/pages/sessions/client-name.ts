@@ -4,7 +4,10 @@ import type { SessionRole } from '../../shared/applications/session-roles.ts';
 import { parentOf, shortPath, visible } from '../../shared/path.ts';
 
 const PATH_CHARS = 30;
-/** Matches sequential nodes, as in locks, elections and queues. Their parent's path makes a better name. */
+/**
+ * Matches the path of a sequential node, as in a lock, election or queue. A client that owns such a node is named after
+ * the node's parent, which is more descriptive.
+ */
 const NUMBERED = /\d{10}$/;
 
 export interface ClientName {

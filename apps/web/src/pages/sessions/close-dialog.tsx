@@ -20,7 +20,7 @@ export interface CloseDialogProps {
   readonly onClose: () => void;
 }
 
-/** Explains the effects, then closes the session as its client would. */
+/** Confirmation dialog for closing a session. The effect is the same as if the client had closed the session itself. */
 export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) {
   const t = useTranslate();
   const st = useSessionTexts();

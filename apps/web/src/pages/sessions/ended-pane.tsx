@@ -16,7 +16,7 @@ export interface EndedPaneProps {
   readonly roles: ReadonlyMap<string, SessionRole>;
 }
 
-/** Lists the clients that went away today, the latest first. */
+/** Lists the sessions that ended today, the latest first. */
 export function EndedPane({ ended, roles }: EndedPaneProps) {
   const st = useSessionTexts();
   const language = useLanguage();
@@ -51,7 +51,7 @@ export function EndedPane({ ended, roles }: EndedPaneProps) {
 
 interface EndedClientProps {
   readonly session: EndedSession;
-  /** Roles that clients have now. */
+  /** Roles of the current sessions, such as "broker 3". */
   readonly present: ReadonlySet<string>;
 }
 

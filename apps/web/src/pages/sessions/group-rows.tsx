@@ -90,7 +90,7 @@ export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, ro
   );
 }
 
-/** Moves the focus to the first session that was hidden, because the pressed button moves or disappears. */
+/** Focuses the first row that was just revealed. The button that revealed it moves or disappears. */
 function focusRow(session: SessionView | undefined): void {
   requestAnimationFrame(() => document.getElementById(`session-${session?.alias}`)?.focus());
 }

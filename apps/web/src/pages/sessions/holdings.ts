@@ -13,7 +13,7 @@ export function holdingsOf(alias: string, recipes: readonly RecipeView[]): Holdi
   return recipes.flatMap(({ path, facts }): Holding[] => {
     const isIts = ({ session }: { readonly session: string | null }) => session === alias;
     if (facts.kind === 'lock') {
-      // With several readers, nobody gets the lock when one of them leaves.
+      // If several readers share the lock, closing one of their sessions does not pass the lock on.
       const next = facts.holders.length === 1 ? (facts.next[0] ?? null) : null;
       if (facts.holders.some(isIts)) return [{ path, part: 'holds.lock', next }];
       return facts.waiters.some(isIts) ? [{ path, part: 'waits.lock', next: null }] : [];

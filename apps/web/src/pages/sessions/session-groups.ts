@@ -14,7 +14,10 @@ export type GroupTitle =
 export interface SessionGroup {
   readonly key: string;
   readonly title: GroupTitle;
-  /** Most important first: clients that are overdue with a heartbeat, then those with a role unique in the group. */
+  /**
+   * Sorted by importance. Clients whose heartbeat is overdue come first, followed by clients whose role is unique in
+   * the group.
+   */
   readonly sessions: readonly SessionView[];
   readonly late: number;
 }
@@ -86,7 +89,8 @@ function sorted(
     const role = roleOf(session)?.role;
     return role !== undefined && counts.get(role) === 1 ? 1 : 2;
   };
-  // A group can have thousands of sessions: compute the keys once, and use the collator only for different roles.
+  // A group can have thousands of sessions, so compute each sort key only once. Call the collator only if the role
+  // texts differ.
   return sessions
     .map((session) => ({ session, rank: rank(session), text: roleOf(session)?.text ?? '' }))
     .sort(

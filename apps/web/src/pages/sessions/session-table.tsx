@@ -38,7 +38,9 @@ export interface SessionTableProps {
   readonly onChoose: (alias: string) => void;
 }
 
-/** Lists all sessions in groups, or those that a search found. Unknown values are a dash, never zero. */
+/**
+ * Lists all sessions in groups, or only the sessions that match a search. Unknown values are shown as a dash, not 0.
+ */
 export function SessionTable(props: SessionTableProps) {
   const { sessions, by, readAtMs, isWhole, roles, none, chosen, onChoose } = props;
   const wanted = props.wanted ?? (by === 'none' ? sessions : null);

@@ -12,7 +12,7 @@ export interface SessionsHeadingProps {
 /** Page heading that says whether any session is about to expire. */
 export function SessionsHeading({ list }: SessionsHeadingProps) {
   const st = useSessionTexts();
-  // Without a leader no session expires, and the state of the ensemble matters more.
+  // Sessions do not expire while there is no leader, so show the health of the ensemble instead.
   if (list === null || !list.timeoutsCount) return <Verdict />;
   const clients = list.sessions.filter(({ own }) => !own);
   const late = clients.filter((session) => isLate(session, list.readAtMs)).length;

@@ -86,7 +86,7 @@ export function SessionsPage() {
   const box = useRef<HTMLDivElement>(null);
   useListKeys(field, box);
   useEscape(search.id !== undefined && !isClosing, back);
-  // After a search by session id, put the session's alias in the URL, because the id is a credential.
+  // A session id is a credential. After a search by id, put the session's alias in the URL instead of the id.
   const named = query.isWholeId && wanted.length === 1 ? wanted[0]?.alias : undefined;
   useEffect(() => {
     if (named !== undefined) publish(named);

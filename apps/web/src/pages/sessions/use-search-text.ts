@@ -11,7 +11,10 @@ export interface SearchText {
 /** Keeps the typed text and the page's URL in sync. A session id stays in the field and never gets into the URL. */
 export function useSearchText(q: string, go: (q: string) => void): SearchText {
   const [text, setText] = useState(q);
-  /** Values written to the URL that have not come back as `q` yet. They must not overwrite newer input. */
+  /**
+   * Texts written to the URL that the router has not passed back as `q` yet. When one arrives, it must not overwrite
+   * what the user has typed since.
+   */
   const sent = useRef<string[]>([]);
   const last = useRef(q);
   const publish = (next: string): void => {

@@ -32,7 +32,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   const history = useStore(shell, (now) => now.history);
   const line = useStore(typedText, (now) => now);
   const [offer, setOffer] = useState<Offer | null>(null);
-  /** After Escape, Tab moves the focus as usual. */
+  /** Whether the user pressed Escape. If so, Tab moves the focus instead of completing. */
   const [lets, setLets] = useState(false);
   /** The field contains several commands that may write; the next Enter confirms them. */
   const [isAsked, setAsked] = useState(false);

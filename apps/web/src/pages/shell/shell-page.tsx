@@ -85,7 +85,7 @@ function useKeysForField(field: RefObject<HTMLTextAreaElement | null>): void {
       if (isTyping(event.target)) return;
       if (event instanceof KeyboardEvent) {
         const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !event.isComposing;
-        // Space presses the focused button or scrolls.
+        // Do not redirect Space: it must still press the focused button or scroll the page.
         if (!isPlain || event.key.length !== 1 || event.key === ' ') return;
         // The browser types the key into the newly focused field. Stop the event from triggering a page shortcut.
         event.stopPropagation();

@@ -33,7 +33,7 @@ export function MemberPane() {
   );
 }
 
-/** Returns the leader, which has the newest figures; without one, the first member that answers. */
+/** Returns the leader, which has the newest figures. If there is no leader, returns the first member that answers. */
 function shownMember({ members, standing }: EnsembleView): MemberView | undefined {
   const leader = members.find(({ id }) => id === standing.leader);
   return leader ?? members.find(({ state }) => state === 'up') ?? members[0];

@@ -25,7 +25,7 @@ export interface KeyPress {
   readonly key: string;
   readonly ctrl: boolean;
   readonly shift?: boolean;
-  /** Letters typed within a second, including this one, to find a name. */
+  /** Type-ahead text for finding a znode by name: the letters typed at most 1 s apart, including this key. */
   readonly typed: string;
   readonly pageRows: number;
 }

@@ -48,7 +48,7 @@ type Asked =
   | { readonly what: 'delete'; readonly node: NodeView }
   | { readonly what: NodeAct; readonly path: string };
 
-/** The znode tree with the data of the selected node: the live one, or that of a moment in the past. */
+/** Shows the znode tree and the data of the selected znode, either live or as they were at a past time. */
 export function TreePage() {
   const past = usePastMoment();
   return past === null ? <LiveTreePage /> : <PastTreePage moment={past} />;
@@ -81,7 +81,8 @@ function LiveTreePage() {
   };
   const made = (created: string): void => {
     setAsked(null);
-    // Reveal the znode explicitly: its path may already have been selected before it existed.
+    // Reveal the new znode explicitly. Its path may have been selected already, in which case navigating to it changes
+    // nothing.
     void tree.reveal(created);
     void go({ path: created });
   };

@@ -19,7 +19,7 @@ export interface TreeRowProps {
   readonly onAct: (act: TreeAct) => void;
 }
 
-/** Memoised: the model reuses a row object that has not changed. */
+/** A row of the tree. Memoising it works because the tree model reuses the `row` object while the row is unchanged. */
 export const TreeRow = memo(function TreeRow({ row, isCursor, onAct }: TreeRowProps) {
   if (row.kind !== 'node') return <Note row={row} onAct={onAct} />;
   return <Node row={row} isCursor={isCursor} onAct={onAct} />;

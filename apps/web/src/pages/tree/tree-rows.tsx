@@ -25,7 +25,7 @@ export interface TreeRowsProps {
   readonly onAct: (act: TreeAct) => void;
 }
 
-/** Renders the visible rows. The list keeps the focus, and the arrow keys move a cursor. */
+/** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
 export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
   const nt = useNodeTexts();
   const onAct = useSteady(act);

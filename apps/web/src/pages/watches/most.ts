@@ -1,7 +1,7 @@
 import type { WatchList } from '@vivarium/contract';
 import { type Counted, most } from '../../shared/most.ts';
 
-/** Returns the sessions with most watches, whether the list is by session or by path. */
+/** Returns the sessions with the most watches. Accepts a list grouped either by session or by path. */
 export function mostWatching({ byPath, bySession }: WatchList): readonly Counted[] {
   const counts = new Map(bySession.map(({ session, paths }) => [session, paths.length]));
   for (const { sessions } of byPath)
@@ -9,7 +9,7 @@ export function mostWatching({ byPath, bySession }: WatchList): readonly Counted
   return most(counts);
 }
 
-/** Returns the paths with most watchers, whether the list is by session or by path. */
+/** Returns the paths with the most watchers. Accepts a list grouped either by session or by path. */
 export function mostWatched({ byPath, bySession }: WatchList): readonly Counted[] {
   const counts = new Map(byPath.map(({ path, sessions }) => [path, sessions.length]));
   for (const { paths } of bySession) for (const path of paths) counts.set(path, (counts.get(path) ?? 0) + 1);

@@ -1,8 +1,8 @@
 import type { WatchList } from '@vivarium/contract';
 
 /**
- * Returns the number of distinct watched paths; null without a complete list by path. `totals.paths` is only an upper
- * bound, because it counts a path once for each member on which it is watched.
+ * Returns the number of distinct watched paths, or null if the list is incomplete or not grouped by path.
+ * `totals.paths` cannot be used instead, because it counts a path once for each member on which it is watched.
  */
 export function exactPathCount(
   { totals, byPath, more, blind }: WatchList,

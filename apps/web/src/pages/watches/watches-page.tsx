@@ -141,7 +141,7 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
   );
 }
 
-/** Says how many clients would be notified. */
+/** Page heading that says how many sessions have watches. */
 function Heading({ list }: { readonly list: WatchList | undefined }) {
   const wt = useWatchTexts();
   const totals = list?.totals ?? null;

@@ -3,7 +3,7 @@ import type { useAlertTexts } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
-/** Describes an alert in one sentence, which also says if it is resolved. */
+/** Describes an alert in one sentence. If the alert is resolved, the sentence says so. */
 export function alertSentence({ rule, about, value, endedMs }: AlertView, at: AlertTranslate): string {
   const text = at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 });
   return endedMs === null ? text : at('over', { text });

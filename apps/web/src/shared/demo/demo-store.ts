@@ -36,7 +36,7 @@ export function useDemoFeed(): void {
   }, [isOurs]);
 }
 
-/** Returns the demo; null if it was never started. */
+/** Returns the state of the demo; null if no demo client has run since the page was opened. */
 export function usePresentDemo(): DemoView | null {
   return useStore(demo, ({ view, wasSeen }) => (view?.isAvailable === true && wasSeen ? view : null));
 }

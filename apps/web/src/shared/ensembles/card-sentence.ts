@@ -79,7 +79,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
-  // Do not repeat `stateText`, which names the unresponsive members or, if all respond, the first alert.
+  // Skip what `stateText` already says: it names the unresponsive members, or the first alert if all members respond.
   const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
   if (first !== undefined) {
     if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));

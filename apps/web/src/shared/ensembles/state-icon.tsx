@@ -10,7 +10,7 @@ const ICONS = {
   well: Check,
 } as const;
 
-/** The icon of an ensemble's state: another shape for each, so that colour is not needed to tell them apart. */
+/** Icon for an ensemble's state. Each state has its own shape, so that states can be told apart without colour. */
 export function StateIcon({ state, size = 15 }: { readonly state: EnsembleState; readonly size?: number }) {
   const Icon = ICONS[state];
   return <Icon size={size} strokeWidth={1.75} aria-hidden="true" className={css.icon} data-state={state} />;

@@ -7,7 +7,7 @@ import { useTickMs } from '../stores/tick.ts';
 import css from './failover-parts.module.css';
 import { formatMs, type NameOf } from './mark-sentence.ts';
 
-/** One clause: what started the election, and who won it. */
+/** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   const name = summary.cause.member === null ? '' : nameOf(summary.cause.member);
   const began = t(`cause.${summary.cause.kind}`, { name });

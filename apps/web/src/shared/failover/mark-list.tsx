@@ -8,7 +8,7 @@ import { markGlyph, markSentence, namesOf } from './mark-sentence.ts';
 export interface MarkListProps {
   readonly view: FailoverView;
   readonly marks: readonly FailoverMark[];
-  /** Number of the selected event. */
+  /** Sequence number (`n`) of the selected event. */
   readonly current: number | null;
   readonly onChoose?: (n: number) => void;
 }

@@ -10,7 +10,7 @@ import css from './blind-list.module.css';
 import { useWordTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
 
-/** Lists four-letter commands without an answer, and the configuration line that would allow them. */
+/** Lists the four-letter commands that members did not answer, and the configuration line that would allow them. */
 export function BlindList({ blind }: { readonly blind: readonly BlindSpot[] }) {
   const wt = useWordTexts();
   const explain = useExplain();

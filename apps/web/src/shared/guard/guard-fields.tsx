@@ -12,7 +12,7 @@ import { protectingPrefix } from './protecting.ts';
 import { useHold } from './unlock-step.ts';
 
 export interface GuardDraft {
-  /** Data to send with the write. */
+  /** Confirmation to send with the write: reason, ticket and the protected prefix as the user typed it. */
   readonly guard: WriteGuard;
   /** True if all required fields are filled in. */
   readonly isReady: boolean;
@@ -32,8 +32,8 @@ interface Typed {
 }
 
 /**
- * Form state for confirming a write to these paths: reason, ticket and protected prefix. Use it only where the user
- * sees the exact write before sending it.
+ * Returns the form state for confirming a write to `paths`: reason, ticket and protected prefix. It marks the write as
+ * `reviewed`, so use it only where the user sees the exact write before sending it.
  */
 export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   const block = useWriteBlock();

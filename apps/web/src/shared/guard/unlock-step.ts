@@ -11,8 +11,8 @@ function isHeld(now: Live): boolean {
 }
 
 /**
- * Returns a function that opens the unlock dialog and then runs an action; null unless a per-user lock blocks writes.
- * Blocked actions stay visible, so that users see what unlocking allows.
+ * Returns a function that opens the unlock dialog and then runs an action. Returns null if no per-user lock blocks
+ * writes. Callers keep blocked actions visible, so that users see what unlocking would allow.
  */
 export function useHold(): ((next: () => void) => void) | null {
   return useStore(live, isHeld) ? (next) => unlockStep.set({ next }) : null;

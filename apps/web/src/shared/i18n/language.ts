@@ -13,7 +13,7 @@ interface Speech {
   readonly messages: Record<Key, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
   readonly faults: Record<FaultCode, FaultText> | null;
-  /** Translated failure reasons; null for English, which comes from `plainReason` or from the server. */
+  /** Translated failure reasons. Null for English, because the English texts come from `plainReason` or the server. */
   readonly reasons: ReasonTexts | null;
 }
 
@@ -25,7 +25,7 @@ const areas = new Set<() => Promise<unknown>>();
 
 export function registerArea(loadZh: () => Promise<unknown>): void {
   areas.add(loadZh);
-  // Start loading at once, so that the new part does not suspend the page when it is shown.
+  // Start loading at once, so that the page or component does not suspend when it is first shown.
   if (speech.get().language === 'zh') void loadZh().catch(() => {});
 }
 
@@ -80,9 +80,7 @@ export function useTranslate(): Translate {
   };
 }
 
-/**
- * Returns the texts of a fault in the page's language, or the server's English texts if the code is unknown.
- */
+/** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
   const faults = useStore(speech, (now) => now.faults);
   return (fault) => {

@@ -14,7 +14,7 @@ export interface ApproveProps {
   readonly onFault: (fault: Fault | null) => void;
 }
 
-/** Buttons for a job that needs a second person's approval. In an emergency an admin can approve it alone. */
+/** Buttons for a job that needs a second person's approval. In an emergency, an admin can skip the approval. */
 export function Approve({ job, onFault }: ApproveProps) {
   const t = useJobTexts();
   const isAdmin = useStore(live, (now) => now.guard?.access?.rights.includes('admin') === true);

@@ -62,7 +62,7 @@ function Item({ item, mark }: { readonly item: JobItem; readonly mark: string })
   const { what, path, detail } = item;
   const transfer = useTransferTexts();
   const told = detail === 'PARENT' ? t('items.parent') : failedLineText(item, transfer);
-  // A line of an import file that could not be parsed has no znode path to show.
+  // If this item reports an unparsable line of an import file, it has no znode path to show.
   const isUnnamed = told !== null && path === '/';
   return (
     <li className={css.item} data-what={what} data-path={path}>

@@ -44,7 +44,7 @@ export function JobProgress({ job }: { readonly job: JobView }) {
   );
 }
 
-/** Number of znodes for each kind or result. */
+/** Shows the counters of a job, such as the numbers of deleted and failed znodes. */
 export function JobCounts({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
   const language = useLanguage();

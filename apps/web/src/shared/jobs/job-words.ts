@@ -14,7 +14,9 @@ export function jobTitle(job: JobView, t: TranslateJob): string {
 
 type CountKey = Extract<keyof typeof en, `count.${string}`>;
 
-/** Returns the noun for a count, singular or plural. Unknown names are returned unchanged. */
+/**
+ * Returns the label of the job counter `name`, in singular or plural to match `n`. Unknown names are returned as is.
+ */
 export function countName(name: string, t: TranslateJob, n = 0): string {
   const one = `one.${name}`;
   const key = n === 1 && Object.hasOwn(en, one) ? one : `count.${name}`;
@@ -23,7 +25,7 @@ export function countName(name: string, t: TranslateJob, n = 0): string {
 
 type WhatKey = Extract<keyof typeof en, `what.${string}`>;
 
-/** Returns the label for a line of a result. */
+/** Returns the label for an item in a job's result list. */
 export function whatName(what: string, t: TranslateJob): string {
   const key = `what.${what}`;
   return Object.hasOwn(en, key) ? t(key as WhatKey) : countName(what, t);

@@ -1,4 +1,4 @@
-/** Maximum number of leaves in a flower that represents clients. */
+/** A subtree of mostly ephemeral znodes (`isOfClients`) is drawn with one leaf per ephemeral, up to this limit. */
 const LEAVES_MAX = 13;
 /** Height of a leaf above its stalk, px. */
 const LEAF_HEIGHT = 5;
@@ -27,7 +27,10 @@ export interface FlowerSize {
   readonly scale: number;
 }
 
-/** Computes the flower that represents a subtree, around (0, 0). Its density is logarithmic in the znode count. */
+/**
+ * Computes the flower that represents a subtree, centred on (0, 0). The number of its tips grows logarithmically with
+ * the znode count. If `isOfClients` is true, there is one tip per znode, up to `LEAVES_MAX`.
+ */
 export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: FlowerSize): Flower {
   const fullness = Math.log10(Math.max(znodes, 2));
   const height = scale * (isOfClients ? 17 : 7 + 5.4 * fullness);

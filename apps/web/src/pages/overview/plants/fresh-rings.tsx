@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Mark, Size } from './drawing.ts';
 import css from './plants.module.css';
 
-/** Time for which a write is marked, ms. */
+/** How long the circle around a written znode stays visible, ms. */
 const SHOWN_MS = 1_500;
 
 interface FreshRingsProps {

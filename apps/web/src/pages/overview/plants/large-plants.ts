@@ -11,7 +11,7 @@ const SUB_SCALE = 11 / 12;
 const GAP = 4;
 /** Distance between a name and the edge of the drawing, px. */
 const EDGE = 4;
-/** Height at which flowers have their natural size, px. */
+/** Height of the drawing above which flowers are scaled up, px. */
 const NATURAL_HEIGHT = 520;
 /** Height of a stem without flowers, as a share of the available height. */
 const BARE_SHARE = 0.15;

@@ -13,7 +13,7 @@ export function nextMark(marks: readonly Mark[], from: string, key: string): str
     return plants[plants.indexOf(current.plant) + (key === 'ArrowRight' ? 1 : -1)] ?? null;
   }
   if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
-  // The marks of a plant are in the order of its branches, parents first.
+  // `marks` lists the selectable points of a plant branch by branch, with parents before their children.
   const branches = marks.filter(({ plant }) => plant === current.plant);
   return branches[branches.indexOf(current) + (key === 'ArrowUp' ? 1 : -1)]?.path ?? null;
 }

@@ -23,7 +23,7 @@ export interface PlantsSceneProps {
   readonly onOpen: (path: string) => void;
 }
 
-/** Draws the plants. They are one tab stop; arrow keys move between and along them. */
+/** Draws the plants. The whole drawing is one tab stop; the arrow keys move the focus within it. */
 export const PlantsScene = memo(function PlantsScene(props: PlantsSceneProps) {
   const { size, stems, marks, selected } = props;
   const [hovered, setHovered] = useState<string | null>(null);

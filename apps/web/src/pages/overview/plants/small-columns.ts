@@ -2,7 +2,7 @@ import type { MeasureText } from './drawing.ts';
 import { RIGHT } from './free-space.ts';
 import type { Twig } from './twig.ts';
 
-/** Distance between the tips of siblings, px. */
+/** Maximum distance between the tips of sibling branches, px. */
 const GAP_MAX = 34;
 const GAP_MIN = 12;
 /** Distance between adjacent tips with different parents, as a multiple of the sibling gap. */

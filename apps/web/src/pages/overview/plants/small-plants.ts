@@ -63,7 +63,10 @@ export function smallPlants(
   return null;
 }
 
-/** Returns the larger width requirement. Compares `slots` first, because unused slots leave enough room for labels. */
+/**
+ * Returns the larger of two width requirements. The one with more `slots` wins even if it has less `room`, because its
+ * extra slots leave enough space for labels.
+ */
 function widestOf(now: Need, before: Need = now): Need {
   if (now.slots !== before.slots) return now.slots > before.slots ? now : before;
   return now.room > before.room ? now : before;
@@ -140,7 +143,10 @@ function takeCurve(free: FreeSpace, from: Placed, to: Placed): void {
   }
 }
 
-/** Places the labels that fit. Branches go first, because children make little sense without their parent's name. */
+/**
+ * Places the labels that fit. Znodes with children are labelled first, because a child's name makes little sense
+ * without its parent's name.
+ */
 function namesOf(placed: readonly Placed[], free: FreeSpace, measure: MeasureText): Map<Twig, NameSpot> {
   const names = new Map<Twig, NameSpot>();
   const isBranch = ({ twig }: Placed): number => Number(twig.children.length > 0);

@@ -3,7 +3,7 @@ import { compareNames, nameOf, parentOf } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
 
 const CHARS_MAX = 16;
-/** A name is shortened if it starts with the whole name of a sibling of at least this length. */
+/** Minimum length of a sibling's name for `shortName` to strip it as a prefix, in characters. */
 const SHARED_MIN = 4;
 
 /** A znode of a small tree with its children. */

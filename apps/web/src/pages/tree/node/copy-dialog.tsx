@@ -21,7 +21,10 @@ export interface CopyDialogProps {
   readonly onDone: (target: string) => void;
 }
 
-/** Copies, moves or renames a subtree as a job. ZooKeeper has no rename, so it copies and then deletes. */
+/**
+ * Copies, moves or renames a subtree as a job. ZooKeeper has no rename, so a move or rename is a copy followed by a
+ * delete.
+ */
 export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
   const nt = useNodeTexts();
   const offerUndo = useOfferUndo();

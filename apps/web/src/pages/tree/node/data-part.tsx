@@ -28,7 +28,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 export interface DataPartProps {
   readonly node: NodeView;
   readonly canWrite: boolean;
-  /** The data are from the past: no editor and no draft. */
+  /** Whether the data is from a past state of the znode. If so, there is no editor and no draft. */
   readonly isPast?: boolean;
 }
 

@@ -28,7 +28,7 @@ const CodeArea = lazy(async () => {
 /** Default of jute.maxbuffer, which limits the whole request. */
 const LIMIT_BYTES = 1_048_575;
 const NEAR_BYTES = 0.9 * LIMIT_BYTES;
-/** Longer text has no syntax highlighting. */
+/** Maximum length of a text that gets syntax highlighting. */
 const COLOURED_MAX = 262_144;
 
 export interface EditorProps {

@@ -1,4 +1,4 @@
-/** Longer text is not formatted. */
+/** Maximum length of a text that `layOutJson` formats. */
 const LAID_OUT_MAX = 262_144;
 /** Maximum number of indented levels. Deeper ones keep this indent, so that the result stays small. */
 const INDENTED_MAX = 32;

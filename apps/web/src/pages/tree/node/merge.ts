@@ -14,8 +14,8 @@ export interface Merged {
 }
 
 /**
- * Merges two edits of a text by line. Changes of one side are applied; conflicting changes are marked and
- * never dropped.
+ * Three-way merge by line. A change that only one side made is applied. If the changes conflict, both are kept between
+ * conflict markers.
  */
 export function merge(base: string, mine: string, theirs: string): Merged {
   const lines = base.split('\n');

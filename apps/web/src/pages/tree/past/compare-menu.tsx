@@ -25,7 +25,7 @@ export function useLater(): PastMoment | null {
   return later === undefined ? null : (data?.txn ?? null);
 }
 
-/** Returns the time of a moment, or its transaction if the time is not known. */
+/** Formats a point in the past as its time of day, or as its zxid if the time is unknown. */
 export function momentText({ atMs, zxid }: PastMoment, language: Language): string {
   return atMs === null ? zxid : formatTime(atMs, language);
 }

@@ -19,7 +19,7 @@ const LISTED = 30;
 
 export interface SincePaneProps {
   readonly moment: PastMoment;
-  /** End of the listed changes; null for the present. */
+  /** Point in time up to which changes are listed; null for the present. */
   readonly later: PastMoment | null;
 }
 

@@ -63,7 +63,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
       setShare(0);
       const result = sent ?? (await upload(file, setShare));
       setSent(result);
-      // Plain JSON or YAML has relative names, which belong below the node where the dialog was opened.
+      // Paths in plain JSON or YAML are relative. By default, import them below the dialog's znode, `path`.
       const isRelative = result.root === '/' && ['json', 'yaml'].includes(result.format ?? '');
       const wanted = target ?? (isRelative ? path : result.root);
       setPlanId((await jobsApi.importPlan({ upload: result.upload, target: wanted })).id);

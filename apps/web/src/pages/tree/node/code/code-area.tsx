@@ -21,14 +21,14 @@ import { codeLook } from './theme.ts';
 
 export interface CodeAreaProps {
   readonly text: string;
-  /** Line break of the text in the node, see `lineBreakOf`. */
+  /** Line separator used in the znode's text; see `lineBreakOf`. */
   readonly lineBreak: '\r\n' | '\n';
   /** Null for no syntax highlighting. */
   readonly language: Language | null;
   readonly isReadOnly: boolean;
   readonly label: string;
   readonly hint: string;
-  /** Position of the caret in the plain editor that this one replaces; null if it was not focused. */
+  /** Caret position in the plain text area that this editor replaces; null if the text area was not focused. */
   readonly caret: RefObject<Caret | null>;
   readonly onChange: (text: string) => void;
 }

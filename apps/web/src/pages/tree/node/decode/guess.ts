@@ -20,7 +20,7 @@ export const GUESSES = [
 ] as const;
 export type Guess = (typeof GUESSES)[number];
 
-/** Longer text is not parsed to guess its format. */
+/** Maximum length of a text that is parsed to guess its format. */
 const LOOKED_AT_MAX = 262_144;
 
 /** Guesses the format of the bytes. */

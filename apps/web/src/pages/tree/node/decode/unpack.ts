@@ -3,7 +3,7 @@ export const UNPACKED_MAX = 4 * 1_048_576;
 
 export interface Unpacked {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** The data was longer than the limit. */
+  /** Whether the data was truncated at `UNPACKED_MAX`. */
   readonly isCut: boolean;
 }
 
