@@ -17,7 +17,7 @@ import { refuseNewer } from './state/refuse-newer.ts';
 const DEFAULT_PORT = 8080;
 const DEFAULT_DATA_DIR = '.vivarium';
 const PORTS_TRIED = 100;
-/** If the members take longer than this to start, the page's URL is printed without waiting for them, ms. */
+/** Longest wait for the members to start before the page's URL is printed anyway, ms. */
 const SLOW_START_MS = 3_000;
 
 export interface Dashboard extends Pick<Serving, 'url' | 'port' | 'newUrl' | 'close'> {
@@ -180,7 +180,10 @@ async function openEmbedded(
   });
 }
 
-/** Listens on the requested port. If none was requested, tries ports from the default up; busy ones go in `taken`. */
+/**
+ * Listens on the requested port. If no port was requested, counts up from the default port until one is free, and
+ * appends the busy ports to `taken`.
+ */
 async function listen(
   server: DashboardServer,
   { port: asked, isPublishedOnLoopback = false }: DashboardOptions,

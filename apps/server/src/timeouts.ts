@@ -3,8 +3,8 @@ export const HANDLER_TIMEOUT_MS = 10_000;
 /** Timeout for uploads and downloads, ms. It is long because their speed depends on the client. */
 export const TRANSFER_TIMEOUT_MS = 3_600_000;
 /**
- * Timeouts of HTTP connections, long enough for the slowest route. On other routes, the route's own timeout ends a
- * request that arrives too slowly.
+ * Timeouts for all HTTP connections. They must be long enough for uploads and downloads, the slowest routes. On other
+ * routes, a request that arrives too slowly is ended earlier by the route's own timeout.
  */
 export const CONNECTION_LIMITS = {
   connectionTimeout: TRANSFER_TIMEOUT_MS,

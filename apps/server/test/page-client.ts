@@ -30,7 +30,7 @@ export class PageClient {
     return page;
   }
 
-  /** Opens a page; this works without an ensemble too. */
+  /** Opens a page, and does not wait for the dashboard to connect to ZooKeeper. */
   static async visit(dashboard: Pick<Dashboard, 'port' | 'newUrl'>): Promise<PageClient> {
     const base = `http://127.0.0.1:${dashboard.port}`;
     const entered = await send(dashboard.newUrl());
@@ -64,7 +64,7 @@ export class PageClient {
     }
   }
 
-  /** Returns the next matching change after those that were already returned. */
+  /** Waits for a change that `fits` accepts. The search starts after the change that the previous call returned. */
   async change(fits: (change: Change) => boolean): Promise<Change> {
     for (let at = this.seen; ; at += 1) {
       await this.until(() => at < this.changes.length);

@@ -15,8 +15,9 @@ export function timedDump(dump: Dump, timeouts: ReadonlyMap<bigint, number>, atM
 }
 
 /**
- * Returns the future times in a `dump`, from which the member's clock offset is estimated. Members round expiry times
- * up to a whole tick; with the default configuration, a tick is at most half a session's timeout.
+ * Returns the future times in a `dump`, which are used to estimate the member's clock offset. A session expires within
+ * its timeout plus one tick, because members round expiry times up to a whole tick. With the default configuration, a
+ * tick is at most half of the timeout.
  */
 function comingIn({ expiries, coming }: Dump, timeouts: ReadonlyMap<bigint, number>): readonly ComingTime[] {
   const buckets = coming.filter(({ withinMs }) => withinMs === null).map(({ time }) => time.ms);

@@ -7,7 +7,7 @@ export interface HeldWatch {
   readonly ofNode: boolean;
   /** Fires when a child is created or deleted, or the node itself is deleted. */
   readonly ofChildren: boolean;
-  /** Fires for all changes of nodes below. */
+  /** Fires when any descendant changes. */
   readonly ofAllBelow: boolean;
 }
 
@@ -26,8 +26,8 @@ export class WatchIndex {
   }
 
   /**
-   * Adds watches from `wchc`, which does not report whether a path is also watched for its children, or
-   * recursively.
+   * Adds the watches that `wchc` lists. `wchc` does not report the kind of a watch, so each one is assumed to cover the
+   * node and its children, but not to be recursive.
    */
   addTold(session: bigint, paths: readonly string[]): void {
     this.add(

@@ -15,7 +15,7 @@ import { identitiesOf } from '../znodes/identity.ts';
 import type { ShellClient } from './shell-client.ts';
 
 const CONNECT_MS = 10_000;
-/** Largest text of one answer, in UTF-16 units. */
+/** Maximum length of one command's output, in UTF-16 code units. */
 const TEXT_MAX = 1_048_576;
 
 /** Commands that the web shell refuses, with the message for each. The page manages the connection itself. */
@@ -58,7 +58,7 @@ export class ShellSession {
   #turn: Promise<unknown> = Promise.resolve();
   #onLine: (() => void) | null = null;
 
-  /** @param permit called before a write; throws if writes are no longer allowed, which ends the running command */
+  /** @param permit called before each write; it ends the running command by throwing if writing is no longer allowed */
   constructor(
     owner: string,
     clients: EnsembleClients,
@@ -91,7 +91,9 @@ export class ShellSession {
     return this.#shell.plan(line);
   }
 
-  /** Returns who would be locked out by setting this ACL; null if this session could still change it afterwards. */
+  /**
+   * Returns a lock-out error code if this session could not change the ACL again after setting `acl`; otherwise null.
+   */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     await this.#connect();
     const { digestIds } = this.#client;
@@ -144,7 +146,7 @@ export class ShellSession {
     return complete(this.#shell.zk, text);
   }
 
-  /** Returns what was printed between two commands; waits if there is nothing yet. */
+  /** Returns the lines printed while no command was running, such as watch events. Waits if there are none yet. */
   async events(): Promise<ShellLine[]> {
     if (this.#lines.length === 0 || this.#busy) {
       await new Promise<void>((resolve) => {

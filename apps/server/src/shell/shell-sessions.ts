@@ -52,9 +52,9 @@ export class ShellSessions {
   }
 
   /**
-   * Runs a line. Writes are checked by the guard and recorded before they are sent.
+   * Runs a command line. Writes are checked by the write guard and recorded before they are sent.
    * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, LOCKS_EVERYBODY, LOCKS_DASHBOARD, AUDIT_FAILED,
-   * TOO_MANY, and ZooKeeperError without a connection
+   * TOO_MANY; ZooKeeperError if there is no connection
    */
   async run({ session, line, timeZone }: ShellBody, author: Author): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
@@ -105,7 +105,7 @@ export class ShellSessions {
     const { writes } = this.#options;
     const intent = intentOf(plan);
     const right = rightOf(plan);
-    // A command for a subtree also affects protected paths below.
+    // A recursive command also changes protected paths inside its subtree, so check those too.
     const below = reachesBelow(plan)
       ? writes.safeMode.view.prefixes.find((prefix) => isWithin(prefix, intent.path))
       : undefined;
@@ -133,7 +133,10 @@ export class ShellSessions {
     }
   }
 
-  /** Returns the user's shell session with this id, or a new one if it has ended. The page keeps the transcript. */
+  /**
+   * Returns the user's shell session with this id, or a new session if that one has ended. Earlier output is not lost,
+   * because the page stores it.
+   */
   #session(id: string | null, author: Author, timeZone: string | undefined): readonly [string, ShellSession] {
     const owner = idOf(author);
     const known = id === null ? undefined : this.#sessions.get(id);

@@ -12,9 +12,9 @@ export const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 export interface EnsembleState {
   /** Name of the ensemble. It never changes, even if the hosts do. */
   readonly name: string;
-  /** The chroot of the connection; `/` without one. */
+  /** The chroot of the connection; `/` if there is no chroot. */
   readonly root: string;
-  /** Folder for the safe mode, the history and the facts by which the ensemble is recognized. */
+  /** Folder that stores the ensemble's safe mode, its history, and the data used to recognize it later. */
   readonly dir: string;
   /**
    * Folder for undo records, jobs and uploads. The znode paths in them are relative to `root`, so each chroot has its

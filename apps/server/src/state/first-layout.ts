@@ -12,11 +12,11 @@ const KINDS = ['undo', 'jobs', 'uploads'] as const;
 type Kind = (typeof KINDS)[number];
 
 /**
- * Moves the records that version 1 stored for all ensembles together into the folders of their ensembles. Each record
- * is moved by one rename, so the next start completes an interrupted run. `guard.json` is not moved: an older release
- * that is started again on this folder must find its protections.
+ * Migrates a version 1 data folder, in which all ensembles shared the folders for undo records, jobs and uploads. Each
+ * record moves to its ensemble's folder in one rename, so the next start can finish an interrupted migration.
+ * `guard.json` stays in place, so that an older release started on this folder still finds its write protections.
  *
- * @param log prints a line for the operator if something could not be assigned
+ * @param log prints a line for the operator if the ensemble of some records is unknown
  */
 export async function moveFirstLayout(
   dataDir: string,
@@ -46,7 +46,8 @@ export async function moveFirstLayout(
     await mkdir(target, { recursive: true, mode: 0o700 });
     await rename(join(dataDir, kind, name), join(target, name));
   };
-  // Move uploads before jobs: after an interrupted run, only the jobs in the old folder show an upload's ensemble.
+  // Move uploads before jobs. An upload's ensemble is found through its job, so the job must still be in the old folder
+  // if the migration is interrupted and runs again.
   for (const name of uploads) await move('uploads', name);
   for (const name of undo) await move('undo', name);
   for (const name of jobs) await move('jobs', name);
@@ -59,7 +60,8 @@ export async function moveFirstLayout(
 }
 
 /**
- * Moves the history that version 1 stored under a hash of the hosts, unless the ensemble already has one.
+ * Moves an ensemble's history out of its version 1 folder, which was named by a hash of the hosts. Does nothing if the
+ * ensemble's own folder already has a history.
  *
  * @param key the text that was hashed: `embedded`, or the sorted hosts
  */

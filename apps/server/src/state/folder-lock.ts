@@ -9,7 +9,7 @@ import { isRunning, processSpace, processStart } from './process-start.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
 const VERSION = 1;
-/** Interval at which the holder touches the lock file, and time without a touch after which it is stale, ms. */
+/** The holder touches the lock file every `TOUCH_MS`. A lock file that is untouched for `SILENT_MS` is stale. */
 const TOUCH_MS = 1_000;
 const SILENT_MS = 3_000;
 /** Wait this long after replacing a stale lock, ms, so that a competing process has time to replace it too. */
@@ -146,7 +146,7 @@ async function isHeld(file: string, holder: Holder | null, silentMs: number): Pr
   return isTouched(file, silentMs);
 }
 
-/** Whether another process touches the file. */
+/** Waits up to `silentMs`, and returns true if the file's modification time changes in that period. */
 async function isTouched(file: string, silentMs: number): Promise<boolean> {
   const timeOf = (): Promise<number | null> =>
     stat(file).then(

@@ -63,7 +63,7 @@ export async function firstGuard(
   return fits(firstShape, value) ? value.filter(({ connection }) => isMine(connection)) : [UNREADABLE];
 }
 
-/** Returns undefined without a file, and null if it is not JSON. */
+/** Parses a JSON file. Returns undefined if the file is missing, and null if it is not valid JSON. */
 async function readJson(file: string): Promise<unknown> {
   let text: string;
   try {

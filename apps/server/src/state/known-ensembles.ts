@@ -32,7 +32,7 @@ type Known = Static<typeof knownShape>;
 export interface Sighting {
   /** `host:port` of each server, in any order. */
   readonly hosts: readonly string[];
-  /** The chroot; `/` without one. */
+  /** The chroot of the connection; `/` if there is no chroot. */
   readonly root: string;
   /** Fingerprint of the ensemble's tree; null if no server answers. */
   readonly tree: TreeSight | null;
@@ -132,7 +132,7 @@ export class KnownEnsembles {
     return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
 
-  /** Stores facts of an ensemble's tree, to recognize it later. */
+  /** Stores the fingerprint of an ensemble's tree, so that the ensemble can be recognized later. */
   async saw(name: string, tree: TreeSight): Promise<void> {
     await this.#saw(name, [], tree);
   }

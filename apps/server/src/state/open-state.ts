@@ -14,7 +14,7 @@ const LOOK_MS = 2_000;
 export interface OpenedState {
   readonly state: EnsembleState;
   readonly known: KnownEnsembles;
-  /** Compares the tree of each new session with the known one; null for embedded members. */
+  /** Checks that each new session sees this ensemble's known tree; null for the embedded ensemble. */
   readonly check: TreeCheck | null;
 }
 

@@ -31,7 +31,7 @@ export async function refuseNewer(dataDir: string): Promise<void> {
   }
 }
 
-/** Whether a file has a later format than the known one. */
+/** Whether the format version in `value[key]` is higher than `known`. */
 export function isNewer(value: unknown, key: string, known: number): boolean {
   const version = (value as Readonly<Record<string, unknown>> | null)?.[key];
   return typeof version === 'number' && version > known;

@@ -10,7 +10,7 @@ const REFRESH_MS = 30_000;
 const RETRY_MS = 1_000;
 
 export interface TreeCheckOptions {
-  /** The chroot of the sessions; `/` without one. */
+  /** The chroot of the sessions; `/` if there is no chroot. */
   readonly root: string;
   /** Stored fingerprint of the tree; null before the first check. */
   readonly known: TreeFacts | null;
@@ -33,7 +33,7 @@ export class TreeCheck {
   readonly #options: TreeCheckOptions;
   #known: TreeFacts | null;
   #top: Stat | null = null;
-  /** The session that is known to see the right tree; null without one. */
+  /** Id of the session whose tree has passed the check; null if there is no such session. */
   #session: string | null = null;
   #isConnected = false;
   #checking: Promise<void> | null = null;
@@ -81,7 +81,7 @@ export class TreeCheck {
   /**
    * Checks whether writes may be sent now.
    *
-   * @throws OTHER_TREE; CONNECTIONLOSS without a session whose tree has been compared
+   * @throws OTHER_TREE on a mismatch; CONNECTIONLOSS while disconnected, or until the session's tree has been checked
    */
   permit(): void {
     if (this.#doubt !== null) throw refuse('OTHER_TREE');

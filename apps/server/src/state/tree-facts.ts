@@ -21,7 +21,7 @@ export const treeFacts = Type.Object({
   nodes: Type.Array(Type.Object({ path: Type.String(), czxid: Type.String(), ctimeMs: Type.Number() })),
   /** Whether `nodes` includes all children of `root`. */
   isComplete: Type.Boolean(),
-  /** `server.N` lines of the configuration; empty for a standalone server and before 3.5. */
+  /** `server.N` lines of the configuration; empty for a standalone server and before ZooKeeper 3.5. */
   servers: Type.Array(Type.String()),
 });
 export type TreeFacts = Static<typeof treeFacts>;
@@ -45,7 +45,7 @@ export interface TreeSight extends TreeFacts {
  */
 export type Fit = 'same' | 'rewound' | 'other' | 'unknown';
 
-/** Reads the fingerprint of the tree. @throws ZooKeeperError without a connection */
+/** Reads the fingerprint of the tree. @throws ZooKeeperError if there is no connection */
 export async function readTreeFacts(client: ZooKeeper, root: string): Promise<TreeSight> {
   // A member without a quorum cannot sync; compare its data anyway.
   const isSynced = await client.sync('/').then(
@@ -87,7 +87,7 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
   for (const { path, czxid, ctimeMs } of now.nodes) {
     const before = known.get(path);
     if (before?.czxid === czxid && before.ctimeMs === ctimeMs) isFound = true;
-    // A znode created after `earlier` has a newer czxid. One with an older czxid should have been in `earlier`.
+    // A znode whose czxid is not newer than `earlier.zxid` already existed then, so `earlier` should list it.
     else if (BigInt(czxid) <= knownZxid && (before !== undefined || knowsAll)) isMisfit = true;
   }
   if (isFound) return isMisfit ? 'rewound' : 'same';
@@ -118,7 +118,10 @@ export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
   };
 }
 
-/** Returns a znode's fingerprint entry; none for ZooKeeper's own nodes, which have neither a zxid nor a time. */
+/**
+ * Returns a znode's fingerprint entry as a one-item list. The list is empty for a missing znode, and for ZooKeeper's
+ * built-in znodes, which have no creation zxid or time.
+ */
 function factOf(path: string, stat: Stat | null | undefined): Fact[] {
   if (stat === null || stat === undefined || stat.czxid === 0) return [];
   return [{ path, czxid: hex64(stat.czxid), ctimeMs: stat.ctime }];

@@ -16,14 +16,14 @@ import { Ring } from './ring.ts';
 const CHANGES_KEPT = 5_000;
 /** Maximum number of events added to the event list per second; further ones are only counted. */
 const EVENTS_PER_SECOND_MAX = 40;
-/** Time to wait for all parts of one transaction, so that they are sent together. */
+/** Time to wait for all changes caused by one transaction, so that they are sent in one batch. */
 const GATHER_MS = 4;
 /** Maximum number of paths in the cache of `isSeen`. */
 const SEEN_MAX = 10_000;
 
 /** An open socket of a page. */
 export interface Subscriber {
-  /** Called when there are changes or time has passed. */
+  /** Sends the page any changes that are due. The hub calls it for each batch. */
   flush(): void;
   /** Whether a change at this path affects what the page shows. */
   sees(path: string): boolean;

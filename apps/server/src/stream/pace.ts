@@ -38,7 +38,7 @@ export class Pace {
   #isHidden = false;
   #sentAtMs = 0;
   #isUrgent = false;
-  /** Last noted state of the ensemble, each member and other items, to detect changes other than figures. */
+  /** Last state of the ensemble, of each member and of other items. Used to detect changes outside `FIGURES`. */
   readonly #states = new Map<string, string>();
 
   /** Whether every change is sent immediately. */

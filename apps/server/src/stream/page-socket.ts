@@ -33,7 +33,7 @@ export interface PageSocketOptions {
   readonly admit: (ticket: string) => boolean;
   /** Whether the user's sign-in session still exists. Checked for each message. */
   readonly isWelcome: () => boolean;
-  /** The error for a page whose session has ended. */
+  /** Error code to send to the page when its sign-in session has ended. */
   readonly noSession: FaultCode;
   /** Whether the user has the right that a message requires. Checked for each message. */
   readonly may: (right: Right) => boolean;
@@ -50,9 +50,9 @@ export interface PageSocketOptions {
 }
 
 /**
- * WebSocket connection to one page. Changes wait in the hub's ring buffer, so a slow page needs only a position in it.
- * If the send buffer would exceed `QUEUE_BYTES_MAX`, sending stops until it has drained, and the page then gets the
- * complete state in one reset message.
+ * WebSocket connection to one page. Unsent changes stay in the hub's ring buffer, so a slow page needs no queue of its
+ * own. If the send buffer would exceed `QUEUE_BYTES_MAX`, sending stops until that buffer has drained. The page then
+ * receives the complete state in one reset message.
  */
 export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;

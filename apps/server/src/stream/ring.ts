@@ -8,7 +8,7 @@ export class Ring<T> {
     this.#limit = limit;
   }
 
-  /** Number of the newest value; 0 before the first. */
+  /** Sequence number of the newest value; 0 before the first value is added. */
   get seq(): number {
     return this.#first + this.#values.length - 1;
   }

@@ -99,7 +99,10 @@ export class RunningTeam {
     this.#settings.watch(() => void this.reload());
   }
 
-  /** Returns why the server is not ready, or null. A lost quorum does not count, because the page must show it. */
+  /**
+   * Returns the reason why the server is not ready; null if it is ready. The server stays ready when an ensemble loses
+   * its quorum, because the page must be able to show that outage.
+   */
   async #unready(): Promise<string | null> {
     if (!this.#isStarted) return 'ensembles are starting, or the server is stopping';
     return this.#server.shared.audit.check().then(

@@ -66,7 +66,10 @@ function withoutMode({ safeMode: _safeMode, ...elsewhere }: ConnectedEnsemble): 
   return elsewhere;
 }
 
-/** Serializes the settings whose change requires restarting an ensemble's dashboard. The others are read on use. */
+/**
+ * Serializes the settings that apply only after a restart of the ensemble's dashboard. All other settings are read each
+ * time they are used.
+ */
 function startOf({ mask: _mask, writes, ...rest }: DeclaredEnsemble, { alerts }: DeclaredTeam): string {
   return JSON.stringify([rest, writes.protect, alerts]);
 }

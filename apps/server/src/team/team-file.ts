@@ -63,7 +63,7 @@ export class TeamFile implements TeamSettings {
    * applied, because they need a restart.
    *
    * @param check may refuse the new content by throwing
-   * @returns whether `server:` differs from that of the start
+   * @returns whether `server:` has changed since the server started
    * @throws ConfigError
    */
   async reload(check: (team: DeclaredTeam) => Promise<void>): Promise<{ readonly needsRestart: boolean }> {

@@ -17,7 +17,8 @@ const CUT_BYTES_MAX = 3;
 /**
  * Reads an uploaded file and yields its text: unpacked, as UTF-8 without a byte-order mark, with `\n` at line ends.
  *
- * @throws TOO_LARGE if the unpacked text is too large; BAD_UPLOAD with `ENCODING` and a line, `GZIP` or `ZIP`
+ * @throws TOO_LARGE if the unpacked text is too large
+ * @throws BAD_UPLOAD with `about` set to `ENCODING <line>`, `GZIP` (cannot be unpacked) or `ZIP` (not supported)
  */
 export async function* cleanText(path: string): AsyncGenerator<Buffer> {
   const file = await open(path, 'r');
@@ -79,8 +80,8 @@ async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
 }
 
 /**
- * Returns a decoder for UTF-16, recognized by its byte-order mark or by the zeros beside its first two characters. Null
- * for other encodings.
+ * Returns a decoder if the bytes begin UTF-16 text; otherwise null. UTF-16 is recognized by its byte-order mark, or by
+ * a zero byte in each of the first two characters.
  */
 function wideDecoder([a, b, c, d]: Buffer): TextDecoder | null {
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0))

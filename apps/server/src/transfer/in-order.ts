@@ -2,7 +2,7 @@ import { isWithin } from '../guard/safe-mode.ts';
 import { parentOf } from '../znodes/znode-path.ts';
 import type { Slice } from './intake.ts';
 
-/** A node in the order of creation. `slice` is null if the file only implies the node. */
+/** A node to import, as `inOrder` yields it. `slice` is null if the file only implies that the node exists. */
 export interface Ordered {
   readonly path: string;
   readonly slice: Slice | null;

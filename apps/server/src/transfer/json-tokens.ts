@@ -22,7 +22,7 @@ class TextTokenizer extends Tokenizer {
   }
 }
 
-/** Reads JSON with a grammar. @throws BAD_UPLOAD with `SYNTAX` and the line */
+/** Tokenizes JSON and feeds the tokens to a `Grammar`. @throws BAD_UPLOAD with `SYNTAX` and the line number */
 export class JsonReader implements FormatReader {
   readonly #tokenizer = new TextTokenizer();
   readonly #grammar: Grammar;

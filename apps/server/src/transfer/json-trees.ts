@@ -11,8 +11,10 @@ import { vivariumFields } from './vivarium-lines.ts';
 type Fields = ReadonlyMap<string, Value>;
 
 /**
- * Reads JSON exports of other tools. ZooNavigator: a list of nodes, each `{"h": node, "t": children}`. zk-shell (`cp`
- * and `mirror` to `json://`) and zoocreeper: one object whose keys are paths. Anything else is a plain tree.
+ * Reads the JSON exports of other tools:
+ * - ZooNavigator writes a list of nodes, each `{"h": node, "t": children}`.
+ * - zk-shell (`cp` and `mirror` to `json://`) and zoocreeper write one object whose keys are paths.
+ * - Any other object is read as nested znodes; see `plantTree`.
  */
 export function jsonTrees(into: Findings): FormatReader {
   return new JsonReader(document(into));

@@ -35,7 +35,7 @@ export type UploadHead = Static<typeof uploadHead>;
 /** A node to import. Parents precede their children. */
 export interface UploadNode extends Omit<FoundNode, 'kindKnown'> {
   readonly kindKnown: boolean;
-  /** Whether the file shows only that the node exists. An existing node then stays unchanged. */
+  /** True if the file only implies that the node exists. The import leaves such a node unchanged if it exists. */
   readonly isImplied: boolean;
   readonly hasChildren: boolean;
 }

@@ -12,7 +12,7 @@ const TAP_WITHIN_MS = 50;
 export interface ChangedNode {
   /** Null if the znode was deleted. */
   readonly stat: StatView | null;
-  /** The znode's data as base64. Missing if not requested, or if it would need another read. */
+  /** The znode's data as base64. Missing if it was not requested, or if fetching it would need an extra read. */
   readonly data?: string;
 }
 

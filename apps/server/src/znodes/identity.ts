@@ -29,7 +29,9 @@ export class Identity {
     return { identities: await identitiesOf(this.#options.client()) };
   }
 
-  /** Returns who would be locked out by setting this ACL; null if the dashboard could still change it afterwards. */
+  /**
+   * Returns a lock-out error code if the dashboard could not change the ACL again after setting `acl`; otherwise null.
+   */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     const { clients } = this.#options;
     return lockOutOf(acl, { ...(await this.read()), digestIds: [...clients.digestIds, ...this.#digestIds] });
@@ -61,7 +63,7 @@ export class Identity {
   }
 }
 
-/** Returns the identities of a session as the servers see them; null before 3.7. */
+/** Returns the identities of a session as the servers see them; null before ZooKeeper 3.7. */
 export async function identitiesOf(client: ZooKeeper): Promise<IdentityView['identities']> {
   try {
     return (await client.whoAmI()).map(({ scheme, user }) => ({ scheme, id: user }));

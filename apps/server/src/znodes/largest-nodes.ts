@@ -45,7 +45,10 @@ export class LargestNodesList {
   }
 }
 
-/** Finds the subtrees with most znodes by best-first search, which works because none is larger than its parent. */
+/**
+ * Finds the subtrees with the most znodes. A best-first search is enough, because a child's subtree is never larger
+ * than its parent's.
+ */
 function largestSubtrees(counts: Pick<SubtreeCounts, 'of' | 'largestBelow'>): LargestNodes['subtrees'] {
   const found: { path: string; bytes: number; nodes: number }[] = [];
   const open: { readonly path: string; readonly size: SubtreeCount }[] = [];

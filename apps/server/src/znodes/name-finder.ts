@@ -79,7 +79,7 @@ async function readNames(client: ZooKeeper): Promise<Listing> {
   return { paths, isComplete: level.length === 0 };
 }
 
-/** Returns the paths of the children; none if the node is gone or may not be listed. */
+/** Returns the paths of a node's children; an empty list if the node is gone or its ACL denies reading. */
 async function childrenOf(client: ZooKeeper, path: string): Promise<string[]> {
   try {
     return (await client.getChildren(path)).children.map((name) => below(path, name));

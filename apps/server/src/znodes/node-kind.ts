@@ -24,8 +24,8 @@ export type KindStat = Pick<Stat, 'czxid' | 'ephemeralOwner'>;
 export type KindSource = (path: string, stat: KindStat) => Promise<NodeKind>;
 
 /**
- * Returns the kind of a znode from the owner that clients see. ZooKeeper shows containers and TTL nodes like
- * persistent nodes, so over the client protocol they look the same.
+ * Derives a znode's kind from the `ephemeralOwner` that clients see. Containers and TTL nodes are reported as
+ * persistent, because the client protocol does not distinguish them from persistent nodes.
  */
 export function nodeKind(owner: bigint): NodeKind {
   const isOwned = owner !== 0n;
@@ -38,7 +38,7 @@ export function isSession(owner: bigint): boolean {
   return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
 }
 
-/** Returns a function that looks up a znode's kind in the replica or, without one, derives it from the stat. */
+/** Returns a function that looks up a znode's kind in the replica. If there is no replica, it uses the stat. */
 export function kindsOf(replica: ReplicaSource): KindSource {
   return async (path, { czxid, ephemeralOwner }) => {
     const told = nodeKind(ephemeralOwner);

@@ -33,7 +33,7 @@ export class Quotas {
   }
 
   /**
-   * Returns the quota of a path: its own, else the nearest above it.
+   * Returns the quota that applies to a path: its own quota, or else that of its nearest ancestor that has one.
    * @throws BELOW_CHROOT
    */
   async read(path: string): Promise<QuotaView> {
@@ -113,7 +113,7 @@ async function put(client: ZooKeeper, path: string, text: string): Promise<void>
 async function remove(client: ZooKeeper, path: string): Promise<void> {
   const at = `${ROOT}${path}`;
   for (const name of [LIMITS, STATS]) await unlessGone(client.delete(`${at}/${name}`));
-  // Delete the parent nodes that contain no other quota too.
+  // Also delete the parent nodes that are now empty, up to /zookeeper/quota.
   for (let place: string | null = at; place !== null && place !== ROOT; place = parentOf(place)) {
     const children = await client.getChildren(place).catch(() => null);
     if (children === null || children.children.length > 0) return;

@@ -3,7 +3,7 @@ import type { Stat } from '@vivarium/jute';
 import type { Replica, ReplicaSource } from '../replica/replica.ts';
 import { isSession } from './node-kind.ts';
 
-/** Longest list of names that is read. Longer lists are only counted. */
+/** Maximum number of child names to read. If a node has more children, only their count is available. */
 export const NAMES_MAX = 1_000;
 
 export interface SampledNode {
@@ -41,7 +41,7 @@ export class LimitedSample implements TreeSample {
     this.#left = readsMax;
   }
 
-  /** Whether the limit was reached, so that something may be missing. */
+  /** Whether a read was refused because `readsMax` was used up. Results may then be incomplete. */
   get isSpent(): boolean {
     return this.#left < 0;
   }

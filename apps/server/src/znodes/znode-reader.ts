@@ -29,7 +29,7 @@ interface NameList {
   readonly names: readonly string[];
 }
 
-/** A node for the page, and its real kind. */
+/** A node as the page shows it (`view`), and its kind, such as container or TTL node (`made`). */
 export interface NodeRead {
   readonly view: NodeView;
   readonly made: NodeKind;
@@ -64,13 +64,13 @@ export class ZnodeReader {
     this.kindOf = kindsOf(replica);
   }
 
-  /** Returns a node for viewing; while no member answers, its last known state. */
+  /** Returns a node for viewing. While no member answers, returns its last known state. */
   async node(path: string): Promise<NodeView> {
     const now = this.read(path).then(({ view }) => view);
     return this.#orLastKnown(now, (known) => lastKnownNode(known, path));
   }
 
-  /** Returns a node for editing: its current state. */
+  /** Returns a node's current state, for editing. Never falls back to the last known state. */
   async read(path: string): Promise<NodeRead> {
     const [read, list] = await Promise.all([this.#client().getData(path), this.#acl(path)]);
     const made = await this.kindOf(path, read.stat);
@@ -102,7 +102,7 @@ export class ZnodeReader {
     return { path, stat: stat === 'refused' ? null : stat, ...list };
   }
 
-  /** Returns the ACL, or why it may not be read either. */
+  /** Returns the ACL. If the ACL cannot be read, returns the error code in `aclFault`. */
   async #acl(path: string): Promise<Pick<NodeView, 'acl' | 'aclFault'>> {
     try {
       const { acl } = await this.#client().getACL(path);
@@ -137,7 +137,8 @@ export class ZnodeReader {
       try {
         return await from(known);
       } catch (other) {
-        // Report the connection error instead: the replica may fail only because it lacks a login or a new node.
+        // If the replica fails too, report the original connection error. The replica's error could mislead, because
+        // the replica may just lack a login or a recently created node.
         throw other instanceof ZooKeeperError ? error : other;
       }
     }

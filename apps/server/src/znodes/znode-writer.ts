@@ -22,7 +22,7 @@ import { parentOf } from './znode-path.ts';
 import type { NodeRead, ZnodeReader } from './znode-reader.ts';
 
 const DATA_BYTES_MAX = 1_048_576;
-/** Number of parents created in one batch, so that the last one is answered before the request times out. */
+/** Number of parents created in one batch. The limit keeps the last create of a batch from timing out. */
 const PARENTS_AT_ONCE = 64;
 
 export interface ZnodeWriterOptions {
@@ -161,7 +161,8 @@ export class ZnodeWriter {
   }
 
   /**
-   * Returns the czxid of the node to delete. If the answer to its create was lost, finds the node by its data and age.
+   * Returns the czxid of the node that the undo must delete. If the reply to the create was lost, the czxid was not
+   * stored. In that case, reads the node and checks by its data and stat that this create made it.
    * @throws NOT_UNDOABLE
    */
   async #czxidOf(step: Extract<NodeInverse, { op: 'delete' }>): Promise<string> {
@@ -203,8 +204,8 @@ export class ZnodeWriter {
 
   /**
    * Reads the node and checks that it is the one that the author saw. ZooKeeper compares only versions, which start at
-   * 0 again when a node is recreated, so the czxid is compared here. If the node is recreated between this check and
-   * the write and has the same version, nobody notices.
+   * 0 again when a node is recreated, so the czxid is compared here. One race remains undetected: the node is recreated
+   * with the same version between this check and the write.
    */
   async #expect(body: { path: string; version: number; czxid: string }): Promise<NodeRead> {
     const now = await this.#options.reader.read(body.path);

@@ -18,7 +18,7 @@ export function declared(name: string, more: Partial<DeclaredEnsemble> = {}): De
   };
 }
 
-/** Returns a rule of `access:`, without its line number. */
+/** Builds a rule for the `access:` section of the configuration file. The rule has no line number yet. */
 export function line(
   role: DeclaredAccess['role'],
   to: readonly string[],

@@ -55,7 +55,8 @@ it('names a lost broker after a restart of the dashboard', { timeout: 180_000 },
     const { applications } = (await first.get('/api/applications')).json<ApplicationList>();
     expect(applications.flatMap(({ clients }) => clients)).toMatchObject([{ role: 'broker', name: '7' }]);
   }, LIMIT);
-  // The dashboard notices the end of a session by comparing the lists of sessions, which it reads when a page asks.
+  // The dashboard detects an ended session by comparing successive session lists. It reads a list only when a page
+  // requests one.
   const listed = async () => (await first.get('/api/sessions')).json<SessionList>().sessions;
   const brokers = async () => (await listed()).filter(({ holds }) => holds === '/brokers/ids/7');
   await vi.waitFor(async () => expect(await brokers()).toHaveLength(1), LIMIT);

@@ -2,7 +2,7 @@
 // node --conditions=@vivarium/source --import tsx record-tree.ts HOST:PORT/CHROOT > trees/NAME.json
 import { ZooKeeper } from '@vivarium/client';
 
-/** Larger data are cut, because no recogniser reads that much. */
+/** Znode data is truncated to this many bytes, because no application recogniser reads more. */
 const DATA_MAX = 2_000;
 
 const [connectString = ''] = process.argv.slice(2);

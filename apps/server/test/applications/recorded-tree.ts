@@ -20,7 +20,7 @@ export class RecordedTree implements TreeSample {
     for (const [path, node] of Object.entries(nodes)) this.#add(`${above}${path}`, node);
   }
 
-  /** Reads `trees/NAME.json`, and puts its tree below `above`. */
+  /** Reads `trees/NAME.json`, and prefixes every path in it with `above`. */
   static read(name: string, above = ''): RecordedTree {
     const text = readFileSync(new URL(`trees/${name}.json`, import.meta.url), 'utf8');
     return new RecordedTree(JSON.parse(text) as Record<string, RecordedNode>, above);

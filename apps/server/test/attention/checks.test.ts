@@ -163,7 +163,7 @@ describe('sessions', () => {
     const sessions = [
       session('s-silent', {}),
       session('s-heard', { lastSeenMs: 15_000, expiresMs: 45_000 }),
-      // Not reported: the timeout is too short for anybody to react.
+      // This session is not reported, because its timeout is too short for anybody to react before it expires.
       session('s-short', { timeoutMs: 6_000, lastSeenMs: 16_000, expiresMs: 22_000 }),
       session('s-own', { own: true }),
     ];

@@ -25,7 +25,10 @@ const write = (znode: string, job?: string): WriteEntry => ({
   ...(job === undefined ? {} : { job }),
 });
 
-/** Writes an audit log in three parts: records in the released format, a month with a large job, the next month. */
+/**
+ * Writes an audit log in three parts: records in the format of the released version, then December with a large job,
+ * then January.
+ */
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
   path = join(dir, 'audit.jsonl');

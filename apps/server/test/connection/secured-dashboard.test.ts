@@ -42,7 +42,8 @@ async function visit(options: DashboardOptions): Promise<PageClient> {
 }
 
 /**
- * Writes a configuration file for the member with its TLS port, its certificate and a login that may read everything.
+ * Writes a configuration file that connects to the member's TLS port, trusts its certificate, and has a login that may
+ * read everything.
  */
 function declare(
   changes: { port?: number; ca?: string; password?: string; chroot?: string } = {},

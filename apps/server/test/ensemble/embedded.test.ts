@@ -210,7 +210,7 @@ describe('embedded ensemble', () => {
     await page.until(() => page.ensemble?.standing.canary?.enabled === false);
     const other = new ZooKeeper(dashboard.member);
     await other.connect();
-    // An earlier canary session that lost its member keeps the node until it expires.
+    // Poll, because an earlier canary session whose member went down still owns the node until the session expires.
     await expect.poll(() => other.exists('/vivarium/canary')).toBeNull();
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     await other.sync('/');

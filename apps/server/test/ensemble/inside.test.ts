@@ -160,7 +160,7 @@ describe('election probe and observer tap', () => {
       const { nodes, subtrees } = await get<LargestNodes>('/api/tree/largest');
       return { node: nodes?.[0], subtrees: subtrees?.slice(0, 2) };
     };
-    // Poll: the answer is cached for ten seconds, and the replica may not have had the last create at first.
+    // Poll, because the first answer may predate the last create in the replica, and is cached for ten seconds.
     await expect.poll(largest, { timeout: 30_000 }).toEqual({
       node: { path: '/heavy/one', bytes: 50_000 },
       subtrees: [

@@ -144,7 +144,7 @@ describe('quotas', () => {
     const gone = (await asker.post('/api/quota', { path: '/q', limits: null })).json<QuotaView>();
     expect([gone.limits, await other.exists('/zookeeper/quota/q')]).toEqual([null, null]);
     expect((await asker.post('/api/quota', { path: '/', limits })).status).toBe(400);
-    // Setting the quota cannot be undone, because it was removed afterwards. The removal can be undone.
+    // The quota has since been removed, so setting it cannot be undone. Its removal can be undone.
     expect((await asker.post('/api/undo', { id: set.undo?.id })).json<Fault>().code).toBe('NOT_UNDOABLE');
     expect((await asker.post('/api/undo', { id: gone.undo?.id })).status).toBe(200);
     expect((await asker.get('/api/quota?path=/q')).json<QuotaView>().limits).toEqual(limits);

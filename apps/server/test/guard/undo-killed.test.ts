@@ -80,7 +80,8 @@ it('each single write that happened before a kill -9 can be undone', async () =>
   const second = await begin();
   const state = `${member.dataDir}/killed/ensembles/ensemble-1`;
   const ids = (await readdir(`${state}/undo`)).map((name) => name.replace('.jsonl', ''));
-  // Undoing a write that was never sent must fail, because the node is not in the state after that write.
+  // Try to undo each write. If a write was never sent, its undo must fail, because the node does not have the state
+  // that the write would have left.
   for (const id of ids.filter((each) => each.startsWith('w'))) await second.post('/api/undo', { id });
   for (const path of changed) expect([path, await text(path)]).toEqual([path, 'before']);
   for (const path of made) expect([path, await other.exists(path)]).toEqual([path, null]);

@@ -64,7 +64,7 @@ class Strait {
   }
 }
 
-/** Three members; the first one can be kept from learning what the others have committed. */
+/** An ensemble of three members. A test can make the first member lag by holding back the leader's messages. */
 export class LaggingEnsemble {
   readonly #members: readonly RunningServer[];
   readonly strait: Strait;

@@ -56,7 +56,7 @@ async function behind(write: () => Promise<unknown>, path: string, body: unknown
   try {
     await write();
     const { id } = await asker.start(path, body);
-    // A job that does not sync first would end here, with the old state of this member.
+    // If the job did not sync first, it would finish here with the lagging member's stale data.
     await Promise.race([asked, asker.until(id)]);
     ensemble.strait.open();
     return await asker.until(id);

@@ -68,6 +68,6 @@ it('a job whose server was stopped is listed as interrupted, with its progress a
   expect(countOf(job, 'deleted')).toBe(1_500 - left);
   expect(job.undo?.writes).toBe(1_500 - left);
   expect((await second.items(plan.id)).length).toBe(1_501);
-  // An interrupted search cannot be resumed, only started again. An interrupted delete needs a new plan.
+  // An interrupted delete cannot be resumed: it needs a new plan, just as an interrupted search must be run again.
   expect(job.canResume).toBe(false);
 });

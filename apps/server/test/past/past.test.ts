@@ -113,7 +113,7 @@ describe('reads with `at`', () => {
     expect(await compared(`at=${at}&with=${later}`)).toEqual(['same', 'gone removed', 'new added']);
     const changes = await get<PastChanges>(`/api/past/changes?path=/pair&at=${at}&with=${later}`);
     expect(changes).toMatchObject({ removed: 1, changed: 0, added: 1 });
-    // Each moment is also compared with the present.
+    // If `with` is omitted, the past state is compared with the current tree.
     await expect.poll(() => compared(`at=${later}`)).toEqual(['changed', 'new removed']);
     expect(await compared(`at=${later}&with=${at}`)).toEqual(['same', 'new same']);
     expect((await asker.get(`/api/past/changes?path=/pair&at=${at}&with=1`)).status).toBe(404);

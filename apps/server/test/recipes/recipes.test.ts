@@ -255,7 +255,8 @@ it('leaves out configurations and groups of one in the data of a recognised appl
   const list = async () =>
     (await page.get('/api/recipes/found')).json<FoundRecipes>().recipes.map(({ path }) => path);
   await expect.poll(list, { timeout: 60_000 }).toContain('/app.json');
-  // Applications are read less often than recipes.
+  // Recipes inside an application are hidden only once it is recognised. Poll, because the server searches for
+  // applications less often than for recipes.
   const inside = async () => (await list()).filter((path) => path.startsWith('/mq'));
   await expect.poll(inside, { timeout: 60_000 }).toEqual([]);
   await new Membership(zk, '/mq/brokers/ids', '2').joined();

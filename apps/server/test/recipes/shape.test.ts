@@ -9,7 +9,7 @@ const number = (at: number) => String(at).padStart(10, '0');
 
 function shape(path: string, names: readonly string[], ephemeral: boolean | null, more: Partial<Shape> = {}) {
   const known = new Map(names.map((name) => [name, ephemeral ?? false]));
-  // `cversion` counts creates and deletes; with these numbers, a hundred children were created.
+  // `cversion` counts child creates plus deletes. This value means 100 creates, of which only `names` remain.
   const counted = { cversion: 200 - names.length, numChildren: names.length };
   return { path, names, ephemeral: known, counted, dataLength: 0, version: 0, isEphemeral: false, ...more };
 }

@@ -58,7 +58,7 @@ afterAll(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** Sends a request over a real connection, because an injected request never arrives in pieces. */
+/** Sends a request over a real connection, because a request from Fastify's `inject` never arrives in pieces. */
 async function ask(method: 'GET' | 'POST', url: string, body?: object) {
   const host = `127.0.0.1:${PORT}`;
   const { secrets } = parts.deps;

@@ -76,7 +76,7 @@ describe('reading znodes', () => {
     expect((await get('/api/tree/node?path=/closed')).json<Fault>().code).toBe('NOAUTH');
     const told = (await get('/api/tree/access?path=/closed')).json<AccessView>();
     expect(told.acl.map(({ scheme }) => scheme)).toEqual(['world', 'digest']);
-    // The stat may be missing: it depends on the server's version whether a client without read permission gets it.
+    // The stat may be missing, because only some server versions return it to a client without read permission.
     expect([told.aclFault, told.stat?.dataLength ?? 5]).toEqual([null, 5]);
     expect((await get('/api/tree/access?path=/not-here')).json<Fault>().code).toBe('NONODE');
     await other.create('/closed-list', 'x', { acl: acl.slice(1) });
