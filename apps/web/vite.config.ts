@@ -13,7 +13,7 @@ function isOnFirstScreen(id: string, graph: Rolldown.ChunkingContext): boolean {
 
 export default defineConfig({
   plugins: [react()],
-  // The server writes the path at which it is reached into the page, as <base>.
+  // Use relative URLs. The server adds its actual base path to the page as <base>.
   base: './',
   resolve: { conditions: ['@vivarium/source', 'module', 'browser', 'development|production'] },
   build: {

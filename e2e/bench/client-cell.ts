@@ -52,8 +52,8 @@ const CELLS: readonly ClientCell[] = [
 type Measured = Readonly<Record<ClientName, number[]>>;
 
 /**
- * Measures our client and the ZooKeeper clients from npm, and prints the table. Returns false unless ours is faster in
- * each cell.
+ * Measures our client and the ZooKeeper clients from npm, and prints the table. Returns true only if ours is the best
+ * in every row.
  */
 export async function measureClients(timing: Timing, wanted: (name: string) => boolean): Promise<boolean> {
   console.error('installing the other clients');

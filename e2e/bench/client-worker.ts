@@ -59,8 +59,7 @@ async function measureSpeed(job: ClientJob): Promise<number> {
 
 /**
  * Measures resident memory in KiB per 1,000 unanswered requests, while the parent process has paused the server. The
- * first `job.requests` requests are not counted, because with any client the runtime is still growing to its working
- * size then.
+ * first `job.requests` requests are not counted. They include the runtime's initial growth, which any client causes.
  */
 async function measureMemory(job: ClientJob): Promise<number> {
   let replies = 0;

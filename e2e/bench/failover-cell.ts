@@ -9,7 +9,7 @@ const SESSION_TIMEOUT_MS = 20_000;
 const SILENCE_MS = 5_000;
 /** Delay before the client reconnects. It is short so that it does not add to the measured failover time. */
 const RETRY_AFTER_MS = 2;
-/** Pause between the killed member's rejoining and the next kill. */
+/** Pause after the killed member has rejoined and before the next kill, ms. */
 const CALM_MS = 500;
 
 /**
@@ -38,7 +38,10 @@ export async function measureFailover(repetitions: number, members: number, figu
   }
 }
 
-/** Asks the leader to hand over while a client writes one request at a time, and measures its longest wait. */
+/**
+ * Asks the leader to hand over leadership while a client writes one request at a time. Measures the client's longest
+ * wait for a write.
+ */
 export async function measureHandOver(repetitions: number, members: number, figures: Figures): Promise<void> {
   // Without skipACL, only an administrator may ask for a hand-over.
   const subject = await startMembers('vivarium', members, { skipACL: 'yes' });

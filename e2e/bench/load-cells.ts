@@ -36,7 +36,7 @@ function jobsOf(
   const count = Math.min(generators, cell.connections);
   return Array.from({ length: count }, (_, at) => ({
     kind: 'load',
-    // Start each generator at another member; otherwise generators with few connections would all use the first ones.
+    // Rotate the ports for each generator. Otherwise generators with few connections would all use the first members.
     ports: [...ports.slice(at % ports.length), ...ports.slice(0, at % ports.length)],
     connections: Math.floor(cell.connections / count) + (at < cell.connections % count ? 1 : 0),
     inFlight: cell.inFlight,

@@ -48,7 +48,7 @@ async function startSingle(kind: Target): Promise<Subject> {
   return subject();
 }
 
-/** Starts an ensemble, with `settings` in addition to those of every benchmark. */
+/** Starts an ensemble. `settings` are added to the configuration that all benchmarks share. */
 export async function startMembers(
   kind: Target,
   members: number,

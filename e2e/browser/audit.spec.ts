@@ -50,7 +50,7 @@ test('a write is found, compared and undone on the audit page', async ({ page })
     await page.keyboard.press('Enter');
     await expect(page.getByText('No record matches the filter.')).toBeVisible();
     await page.getByRole('button', { name: 'Clear the filter' }).click();
-    // Count only this test's rows: the canary writes, which measure write outages, have audit records too.
+    // Count only this test's rows. The canary writes that the dashboard uses to measure write outages are audited too.
     await expect(table.getByRole('row').filter({ hasText: '/audited' })).toHaveCount(2);
 
     await page.getByRole('button', { name: 'Verify log integrity' }).click();

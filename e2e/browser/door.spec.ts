@@ -31,7 +31,7 @@ test('the printed URL signs a browser in, and other ports cannot use its cookie'
     await page.goto(vivarium.url);
     await page.waitForURL('**/c/local');
     await expect(page.locator('[data-link=live]').first()).toBeVisible();
-    // Browsers send a host's cookies to all its ports, so another local server can capture this one.
+    // Browsers send a host's cookies to all its ports, so another local server can capture the dashboard's cookie.
     let cookie = '';
     const other = createServer((request, answer) => {
       cookie = request.headers.cookie ?? cookie;

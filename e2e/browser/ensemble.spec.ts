@@ -7,12 +7,12 @@ const ENSEMBLE = '/c/local/ensemble';
 const plate = (page: Page, name: string) => page.getByTestId(`plate-${name}`);
 const nameOf = (index: number) => `zk-${index + 1}`;
 
-/** Asks a member for its mode directly, with `srvr` as zkServer.sh status does; null when it does not serve. */
+/** Asks a member for its mode with `srvr`, as `zkServer.sh status` does. Returns null if the member is not serving. */
 async function modeOf(vivarium: Vivarium, index: number): Promise<string | null> {
   return /^Mode: .*$/m.exec(await vivarium.ask('srvr', vivarium.members[index]))?.[0] ?? null;
 }
 
-/** Expects the page to show the mode that each member itself reports. Returns the names of the members by mode. */
+/** Expects the page to show the mode that each member itself reports. Returns the modes in the order of `running`. */
 async function expectModes(page: Page, vivarium: Vivarium, running: readonly number[]): Promise<string[]> {
   let modes: string[] = [];
   await expect
@@ -55,7 +55,8 @@ test('killing the leader from the page shows the new modes, the failover times, 
   await expect(page.getByTestId('failover-numbers')).not.toHaveAttribute('data-id', recorded ?? '');
   await expect(page.getByTestId('failover-numbers')).toHaveAttribute('data-state', 'ended');
   await expectLed(page);
-  // Check only that the page shows the recorded write outage; a unit test compares it with what clients measure.
+  // Check only that the page shows the recorded length of the write outage. A unit test compares that figure with what
+  // clients measure.
   const recordedGap = async () => {
     const id = await page.getByTestId('failover-numbers').getAttribute('data-id');
     const record = await page.request.get(`${vivarium.origin}/api/ensemble/failover?id=${id}`);

@@ -26,7 +26,7 @@ async function writesBelow({ vivarium }: Stage, path: string): Promise<Page> {
   return (await answer.json()) as Page;
 }
 
-/** Creates children of a znode, not faster than the observer tap of the dashboard sees them. */
+/** Creates children of a znode in batches. After each batch, waits for the dashboard's observer tap to catch up. */
 export async function fillSeen(stage: Stage, parent: string, count: number): Promise<void> {
   for (let done = 0; done < count; done += BATCH) {
     await stage.fill(parent, Math.min(BATCH, count - done));

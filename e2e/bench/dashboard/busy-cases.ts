@@ -142,8 +142,8 @@ export async function measureCrowd(stage: Stage, sizes: BusySizes, outcomes: Out
 }
 
 /**
- * Measures browsers that stop reading during many changes: the cost for the dashboard and for the browsers that still
- * read.
+ * Measures the effect of browsers that stop reading their WebSocket under heavy writes: the dashboard's memory growth,
+ * and the latency for the other browsers.
  */
 export async function measureDeaf(stage: Stage, sizes: BusySizes, outcomes: Outcomes): Promise<void> {
   const writer = await PacedWriter.start(portOf(stage), DEAF_PER_SECOND, hotSets());

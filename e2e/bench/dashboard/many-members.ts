@@ -7,7 +7,7 @@ const FRESH_MS = 1_000;
 
 /**
  * Simulates the members of many ensembles, each on its own port, with one real server behind them. Client connections
- * are proxied unchanged; replies to four-letter commands get the mode of the simulated member.
+ * are proxied unchanged. Replies to four-letter commands are rewritten to show the simulated member's mode.
  */
 export class ManyMembers {
   /** Numbers of four-letter commands and of client connections received. */

@@ -4,12 +4,12 @@ import { metered, type Stage } from './stage.ts';
 
 const RENDER_MS = 2_000;
 
-/** Opens a fresh page; returns the time until every member was drawn, and the reasons shown for the unhealthy ones. */
+/** Opens a fresh page. Returns the time until all members were drawn, and the causes shown for unhealthy members. */
 async function openPage(
   stage: Stage,
   isAsWanted: (causes: readonly string[]) => boolean,
 ): Promise<{ tookMs: number; causes: string[] }> {
-  // Open pages until the dashboard has noticed the outage; before that, no page can show it.
+  // Retry with a new page until the dashboard has noticed the outage and the page shows the expected causes.
   for (;;) {
     const context = await metered(stage.browser);
     const page = await context.newPage();

@@ -44,7 +44,7 @@ export function spread(values: readonly number[]): string {
   return values.length === 1 ? ms(median) : `${ms(median)} (${ms(min)} to ${ms(max)})`;
 }
 
-/** Returns the smallest value that is not exceeded by this share (0 to 1) of all values. */
+/** Returns a quantile of the values. `share` is from 0 to 1; for example, 0.99 gives the 99th percentile. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.ceil(share * sorted.length) - 1)] ?? Number.NaN;

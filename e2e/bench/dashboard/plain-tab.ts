@@ -4,8 +4,8 @@ import type { CDPSession } from 'playwright';
 const WAIT_MS = 30_000;
 
 /**
- * A tab that Playwright does not control. Playwright keeps its own tabs visible, but this one is hidden as soon as
- * another is activated, like in front of a user.
+ * A tab that Playwright does not control. Playwright's own tabs always count as visible. This tab becomes hidden when
+ * another tab is activated, as it would for a real user.
  */
 export class PlainTab {
   readonly #browser: CDPSession;

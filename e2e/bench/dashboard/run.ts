@@ -73,7 +73,7 @@ export async function measureDashboard(
     const onStage = async (measure: (stage: Stage) => Promise<void>): Promise<void> => {
       const stage = await Stage.open(browser);
       try {
-        // Opening the first page creates the session that the sockets use.
+        // Opening the first page creates the login session that the WebSockets use.
         await (await stage.page('/')).close();
         await measure(stage);
       } finally {

@@ -15,8 +15,8 @@ const SCRIPT_BYTES_MAX = 200_000;
 const ADDRESS = /(http:\/\/127\.0\.0\.1:\d+\/enter\?token=[\w-]+)/;
 
 /**
- * Measures the time from `npm start` on a built tree to a page that shows a leader, and the size of the scripts of
- * the first screen.
+ * Measures the time from `npm start` in an already built checkout until the page shows a leader. Also measures the size
+ * of the scripts that the first screen loads.
  */
 export async function measureStart(browser: Browser, repetitions: number, outcomes: Outcomes): Promise<void> {
   const times: number[] = [];

@@ -10,7 +10,7 @@ const FIRST_ROWS_MS = 300;
 const SLOW_ROWS_MS = 1_000;
 const VALUE_BYTES = 1_000_000;
 const VALUE_MS = 300;
-/** Upper limit of bytes on the wire per byte of data. Base64 needs 1.33, so a second transfer would exceed it. */
+/** Limit on bytes transferred per byte of data. Sending the data once in base64 takes 1.33; twice exceeds the limit. */
 const TWICE = 1.8;
 const PIXEL_MS = 100;
 const PIXEL_PAUSE_MS = 60;

@@ -24,9 +24,7 @@ export class Histogram {
     }
   }
 
-  /**
-   * Returns the latency in ms that the share `quantile` (0 to 1) of all replies did not exceed; NaN without replies.
-   */
+  /** Returns a quantile (0 to 1) of the recorded latencies, in ms. Returns NaN if nothing was recorded. */
   quantileMs(quantile: number): number {
     const total = this.counts.reduce((sum, count) => sum + count, 0);
     let seen = 0;

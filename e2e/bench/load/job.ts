@@ -31,11 +31,11 @@ export interface SessionsJob {
   readonly ports: readonly number[];
   readonly sessions: number;
   readonly atOnce: number;
-  /** Whether each session sends a request every 10 s. Otherwise it expires after 40 s. */
+  /** Whether each session sends a request every 10 s to stay alive. If not, the sessions expire after 40 s. */
   readonly staysAlive?: boolean;
 }
 
-/** Sets a watch in every held session, reports `armed`, and reports `done` when the last event has arrived. */
+/** Sets a watch in every open session, then sends `armed` to the parent. Sends `done` after the last watch event. */
 export interface WatchJob {
   readonly kind: 'watch';
   readonly path: string;

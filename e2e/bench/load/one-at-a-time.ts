@@ -4,8 +4,9 @@ import type { AloneJob, AloneResult } from './job.ts';
 import { CONNECT_FRAME } from './load-connection.ts';
 import { sourceOf } from './requests.ts';
 
-// Sends one request at a time over the socket that the parent process connected and passed as standard input. A
-// blocking read adds only a tenth of the delay of an event loop, so the measured time is the server's latency.
+// Sends one request at a time over the socket that the parent process connected and passed as standard input. Reads are
+// blocking, which adds only a tenth of the delay that an event loop would add. The measured time is therefore close to
+// the server's latency.
 
 const SOCKET = 0;
 const LENGTH_BYTES = 4;

@@ -13,7 +13,7 @@ const ADDRESS = /^\/(?:[\w.[\]:%-]+:\d+|\d+(?:\.\d+){3})$/;
 /** Text with at least this many words may be a pasted log line. In shorter text every word must match. */
 const LINE_WORDS = 4;
 
-/** Meaning of a search text: a session id, a znode, or else words. */
+/** Parsed search text: a session id, a znode path, or plain words. */
 export interface SessionQuery {
   readonly text: string;
   /** Hex digits of a session id or of its beginning, without leading zeros; null if the text contains no id. */
@@ -70,7 +70,8 @@ export function matching(
     const facts = `${alias} ${path === null ? '/' : ''}${address ?? ''} ${memberName(session)}`.toLowerCase();
     return words.every((word) => facts.includes(word));
   });
-  // Never fall back to the address for a full session id: if that session ended, another may have its address.
+  // Never match by address if the text has a full session id. That session may have ended, and another session may now
+  // use its address.
   if (direct.length > 0 || isWholeId || words.length < LINE_WORDS) return direct;
   const named = sessions.filter(({ address }) => address !== null && isPart(address, text));
   if (named.length > 0) return named;

@@ -24,7 +24,7 @@ export function createStore<T>(initial: T): Store<T> {
   };
 }
 
-/** Re-renders when the result of `select` changes. It must return a stored value, not a new object. */
+/** Returns `select(value)` and re-renders when that result changes. `select` must not create a new object. */
 export function useStore<T, S>(store: Store<T>, select: (value: T) => S): S {
   return useSyncExternalStore(store.subscribe, () => select(store.get()));
 }

@@ -10,7 +10,7 @@ import { useJobTexts } from './en.ts';
 import { jobTitle, writtenPaths } from './job-words.ts';
 import { jobsApi } from './jobs-api.ts';
 
-/** Asks before a job is resumed, and says again what it does, where, and how far it got. */
+/** Asks for confirmation before resuming a job. Shows what the job does, its ensemble and its progress. */
 export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly onClose: () => void }) {
   const t = useJobTexts();
   const [fault, setFault] = useState<Fault | null>(null);

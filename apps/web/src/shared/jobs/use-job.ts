@@ -29,7 +29,7 @@ const NONE: readonly JobItem[] = [];
 const AGAIN_MS = 1_000;
 
 /**
- * Returns the results that a job has listed so far. Fetches more as the list grows, and starts over when the job is
+ * Returns the results that a job has produced so far, and fetches new ones as they appear. Starts over when the job is
  * resumed.
  */
 export function useJobItems(job: JobView | undefined): readonly JobItem[] {

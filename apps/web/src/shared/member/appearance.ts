@@ -16,7 +16,7 @@ export function isSilent(member: MemberView): boolean {
   return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
 }
 
-/** Returns a member's icon: killed, paused or isolated if one of those applies, otherwise by its state and mode. */
+/** Returns the icon for a member. Killed, paused and isolated take precedence over the member's state and mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
@@ -44,7 +44,7 @@ export function modeLine(member: MemberView, t: Translate): string {
   return `Mode: ${member.mode}`;
 }
 
-/** The role in one or two words, for the ring. */
+/** Returns the member's role in one or two words, for the ring diagram. */
 export function roleWord(member: MemberView, standing: StandingView, t: Translate): string {
   const kind = glyphOf(member, standing);
   if (kind !== 'looking') return t(`glyph.${kind}`);
@@ -74,7 +74,7 @@ export function captionOf(
   return t('ring.behind', { n: formatCount(member.lagTxns, language), leader: leaderName });
 }
 
-/** Returns whether a voter answers and takes part in the broadcast. */
+/** Returns whether the member is a responsive voter that leads, or that follows and has finished syncing. */
 export function isInStep(member: MemberView, standing: StandingView): boolean {
   if (member.role === 'observer' || isSilent(member) || member.isolated) return false;
   if (leads(member, standing)) return true;
@@ -99,7 +99,7 @@ export function ringMember(
   };
 }
 
-/** The short name that the ring shows. */
+/** Returns the member's short name, as shown in the ring diagram. */
 function shortNameOf({ members }: EnsembleView, id: number): string {
   const at = members.findIndex((member) => member.id === id);
   return shortNames(members.map(({ name }) => name))[at] ?? String(id);

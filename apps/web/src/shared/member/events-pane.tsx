@@ -58,7 +58,7 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
   // Deferred like the events, so that the empty-list message does not flash before they render.
   const isKnown = useDeferredValue(useStore(live, (now) => now.ensemble !== null));
   const [isScrolled, setScrolled] = useState(false);
-  // Every new line costs a link and an icon, so render only those in sight until the user scrolls down.
+  // Until the user scrolls down, render only the lines that fit. Each line has a link and an icon, which are costly.
   const [list, { width, height }] = useSize<HTMLOListElement>({ width: 0, height: 0 });
   const pathChars = Math.max(PATH_CHARS_MIN, Math.floor((width - BESIDE_PATH_PX) / CHAR_PX));
   const inSight = isScrolled ? events.length : Math.ceil(height / LINE_PX) + 1;
@@ -148,7 +148,7 @@ const Line = memo(function Line({ event, pathChars }: LineProps) {
   );
 });
 
-/** Returns the mode or the cause of an event in the language of the page. */
+/** Returns the new mode for a mode change, and the translated cause for any other event. */
 export function detailOf({ what, detail, reason, mode }: EventView, explain: Explain): string {
   if (what === 'modeChanged') return mode ?? 'unknown';
   return explain({ cause: detail, reason: reason ?? null });

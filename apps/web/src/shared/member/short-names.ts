@@ -2,8 +2,8 @@
 const ADDRESS = /^(.+):(\d+)$/;
 
 /**
- * Shortens names for drawings. Addresses are reduced to the port if they share the host, otherwise to the
- * host without the common domain. Other names stay unchanged.
+ * Shortens member names for diagrams. If all addresses have the same host, only the ports remain. Otherwise the domain
+ * and the port are dropped where the names stay distinct. If any name is not `host:port`, nothing is shortened.
  */
 export function shortNames(names: readonly string[]): string[] {
   const parts = names.map((name) => ADDRESS.exec(name));

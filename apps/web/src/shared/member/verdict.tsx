@@ -7,7 +7,7 @@ import { live } from '../stores/live.ts';
 import css from './member.module.css';
 
 export interface VerdictProps {
-  /** Sentence to show before the ensemble's health, for something more urgent. It must end with its own space. */
+  /** A more urgent sentence to show before the ensemble's health. It must include any trailing space. */
   readonly first?: string | null;
   /** Page-specific heading. It replaces the ensemble's health unless a voter is missing or behind. */
   readonly answer?: ReactNode;
@@ -64,7 +64,7 @@ function Sentence({
   return verdictSentence(verdict, t);
 }
 
-/** Returns the verdict as a sentence without markup. */
+/** Returns the ensemble's health as a plain-text sentence. */
 export function verdictSentence(verdict: VerdictView, t: Translate): string {
   switch (verdict.kind) {
     case 'unknown':

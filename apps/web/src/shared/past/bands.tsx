@@ -86,7 +86,7 @@ export function PastBand({ moment, isLeaving, onLive }: PastBandProps) {
   );
 }
 
-/** Buttons for the previous and next change around `zxid`, which is null while the moment is loading. */
+/** Buttons that jump to the last change before `zxid` and the first after it. `zxid` is null while loading. */
 function Steps({ zxid }: { readonly zxid: string | null }) {
   const t = usePastTexts();
   const search = useSearch({ strict: false });
@@ -135,7 +135,7 @@ export function WaitingBand({ onLive }: { readonly onLive: () => void }) {
   return <Band title={t('reading')} onLive={onLive} />;
 }
 
-/** Banner for a moment outside the recorded history. Offers to jump to the oldest readable moment. */
+/** Banner for a point in time that the recorded history does not cover. Offers to jump to the oldest available time. */
 export function MissingBand({ view, onLive }: { readonly view: MomentView; readonly onLive: () => void }) {
   const t = usePastTexts();
   const language = useLanguage();
@@ -159,7 +159,10 @@ export function MissingBand({ view, onLive }: { readonly view: MomentView; reado
   );
 }
 
-/** Banner saying that the page shows live data, because past states are not recorded without the observer tap. */
+/**
+ * Banner saying that the page shows live data. Past states are recorded only through the observer tap (the feed of
+ * transactions), which is not available.
+ */
 export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   const t = usePastTexts();
   return (

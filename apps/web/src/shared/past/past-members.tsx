@@ -8,7 +8,7 @@ import { usePastTexts } from './en.ts';
 import css from './past.module.css';
 import { pastApi } from './past-api.ts';
 
-/** The leader at a moment in the past, as far as it was recorded. */
+/** Shows the members and their roles at a past point in time, if they were recorded. */
 export function PastMembers({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
   const pt = usePastTexts();

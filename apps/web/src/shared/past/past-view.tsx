@@ -13,13 +13,13 @@ const AGAIN_MS = 5_000;
 export interface PastViewProps {
   /** The past point in time from the URL: a zxid or a timestamp. */
   readonly at: string;
-  /** The page, which reads the moment from `PastContext`. */
+  /** The page to show. It reads the past point in time from `PastContext`. */
   readonly children: ReactNode;
 }
 
 /**
- * Shows a page at a past point in time, below a banner that says so. Past states come from the observer tap (the feed
- * of transactions); without it the page stays live.
+ * Shows a page as it was at a past point in time, below a banner that names the time. Past states are recorded through
+ * the observer tap (the feed of transactions). If the tap is not available, the page shows live data.
  */
 export function PastView({ at, children }: PastViewProps) {
   const travel = useTravel();

@@ -30,7 +30,7 @@ let isAll = false;
 /** Time of the last search, by the page's clock. */
 let searchedAtMs = Number.NEGATIVE_INFINITY;
 
-/** Searches the whole tree, now and in later searches of this page. */
+/** Searches the whole tree for recipes, however large it is. Later searches do the same until the page is reloaded. */
 export async function lookEverywhere(): Promise<void> {
   isAll = true;
   await lookForRecipes();

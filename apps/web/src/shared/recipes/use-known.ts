@@ -15,8 +15,8 @@ export function inOrder(recipes: readonly FoundRecipe[], kind: RecipeKind): Foun
 }
 
 /**
- * Returns the path of the recipe of this kind under `below` that was detected with most certainty. Polls until one is
- * found. Returns null until then, and while `isWanted` is false.
+ * Returns the path of the best match for this kind of recipe under the path `below`. Polls until there is a match.
+ * Returns null if there is no match yet, or if `isWanted` is false.
  */
 export function useKnown(kind: RecipeKind, below: string, isWanted: boolean): string | null {
   const path = useStore(found, ({ list }) => {

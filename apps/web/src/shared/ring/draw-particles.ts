@@ -6,12 +6,12 @@ import { type Body, linkLine } from './ring-layout.ts';
 export type Palette = Readonly<Record<Sign | 'pane' | 'ink', string>>;
 
 /**
- * Distance from the middle of the link, px. Each direction uses its own side, and commits travel beside the
- * proposals.
+ * Sideways offset of each kind of particle from its link, px. The two directions use opposite sides of the link.
+ * Commits are further out, so that they do not cover proposals.
  */
 const ASIDE_PX: Record<Sign, number> = { proposal: 4, ack: 4, commit: 12, inform: 4, vote: 9 };
 
-/** Clears the part of the drawing that the canvas covers, and draws all particles. Coordinates are in CSS px. */
+/** Clears `box`, the area of the diagram that the canvas covers, and draws the particles. Coordinates are in CSS px. */
 export function drawParticles(
   pen: CanvasRenderingContext2D,
   particles: readonly Particle[],

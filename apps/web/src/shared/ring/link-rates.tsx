@@ -54,7 +54,10 @@ export interface PlacedCounter {
   readonly text: string;
 }
 
-/** Places each rate label beside its link, off the ring if possible. Omits labels that would cover another text. */
+/**
+ * Places each rate label next to its link, avoiding the ring's outline if possible. Omits a label that would cover
+ * other text.
+ */
 export function placeCounters(
   rates: readonly LinkRate[],
   { bodies, centre, radius }: RingGround,

@@ -26,7 +26,7 @@ export interface Particle {
 export const SHOWN_PER_SECOND_MAX = 120;
 const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, inform: 360, vote: 420 };
 const VOTE_STAYS_MS = 2_400;
-/** Token bucket size. It keeps a link that was idle from spending a whole second's particles in one burst. */
+/** Minimum size of a link's token bucket. The bucket limits the burst of particles after the link was idle. */
 const BUCKET_MAX = 24;
 /** How long a link counts as busy after its last batch of messages, ms. Batches arrive about once a second. */
 const BUSY_MS = 2_000;
@@ -76,7 +76,7 @@ export class ParticleField {
     return Math.max(0, Math.min(...this.#flying.map(({ startMs }) => startMs)) - nowMs);
   }
 
-  /** Returns the particles that are visible now and removes those that have arrived. */
+  /** Removes expired particles and returns the others, including those that have not started yet. */
   advance(nowMs: number): readonly Particle[] {
     this.#flying = this.#flying.filter((particle) => particle.goneMs > nowMs);
     return this.#flying;

@@ -165,7 +165,10 @@ function paletteOf(swatches: HTMLDivElement | null): Palette {
 /** Space around the members for particles and arrows, px. */
 const AIR_PX = 16;
 
-/** Returns the bounding box of all particle paths. The cost of a frame grows with the area of the canvas. */
+/**
+ * Returns the bounding box of all particle paths. The canvas covers only this box, because a larger canvas takes longer
+ * to draw.
+ */
 function boxOf(bodies: ReadonlyMap<number, Body>, { width, height }: Size): Box {
   let box: Box = { left: width, top: height, right: 0, bottom: 0 };
   for (const { x, y, radius } of bodies.values()) {

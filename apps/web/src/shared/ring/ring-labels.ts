@@ -40,12 +40,12 @@ export interface Surroundings {
 const LINE_PX: Record<LineKind, number> = { name: 19, role: 18, caption: 19 };
 /** Distance from the top of a line to its baseline, px. */
 const BASE_PX: Record<LineKind, number> = { name: 14, role: 13, caption: 14 };
-/** Cost added for each overlap. A label position whose total cost is below this overlaps nothing. */
+/** Penalty for each overlap of a label. If a position's total cost is below this value, the label overlaps nothing. */
 const COLLISION = 500;
 
 /**
- * Places the labels: leaders first, then voters, then observers. Without enough space the caption is left out
- * first, then the role. The name always stays.
+ * Places the members' labels: leaders first, then voters, then observers. If a label does not fit, its caption is
+ * dropped first, then its role. The name is always shown.
  */
 export function placeLabels(spots: readonly Spot[], around: Surroundings): Label[] {
   const order = spots
@@ -104,7 +104,7 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surro
   return cost + (isWithin && spot.member.isVoter ? 35 : 0);
 }
 
-/** Returns eight positions around a disc, those away from the ring first. */
+/** Returns eight possible label positions around a member's disc. Positions outside the ring are listed first. */
 function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[], measure: Measure): Label[] {
   const width = Math.max(...lines.map(([kind, text]) => measure(text, kind)));
   const height = lines.reduce((sum, [kind]) => sum + LINE_PX[kind], 0);

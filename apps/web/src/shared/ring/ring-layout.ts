@@ -35,11 +35,11 @@ export interface RingLayout {
 
 const RADII = { leader: 30, voter: 26, observer: 22 };
 const SMALL_RADII = { leader: 19, voter: 16, observer: 14 };
-/** Below this height the ring is drawn small and without the epoch, px. */
+/** Height in px below which the ring is drawn small and does not show the epoch. */
 const SMALL = 330;
 /** Minimum height at which a small ring has space for a label above it, px. */
 const LABEL_ABOVE = 240;
-/** Below this width labels are placed under their discs and observers below the ring, px. */
+/** Width in px below which the narrow layout applies: labels are under their discs, and observers under the ring. */
 const NARROW = 480;
 
 /**
@@ -195,7 +195,10 @@ function quorumArc(spots: readonly Spot[], voters: number, radius: number): stri
   return drawn;
 }
 
-/** Returns the line of a link from edge to edge, shifted to the left of its direction by `asidePx`. */
+/**
+ * Returns the line between the edges of two members' discs. The line is shifted `asidePx` to the left, as seen when
+ * moving from `from` to `to`.
+ */
 export function linkLine(from: Body, to: Body, asidePx = 0): Segment {
   const length = Math.max(1, distance(from, to));
   const ux = (to.x - from.x) / length;

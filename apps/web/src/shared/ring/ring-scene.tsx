@@ -33,7 +33,7 @@ export interface RingSceneProps {
   readonly healLabel: (pair: Pair) => string;
   readonly onSelect: (id: number) => void;
   readonly onHeal: (pair: Pair) => void;
-  /** Called with the links that the user's cutting line crosses: while dragging, and with `isDone` on release. */
+  /** Called with the links that the user's cutting line crosses. `isDone` is false during the drag, true on release. */
   readonly onCutLine: (crossed: readonly Pair[], isDone: boolean) => void;
 }
 

@@ -7,8 +7,8 @@ const listeners = new Map<Kind, Set<(change: Change) => void>>();
 const rereaders = new Set<() => void>();
 
 /**
- * Changes from the socket for components that draw them directly. They bypass React state, so that frequent
- * changes do not re-render the page.
+ * Delivers changes from the WebSocket to components that draw them directly. The changes bypass React state, so that
+ * frequent changes do not re-render the page.
  */
 export const changes = {
   tell(change: Change): void {

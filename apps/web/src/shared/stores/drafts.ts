@@ -3,7 +3,7 @@ import { keyHere } from '../wire/address.ts';
 
 /** Text that is being edited, and the state of the node when editing began. */
 export interface Draft {
-  /** The selected view, which determines the encoding. */
+  /** The format in which the data is edited, such as hex. It determines how `text` is encoded. */
   readonly view: View;
   readonly text: string;
   readonly baseText: string;

@@ -3,8 +3,8 @@ import { useStore } from '../store.ts';
 import { live } from './live.ts';
 
 /**
- * Returns the release of a ClickHouse Keeper, for example "ClickHouse Keeper v23.8.9.54"; null for ZooKeeper
- * or before the first answer.
+ * Returns the release of a ClickHouse Keeper, for example "ClickHouse Keeper v23.8.9.54". Returns null if the member is
+ * a ZooKeeper server or has not reported its version yet.
  */
 export function keeperRelease({ version }: MemberView): string | null {
   return /^ClickHouse Keeper [^-,\s]+/.exec(version ?? '')?.[0] ?? null;

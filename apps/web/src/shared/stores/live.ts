@@ -48,7 +48,10 @@ const BEFORE_FIRST: Live = {
   guard: null,
 };
 
-/** Ignore changes of the clock skew up to this, ms: they are network jitter, and each would re-render all ages. */
+/**
+ * Changes of the clock skew up to this many ms are ignored as network jitter. Each update would re-render every age
+ * shown on the page.
+ */
 const SKEW_KEPT_MS = 50;
 
 /** Ensembles with this tag are highlighted on every page. */
@@ -62,7 +65,10 @@ export function isQuorumLost({ ensemble }: Live): boolean {
   return kind === 'noQuorum' || kind === 'unreachable';
 }
 
-/** Applies a server message to the state that every page shares. Other changes are sent through `changes`. */
+/**
+ * Applies a server message to the state that all pages share. Changes that do not affect this state, such as znode
+ * changes, reach components through `changes`.
+ */
 export function foldMessage(state: Live, message: ServerMessage, nowMs: number): Live {
   if (message.type === 'refused') return { ...state, link: { state: 'refused', fault: message.fault } };
   const heard: Live = {

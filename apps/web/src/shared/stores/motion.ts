@@ -14,14 +14,14 @@ function onReduced(listener: () => void): () => void {
   return () => reduced.removeEventListener('change', listener);
 }
 
-/** Returns whether animations run: not if the system asks for reduced motion, and not while paused. */
+/** Returns the animation state. `isMoving` is false if animations are paused or the system asks for reduced motion. */
 export function useMotion() {
   const isPaused = useStore(motion, (now) => now === 'paused');
   const isReduced = useSyncExternalStore(onReduced, () => matchMedia(REDUCED).matches);
   return { isMoving: !isPaused && !isReduced, isPaused, isReduced };
 }
 
-/** Calls back when motion is paused or resumed. Returns a function that stops it. */
+/** Registers a listener that is called when animations are paused or resumed. Returns a function that unsubscribes. */
 export const onMotion = motion.subscribe;
 
 export function isMotionPaused(): boolean {

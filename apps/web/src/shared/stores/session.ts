@@ -9,7 +9,10 @@ import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
 
-/** The visible content of the page, as reported to the server. The omitted fields are set once for the whole page. */
+/**
+ * Description of what the page displays, as sent to the server. The omitted fields apply to the whole page, so
+ * `Session` fills them in.
+ */
 type Look = Omit<Extract<PageMessage, { type: 'look' }>, 'type' | 'figuresMs' | 'hidden'>;
 
 /**
@@ -52,7 +55,7 @@ export class Session {
     this.#socket?.close();
   }
 
-  /** Tells the server what is displayed, so that it leaves out other changes. */
+  /** Reports to the server what the page displays, so that the server sends only the relevant changes. */
   look(part: Partial<Look>): void {
     const all = { ...this.#look, ...part };
     this.#look = { ...all, open: all.open.slice(0, OPEN_PATHS_MAX) };

@@ -104,7 +104,7 @@ export class TreeModel {
     this.#changed();
   }
 
-  /** Adds a page of children. It replaces the known names in the range that it covers; changed rows are highlighted. */
+  /** Adds a page of children, replacing the loaded names in the range that the page covers. Highlights changed rows. */
   page(page: ChildrenPage, after: string | undefined, nowMs: number): void {
     const node = this.#ensure(page.path);
     node.since = page.since;
@@ -268,7 +268,7 @@ export class TreeModel {
     for (const name of names) this.#forget(joinPath(path, name));
   }
 
-  /** Appends a page after the listed names without going through the existing ones, which may be 100,000. */
+  /** Appends a page of children without iterating over the names already loaded, of which there may be 100,000. */
   #append(node: Known, page: ChildrenPage, nowMs: number): void {
     const wasWhole = !node.more;
     node.names ??= [];
@@ -308,8 +308,8 @@ export class TreeModel {
   }
 
   /**
-   * Returns the index of a name, or where to insert it. When sorting by time, a new node goes first, or last if the
-   * order is oldest first, so that rows under the pointer do not move.
+   * Returns the index of a name, or the index at which to insert it. When sorting by time, a new node is inserted at
+   * the top, or at the bottom if the order is oldest first. This keeps the rows under the pointer from moving.
    */
   #placeOf(names: readonly string[], name: string): number {
     if (this.#order === 'name') return lowerBound(names, name);

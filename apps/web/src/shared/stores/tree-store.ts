@@ -10,7 +10,7 @@ import { live } from './live.ts';
 import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 
-/** The order parameter of the server for each order. */
+/** Query parameters that request each sort order from the server. */
 const ORDERS: Readonly<Record<ChildrenOrder, string>> = {
   name: '',
   newest: '&order=ctime&descending=true',
@@ -19,7 +19,9 @@ const ORDERS: Readonly<Record<ChildrenOrder, string>> = {
 };
 const FLASH_MS = 900;
 const STRIKE_MS = 1_200;
-/** How long a changed row stays highlighted with animations off, ms. Longer than usual, as it does not fade. */
+/**
+ * Highlight duration of a changed row when animations are off, ms. It is longer because the highlight does not fade.
+ */
 const STILL_MS = 2_000;
 /** Minimum time between two reads of the selected node, ms. */
 const REREAD_MS = 100;
@@ -49,7 +51,7 @@ export class TreeStore {
   /** Pending requests for children. `missed` holds the changes received meanwhile, which the response may lack. */
   readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[] }>();
 
-  /** The moment in the past that is shown; null for the live tree. */
+  /** The past point in time that is shown; null for the live tree. */
   #at: string | null;
   /** The later point in time that the past tree is compared with; null for the present. */
   #later: string | null = null;
@@ -59,7 +61,7 @@ export class TreeStore {
     this.#at = at;
   }
 
-  /** Shows another moment in the past. Open folders stay open. */
+  /** Shows the tree at the past time `at`, compared with the time `later`. Open folders stay open. */
   travel(at: string, later: string | null): void {
     if (at === this.#at && later === this.#later) return;
     this.#at = at;
@@ -168,7 +170,10 @@ export class TreeStore {
     }
   }
 
-  /** Records a change with each pending request for children whose response could overwrite that change. */
+  /**
+   * Remembers a change for each pending children request that it affects. The response may predate the change, so the
+   * change is applied again afterwards.
+   */
   #noteMissed(change: Missed): void {
     const parent = parentOf(change.path);
     for (const { path, missed } of this.#loads)
@@ -210,8 +215,8 @@ export class TreeStore {
   }
 
   /**
-   * Applies a data change to the cached selected node and cancels its pending refetch. Does nothing if the node was
-   * recreated, its ACL changed or the cache is newer; the refetch then runs.
+   * Writes a data change into the cache of the selected node and cancels the scheduled refetch. If the node was
+   * recreated, its ACL changed or the cache is newer, does nothing and lets the refetch run.
    */
   #show(stat: StatView, data: string): void {
     const queryKey = ['node', this.#focus];
@@ -240,7 +245,7 @@ export class TreeStore {
   /** Refetches a query. Waits for an initial fetch in flight first, because its result may predate the change. */
   async #readAgain(queryKey: readonly (string | null)[]): Promise<void> {
     const fetching = this.#queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
-    // `fetch` returns the promise of the initial fetch in flight. `invalidateQueries` restarts only refetches.
+    // `invalidateQueries` does not restart an initial fetch, so wait for it. `fetch()` returns its pending promise.
     const first = fetching.filter(({ state }) => state.data === undefined).map((query) => query.fetch());
     await Promise.allSettled(first);
     await this.#queries.invalidateQueries({ queryKey });

@@ -27,7 +27,10 @@ export async function isNewerServed(): Promise<boolean> {
   return isOutdated.get();
 }
 
-/** Returns whether a reload would lose text. Drafts of nodes survive it, unless they are very long. */
+/**
+ * Returns whether a reload would lose text that the user typed. Drafts of znode data survive a reload, unless they are
+ * very long.
+ */
 export function isTextAtStake(): boolean {
   if (drafts.isSomeUnkept() || document.querySelector('dialog[open]') !== null) return true;
   const fields = document.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>('input, textarea');

@@ -26,14 +26,14 @@ export function findingText({ code, line, about, times }: ImportFinding, t: Tran
   return say(`finding.${code}`, t, { line, times, about: visible(about ?? '') }) ?? code;
 }
 
-/** Describes the invalid line of an import file that a job item reports; null for other items. */
+/** If a job item reports an invalid line of an import file, describes that line. Returns null for other items. */
 export function failedLineText({ path, detail }: JobItem, t: TranslateTransfer): string | null {
   const [, line, code, about] = /^BAD_UPLOAD (\d+)(?: ([A-Z0-9_]+)(?: (.*))?)?$/.exec(detail ?? '') ?? [];
   if (line === undefined) return null;
   return findingText({ code: code ?? 'SYNTAX', line: Number(line), about: about ?? path, times: 1 }, t);
 }
 
-/** Explains why a whole file is rejected; null if the fault text is sufficient. */
+/** Explains why a whole import file was rejected. Returns null if the fault's general text is sufficient. */
 export function fileFaultText({ code, about }: Fault, t: TranslateTransfer): string | null {
   if (code !== 'BAD_UPLOAD' || about === undefined) return null;
   const [name, line = 1] = about.split(' ');

@@ -6,7 +6,7 @@ import { live } from '../stores/live.ts';
 import { isReadingOff, useWriteBlock } from '../stores/write-block.ts';
 import css from './aged-note.module.css';
 
-/** Without a quorum: says that writing is off and how old the displayed data is. */
+/** While there is no quorum, shows a note that writing is disabled and how old the displayed data is. */
 export function AgedNote({ readAtMs }: { readonly readAtMs: number | null }) {
   const isOff = useStore(live, isReadingOff);
   return isOff ? <Aged readAtMs={readAtMs} /> : null;

@@ -58,7 +58,7 @@ export function AnswerRow({ name, role, aside = null, share, problem = null, ...
   );
 }
 
-/** Name of a row that has no role to show. A long path is truncated before its last segment, which stays visible. */
+/** Shows the name of a row. If a path is too long, its parent part is truncated and its last segment stays visible. */
 function Name({ children: name }: { readonly children: string }) {
   const slash = name.lastIndexOf('/');
   if (slash <= 0) return <span className="mono">{name}</span>;

@@ -38,7 +38,10 @@ export function Dialog({ title, danger = false, onClose, children }: DialogProps
   );
 }
 
-/** Banner with the name of an ensemble tagged PROD. CSS shows it only in write dialogs, marked by `data-writes`. */
+/**
+ * Banner that names the ensemble if it is tagged PROD. CSS shows the banner only in dialogs that write to ZooKeeper,
+ * which are marked by `data-writes`.
+ */
 function DialogBand() {
   const tag = useStore(live, (now) => now.guard?.tag);
   const label = useStore(live, (now) => now.ensemble?.label);

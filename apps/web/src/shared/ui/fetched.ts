@@ -8,8 +8,8 @@ const AGAIN_MS = 1_000;
 const TRIES = 3;
 
 /**
- * Lazily loads a module and its translations. While the server is unreachable, retries and keeps the current screen.
- * Fails if the server runs another version, which no longer has this module.
+ * Lazily loads a module and its translations. While the server is unreachable, it retries and the current screen stays
+ * visible. Rejects if the server now runs another version, because that version no longer serves this module.
  */
 export async function fetched<T>(load: () => Promise<T>, againMs = AGAIN_MS): Promise<T> {
   for (let tries = 1; ; ) {

@@ -35,7 +35,7 @@ export function useListKeys(
   }, [search, list]);
 }
 
-/** Whether the arrow keys scroll the focused part, such as long details beside the list. */
+/** Returns whether the focused element needs the arrow keys for scrolling, as a long details pane does. */
 function scrollsItself(target: EventTarget | null): boolean {
   const part = target instanceof Element ? target.closest('[tabindex="0"]') : null;
   return part !== null && part.querySelector('[data-list-row]') === null;

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect } from 'react';
 
-/** Ignore smaller distances, which come from rounding, px. */
+/** Hidden content up to this many px is ignored as a rounding error. */
 const SLACK_PX = 2;
 
 /**

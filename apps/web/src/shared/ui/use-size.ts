@@ -6,7 +6,9 @@ export interface Size {
   readonly height: number;
 }
 
-/** A ref for an element, and the size inside its padding; `initial` until it is laid out. */
+/**
+ * Returns a ref to attach to an element, and the element's content size. The size is `initial` until the first layout.
+ */
 export function useSize<E extends HTMLElement>(initial: Size): [RefObject<E | null>, Size] {
   const box = useRef<E>(null);
   const [size, setSize] = useState(initial);

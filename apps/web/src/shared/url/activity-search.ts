@@ -8,7 +8,9 @@ export const ACTIVITY_KINDS = [
   'alerts',
 ] as const satisfies readonly ActivityKind[];
 
-/** State of the Activity page: the time range (live if missing), the filters and the selected entry. */
+/**
+ * State of the Activity page: the time range, the filters and the selected entry. If no range is set, the page is live.
+ */
 export interface ActivitySearch {
   /** Start and end of the time range, ms since 1970. */
   from?: string;

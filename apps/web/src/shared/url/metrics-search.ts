@@ -8,7 +8,10 @@ export interface MetricsSearch {
   /** Start and end of the zoomed interval, which overrides `range`. */
   from?: string;
   to?: string;
-  /** Time of the chart cursor; the newest if missing. Not named `at`, which switches a whole page to the past. */
+  /**
+   * Time of the chart cursor; defaults to the newest time. It is not named `at`, because that parameter switches the
+   * whole page to the past.
+   */
   cursor?: string;
   /** One line for the ensemble instead of one for each member. */
   by?: 'ensemble';

@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 
 const MOMENT = /^(0x[0-9a-f]{1,16}|\d{1,15}|\d{4}-\d{2}-\d{2}T[0-9:.]{5,12}(Z|[+-]\d{2}:\d{2}))$/;
 
-/** Part of the URL that shows a moment in the past: a zxid or a time. */
+/** URL parameter that selects a past point in time, as a zxid or a timestamp. */
 export interface MomentSearch {
   at?: string | undefined;
 }
@@ -15,7 +15,7 @@ export function isMoment(value: unknown): value is string {
   return typeof value === 'string' && MOMENT.test(value);
 }
 
-/** Returns the moment in the URL; null for the live view. */
+/** Returns the past point in time that the URL selects; null for the live view. */
 export function useAt(): string | null {
   const { at } = useSearch({ strict: false });
   return at ?? null;

@@ -53,7 +53,7 @@ export function validateEnsembleSearch(search: Record<string, unknown>): Ensembl
   };
 }
 
-/** Changes that the Members page plans. */
+/** Kinds of membership change that the user can plan on the Members page. */
 export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
 
 /** State of the Members page: the planned change, the old member and the new one. */
@@ -81,8 +81,8 @@ export function validateMembersSearch(search: Record<string, unknown>): MembersS
 }
 
 /**
- * State of a failover record: selected event or time, speed, compared record, and whether every vote is
- * listed.
+ * State of the page for a recorded failover: the selected event or time, the playback speed, the failover to compare
+ * with, and whether all votes are listed.
  */
 export interface FailoverSearch {
   mark?: string;
@@ -120,7 +120,7 @@ export function validateSessionsSearch(search: Record<string, unknown>): Session
   return { ...texts(search, 'id', 'q', 'of'), ...(by === undefined ? {} : { by }) };
 }
 
-/** State of the Watches page: the grouping (without one, only totals are shown) and the path to look up. */
+/** State of the Watches page: the grouping and the path to look up. If `by` is not set, only totals are shown. */
 export interface WatchesSearch {
   by?: 'path' | 'session';
   path?: string;

@@ -1,15 +1,15 @@
 import { createContext, useContext } from 'react';
 
-/** The moment that the page shows instead of the present. */
+/** The past point in time that the page shows. */
 export interface PastMoment {
   readonly zxid: string;
-  /** When that transaction happened, ms by the leader's clock; null if its log is no longer kept. */
+  /** Time of that transaction by the leader's clock, ms; null if the log that contained it has been deleted. */
   readonly atMs: number | null;
 }
 
 export const PastContext = createContext<PastMoment | null>(null);
 
-/** Returns the moment in the past that the page shows; null for the live view. */
+/** Returns the past point in time that the page shows; null for the live view. */
 export function usePastMoment(): PastMoment | null {
   return useContext(PastContext);
 }

@@ -32,9 +32,9 @@ export interface TreeSearch extends MomentSearch {
   /** Filter for the listed nodes. */
   q?: string;
   sort?: Sort;
-  /** In the past: a later moment to compare with, instead of the present. */
+  /** When viewing a past tree: a later point in time to compare it with. Defaults to the present. */
   with?: string | undefined;
-  /** In the past: lists only znodes that differ between the two moments. */
+  /** When viewing a past tree: lists only the znodes that differ between the two points in time. */
   only?: 'differences' | undefined;
   /** The visible pane on narrow screens, which have space for only one. */
   pane?: Pane;

@@ -32,8 +32,8 @@ export function pageAddress(path: string): string {
 }
 
 /**
- * Returns the URL for an API path as written in the OpenAPI document (`/api/…`). Paths below `/api/server` and
- * `/api/c/NAME` keep their scope; others are scoped to this page's ensemble.
+ * Returns the URL for an API path as written in the OpenAPI document (`/api/…`). On an ensemble's page, `/api` becomes
+ * `/api/c/NAME`. Paths below `/api/server/` or `/api/c/`, and `/api/leave`, get no ensemble name.
  */
 export function apiAddress(path: string): string {
   const isOfServer = isHome || /^\/api\/(server\/|c\/|leave$)/.test(path);

@@ -26,7 +26,7 @@ export function atQuery(at: string | null): string {
   return at === null ? '' : `&at=${encodeURIComponent(at)}`;
 }
 
-/** Returns the part of a query that compares with a later moment; empty for the present. */
+/** Returns the query string parameter that selects a later time to compare with; empty for the present. */
 export function withQuery(later: string | null): string {
   return later === null ? '' : `&with=${encodeURIComponent(later)}`;
 }
@@ -48,7 +48,7 @@ export const api = {
     get<FoundNodes>(`/api/tree/find?name=${encodeURIComponent(name)}`, signal),
   data: (paths: readonly string[], at: string | null = null) =>
     post<ReadDataResult>('/api/tree/data', at === null ? { paths } : { paths, at }),
-  /** Children at a moment in the past, compared with a later one. */
+  /** Fetches a znode's children at the past time `at`, compared with the time `later`. */
   pastChildren: (at: string, later: string | null, path: string, after?: string) =>
     get<ChildrenPage>(
       `/api/past/children?path=${encodeURIComponent(path)}${atQuery(at)}${withQuery(later)}${

@@ -34,7 +34,7 @@ export interface HexLine {
   readonly ascii: string;
 }
 
-/** Bytes in a line: as many as fit beside the tree on a laptop. */
+/** Number of bytes in a line of a hex dump. This many fit next to the tree on a laptop screen. */
 export const HEX_LINE_BYTES = 8;
 
 /** Formats bytes like `hexdump -C`: offset, bytes and characters. Returns at most `linesMax` lines. */

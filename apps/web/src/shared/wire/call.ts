@@ -2,7 +2,7 @@ import { FAULT_TEXTS, type Fault } from '@vivarium/contract';
 import { apiAddress } from './address.ts';
 import { keyHeaders } from './key.ts';
 
-/** An error response; `fault` explains it and what to do. */
+/** A failed API call. `fault` explains the error and what the user can do about it. */
 export class ApiFault extends Error {
   readonly fault: Fault;
   /** Whether a retry may succeed: the server was busy (429), failed (5xx) or was not reached. */

@@ -15,7 +15,7 @@ describe('time axis of a failover', () => {
     expect(scale.breaks).toHaveLength(1);
     const xs = times.map(scale);
     expect(xs).toEqual([...xs].sort((a, b) => a - b));
-    // Events within 20 ms must stay distinguishable on both sides of the axis break.
+    // Events only 20 ms apart must stay distinguishable, although the axis also spans a gap of 3 s.
     expect(scale(20) - scale(0)).toBeGreaterThan(20);
     expect(xs.at(-1)).toBeCloseTo(600);
     for (const tMs of [0, 15, 1_500, 3_005]) expect(scale.invert(scale(tMs))).toBeCloseTo(tMs, 5);
