@@ -16,7 +16,7 @@ interface Command {
   readonly run: (args: readonly string[]) => Promise<number>;
 }
 
-/** All commands, in the order of `vivarium --help`. Import large parts only when a command runs. */
+/** All commands, in the order of `vivarium --help`. Large modules are imported only when their command runs. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
   up: {
     summary: 'start an ensemble and its page, or only the page of a running ensemble',

@@ -20,8 +20,8 @@ export function keptByNpm(
   });
   if (kept.length === 0) return null;
   const command = script === 'start' ? 'npm start' : `npm run ${script}`;
-  // For `--port 8080`, npm consumes `--port` and leaves 8080 in `args`. With several options it is unknown which value
-  // belongs to which option, so suggest a placeholder.
+  // For `--port 8080`, npm consumes `--port` and leaves 8080 in `args`. If npm consumed several options, we cannot
+  // match the values to their options, so the hint shows a placeholder.
   const meant = args.length > 0 && kept.length > 1 ? ['[options]'] : [...kept, ...args];
   return (
     `npm kept ${kept.join(' ')} for itself. Write "--" before the options of Vivarium: ` +

@@ -43,7 +43,8 @@ interface OpenedSession {
 }
 
 /**
- * Opens or resumes a session with a hand-written request; null if the server closes the connection without a reply.
+ * Opens or resumes a session by sending a raw connect request. Returns null if the server refuses the connection or
+ * closes it without a reply.
  */
 async function openSession(at: number, known?: OpenedSession): Promise<OpenedSession | null> {
   const socket = connect({ host: '127.0.0.1', port: at });
@@ -152,7 +153,7 @@ describe('zkServer.sh', () => {
   });
 
   it('reads zookeeper-env.sh and java.env beside zoo.cfg, in ZOOCFGDIR and in --config', async () => {
-    // Arrays and [[ ]] only work in bash, and neither file exports its variables.
+    // zkServer.sh must read these files with bash (arrays, [[ ]]) and must export the variables that they set.
     writeFileSync(
       join(folder, 'zookeeper-env.sh'),
       `parts=(-Dzookeeper.snapCount=few)\n[[ -z $NONE ]] && SERVER_JVMFLAGS="\${parts[0]}"\nZOO_LOG_DIR="${folder}/elsewhere"\n`,

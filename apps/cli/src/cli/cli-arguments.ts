@@ -9,11 +9,11 @@ export interface CliArguments {
   readonly ensemble: string | null;
   /** Session timeout. `vivarium cli` also waits this long for its session. */
   readonly timeoutMs: number;
-  /** Also accept a member without a quorum. */
+  /** Whether to also connect to a read-only member, that is, a member that has no quorum. */
   readonly acceptReadOnly: boolean;
   /** Properties file with the keys of Apache's ZKClientConfig. */
   readonly clientConfiguration: string | null;
-  /** One JSON object per command instead of zkCli.sh's text. */
+  /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
   /** Words of the command to run; null to read commands from standard input. */
   readonly command: readonly string[] | null;

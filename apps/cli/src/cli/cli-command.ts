@@ -87,7 +87,8 @@ class CliSession {
   }
 
   /**
-   * Prints why there is no session yet, each reason once. `connect` alone would be silent until its timeout.
+   * Prints why the client is not connected yet, because `connect` reports nothing until it times out. Each reason is
+   * printed only once.
    */
   #tellCause(): void {
     const { state } = this.#shell.zk;

@@ -20,7 +20,10 @@ export const textOutput: CliOutput = {
   say: (text) => void process.stdout.write(`${text}\n`),
 };
 
-/** Formats a command's error code with its explanation, as in `NONODE: There is no such node. …`; null if none. */
+/**
+ * Formats a command's error code with its explanation, as in `NONODE: There is no such node. …`. Returns null if the
+ * outcome has no code or no explanation.
+ */
 export function adviceLine({ code, meaning }: Pick<Outcome, 'code' | 'meaning'>): string | null {
   return code === null || meaning === null ? null : `${code}: ${meaning}`;
 }

@@ -11,7 +11,7 @@ export interface CliTarget {
 
 /**
  * Returns the servers that the arguments name.
- * @throws UsageError for a connect string, ConfigError for a file
+ * @throws UsageError if the connect string is invalid, ConfigError if a configuration file is invalid
  */
 export async function targetOf(args: CliArguments): Promise<CliTarget> {
   const { server, connectConfig, ensemble, clientConfiguration } = args;

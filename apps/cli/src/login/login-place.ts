@@ -5,7 +5,7 @@ import { UsageError } from '../usage-error.ts';
 
 const DEFAULT_CONFIG = 'vivarium.yaml';
 
-/** Options of commands about accounts and tokens. */
+/** Options that tell `vivarium account` and `vivarium token` where the server's data folder is. */
 export const PLACE_OPTIONS = { config: { type: 'string' }, data: { type: 'string' } } as const;
 
 export interface LoginPlace {

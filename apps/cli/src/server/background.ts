@@ -40,7 +40,7 @@ export async function startInBackground(place: ServerPlace): Promise<number> {
   try {
     if (child.pid !== undefined) writePidFile(place.pidFile, child.pid);
   } catch (error) {
-    // Without a pid file nothing could stop this server later.
+    // Kill the server that was just started, because `stop` could not find it without a pid file.
     const ended = once(child, 'exit');
     child.kill('SIGKILL');
     await ended;

@@ -59,7 +59,7 @@ export class Approvals {
   }
 
   /**
-   * Approves another person's job. An admin can skip the second person by giving a reason in `alone`.
+   * Approves another person's job. An admin may also approve their own job, by giving a reason in `alone`.
    *
    * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, NO_RIGHT
    */

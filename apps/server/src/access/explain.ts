@@ -21,7 +21,7 @@ export interface Question {
   readonly path: string | undefined;
 }
 
-/** Returns why somebody may do something or may not, step by step. */
+/** Returns the steps of the access check for a person, each marked as passed or failed. */
 export function explain(team: DeclaredTeam, person: Person, question: Question): AccessStep[] {
   const { right, ensemble, path } = question;
   const named = linesOf(team, person);
@@ -69,7 +69,7 @@ export function answer(team: DeclaredTeam, person: Person, question: Question, k
   };
 }
 
-/** Returns the people who have a right, those who are online first. */
+/** Returns the people who have a right, most recently online first. */
 export function helpersFor(
   team: DeclaredTeam,
   { right, ensemble, path }: Question,

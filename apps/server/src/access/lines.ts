@@ -19,7 +19,10 @@ export function linesOf({ access }: DeclaredTeam, person: Person): DeclaredAcces
   return access.filter(({ to }) => to.some((name) => names.includes(name)));
 }
 
-/** Whether an access rule applies to an ensemble. Null means the server itself, which only `*` matches. */
+/**
+ * Whether an access rule applies to an ensemble. A null `ensemble` means the server itself, and only rules with `on: *`
+ * apply to the server.
+ */
 export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemble: string | null): boolean {
   if (on.includes('*')) return true;
   const declared = ensembles.find(({ name }) => name === ensemble);

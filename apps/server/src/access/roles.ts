@@ -26,7 +26,7 @@ export function grants(role: Role, right: Right): boolean {
   return ROLES.indexOf(role) >= ROLES.indexOf(LOWEST[right]);
 }
 
-/** Returns the role with the most rights; null for none. */
+/** Returns the role with the most rights; null if `roles` is empty. */
 export function highest(roles: readonly Role[]): Role | null {
   return ROLES.findLast((role) => roles.includes(role)) ?? null;
 }

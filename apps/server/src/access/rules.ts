@@ -15,7 +15,7 @@ export interface EnsembleRules {
   readonly isPersonal: boolean;
   /** Whether each write needs a reason and a ticket. */
   readonly isReasonRequired: boolean;
-  /** Whether a second person approves writes to whole subtrees. */
+  /** Whether writes to whole subtrees need approval by a second person. */
   readonly needsApproval: boolean;
   /** Whether the value at a path is hidden. */
   readonly hides: (path: string) => boolean;

@@ -35,7 +35,7 @@ export interface ActivityReaderPorts {
   readonly aliases: SessionAliases;
   readonly actions: PersonActions;
   readonly nameOf: (member: number) => string;
-  /** The newest transaction, and when it was seen; null if it is unknown. */
+  /** Returns the newest zxid and the time at which it was seen; null if the zxid is unknown. */
   readonly newest: () => ZxidMark | null;
   /** Returns a reader for the local replica of the tree; null if the observer tap is off. */
   readonly replica: () => ReplicaReader | null;

@@ -5,9 +5,9 @@ import type { ClientBook } from './client-book.ts';
 const TAIL_BYTES = 33_554_432;
 
 /**
- * Session and address in a line of ZooKeeper's audit log, whatever its log pattern prints before them:
- * `session=0x1…⇥user=bob,10.0.0.7⇥ip=10.0.0.7⇥operation=setData⇥…`. In JSON layouts the tabs are escaped. Lines of the
- * server itself, such as for the ephemeral znodes of an ended session, have no `ip`.
+ * Matches the session id and client address in a line of ZooKeeper's audit log, after any prefix from the log pattern:
+ * `session=0x1…⇥user=bob,10.0.0.7⇥ip=10.0.0.7⇥operation=setData⇥…`. In JSON layouts the tabs are escaped. The server's
+ * own operations, such as deleting the ephemeral znodes of an ended session, have no `ip` and do not match.
  */
 const LINE =
   /(?<![\w=])session=(0x[0-9a-f]{1,16})(?:\t|\\t)(?:user=[^\t\n\\]*(?:\t|\\t))?ip=([0-9A-Fa-f.:]+)/g;

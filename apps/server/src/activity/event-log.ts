@@ -8,7 +8,7 @@ import { replaceFile } from '../state/replace-file.ts';
 const VERSION = 1;
 const AGE_MAX_MS = 30 * 86_400_000;
 const BYTES_MAX = 8 * 1024 * 1024;
-/** Time to collect lines before a write, ms. */
+/** Time for which new lines are buffered before they are written to the file, ms. */
 const WRITE_MS = 500;
 
 export type LoggedFacts =
@@ -25,7 +25,7 @@ export type LoggedFacts =
       readonly role?: NonNullable<EndedSession['client']>;
       readonly own?: true;
     }
-  /** A session ended; only recorded if no transactions are observed. */
+  /** The end of a session. Recorded only while the observer tap is off. */
   | { readonly kind: 'sessionEnded'; readonly session: string; readonly how: 'expired' | 'closed' }
   /** A periodic sample of the newest zxid; only recorded while the observer tap is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
@@ -130,7 +130,7 @@ function eventsIn(text: string, fromMs: number): LoggedEvent[] {
   });
 }
 
-/** Returns null for a line that a crash has damaged. */
+/** Parses a line of the event log. Returns null if the line is empty or damaged, for example by a crash. */
 function parsed(line: string): LoggedEvent | null {
   if (line === '') return null;
   try {

@@ -2,8 +2,8 @@ import { EARLY_MS, LATE_MS, type PersonAction } from './person-actions.ts';
 
 export const QUOTAS = '/zookeeper/quota';
 /**
- * Time window for matching a shell's write to its audit record, ms. It is shorter than `LATE_MS`, because a shell has
- * its own session, which is not recognised as the dashboard's.
+ * Maximum delay between an audit record and its transaction if the session is not known as the dashboard's, ms. This is
+ * the case for writes from a shell, which has a separate session. Known sessions get the longer `LATE_MS`.
  */
 const SHELL_MS = 1_000;
 

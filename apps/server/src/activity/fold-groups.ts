@@ -19,7 +19,7 @@ export interface FoldedGroup {
 }
 
 interface Tally {
-  /** The parent of the changed znodes; null for those that may not be shown. */
+  /** Parent path of the changed znodes; null if their paths may not be shown. */
   readonly path: string | null;
   readonly op: number;
   /** The changed znode if there is only one. */

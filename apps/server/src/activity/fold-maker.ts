@@ -14,7 +14,7 @@ export class FoldMaker {
   #count = 0;
   #fold: Fold | null = null;
   #interval = -1;
-  /** Writes in the current interval, which are not in the fold yet. */
+  /** Number of writes in the current interval that have not been added to the fold's `bars` yet. */
   #writes = 0;
 
   constructor(fromMs: number, toMs: number) {

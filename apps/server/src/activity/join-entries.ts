@@ -4,7 +4,9 @@ import type { Fold, Told, ToldWrite } from './story-parts.ts';
 const TOGETHER_MS = 5_000;
 /** Similar entries that follow each other within this time are merged into one, ms. */
 const REPEAT_MS = 600_000;
-/** A fold between two events is merged into the next fold if it is shorter than this, ms. */
+/**
+ * A `Fold` (a collapsed run of writes) between two events is merged into the next fold if it lasts less than this, ms.
+ */
 const MOMENT_MS = 2_000;
 /** Minimum number of similar entries that are merged into one. */
 const REPEATS_MIN = 4;
@@ -71,8 +73,8 @@ function joinRepeats(entries: readonly Told[], roleOf: RoleOf): Told[] {
 }
 
 /**
- * Returns the key by which similar entries are merged: operation and parent path, or for session ends the client's
- * role. The role keeps a lost broker from being hidden among other clients.
+ * Returns the key by which similar entries are merged. Writes are grouped by operation and parent path. Session ends
+ * are grouped by the client's role, so that a lost broker is not hidden among other clients.
  */
 function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, roleOf: RoleOf): string {
   if (job !== null) return `job ${job}`;

@@ -16,7 +16,7 @@ export interface PersonAction {
   readonly kind: 'write' | 'control' | 'guard' | 'job';
   readonly op: string;
   readonly who: string;
-  /** Null for actions on members. */
+  /** Path of the znode; null for actions on members. */
   readonly path: string | null;
   readonly about: string | null;
   readonly members: readonly number[];

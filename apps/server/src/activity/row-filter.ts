@@ -8,8 +8,8 @@ export interface Filters {
   readonly client?: string | undefined;
   readonly who?: string | undefined;
   /**
-   * Whether to include znodes that were deleted together with an ancestor. Default: only if that ancestor is outside
-   * the wanted path.
+   * Whether to include znodes that were deleted together with an ancestor. By default they are included only if that
+   * ancestor is outside the filter's path.
    */
   readonly hasJoined?: boolean;
 }

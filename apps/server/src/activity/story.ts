@@ -21,7 +21,7 @@ export interface StoryQuery extends Filters {
   readonly kind?: ActivityKind | undefined;
   /** Whether to keep the newest entries rather than the oldest when the list is truncated. */
   readonly isNewest: boolean;
-  /** Minimum number of entries to keep when the list is truncated. */
+  /** Number of entries that the caller will show. Truncation keeps more than this, because entries are merged later. */
   readonly most: number;
 }
 
@@ -49,7 +49,7 @@ export class Story {
   readonly #ports: StoryPorts;
   readonly #actions: ActionFinder;
   readonly #folds: FoldMaker;
-  /** Whether single writes are wanted instead of folds. */
+  /** Whether ordinary writes are listed one by one instead of being collapsed into folds. */
   readonly #isUnfolded: boolean;
   /** Number of writes per job id. A job is listed as one entry instead of write by write. */
   readonly #jobs = new Map<string, number>();
@@ -147,7 +147,8 @@ export class Story {
   ): ActivityReason | null {
     const otherwise = this.#isUnfolded ? 'filter' : null;
     const isUnasked = (flags & RowFlag.unasked) !== 0;
-    // An expiry is serious only if it deleted ephemeral znodes. An abandoned connection attempt has none.
+    // A session expiry is serious only if it deleted ephemeral znodes (`note` > 0). This excludes sessions that are
+    // left over from abandoned connection attempts.
     if (op === CLOSE_SESSION) return isUnasked && note > 0 ? 'serious' : otherwise;
     if (op === CREATE_SESSION || isUnasked || (flags & RowFlag.joined) !== 0) return otherwise;
     if (action !== null) return 'person';

@@ -23,7 +23,7 @@ export interface EventsAsked {
   readonly filters: Filters;
 }
 
-/** Returns what happened to the members, and what people did in Vivarium, in the order of time. */
+/** Returns the activity entries for member events and for users' actions in Vivarium, oldest first. */
 export function toldEvents(asked: EventsAsked): Dated[] {
   const { log, actions, fromMs, toMs } = asked;
   const isWanted = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;

@@ -2,9 +2,9 @@ import type { AlertRule, AlertView } from '@vivarium/contract';
 import type { Facts } from './facts.ts';
 import { type Finding, RULES } from './rules.ts';
 
-/** A lasting problem is reported again after this time. */
+/** Interval between reminders of a problem that persists, ms. */
 export const REPEAT_MS = 4 * 3_600_000;
-/** The timer of a pending problem restarts if the problem was not observed for this long. */
+/** The timer of a pending problem restarts if the problem was not observed for this long, ms. */
 const GAP_MS = 60_000;
 
 /** An alert rule with its thresholds. */

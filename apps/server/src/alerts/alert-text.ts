@@ -1,6 +1,6 @@
 import type { AlertView } from '@vivarium/contract';
 
-/** Returns what is wrong, in English, without a full stop. */
+/** Returns an English description of an alert's problem, without a full stop. */
 export function alertText({ rule, about, value }: AlertView): string {
   switch (rule) {
     case 'no-leader':

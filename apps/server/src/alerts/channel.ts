@@ -31,7 +31,9 @@ export class Channel {
     this.#attemptsAfterMs = attemptsAfterMs;
   }
 
-  /** Host and port of the destination. If its URL cannot be read, the destination's place in the configuration file. */
+  /**
+   * Host and port of the destination. Falls back to its YAML path in the configuration file if its URL is unreadable.
+   */
   get host(): string {
     try {
       return destinationAddress(this.#destination).host;

@@ -9,7 +9,7 @@ import { type CountAt, dayAgo, withCount } from './hourly-counts.ts';
 
 const AUDIT_LOOK_MS = 60_000;
 const CERTIFICATE_LOOK_MS = 6 * 3_600_000;
-/** After a start, members may need this long for their first election. */
+/** Grace period for the first election after startup, ms. Until then, a missing first leader raises no alert. */
 const START_MS = 60_000;
 
 /** Collects the measurements (`Facts`) on which alert rules are evaluated. */

@@ -14,7 +14,7 @@ export function withCount(counts: readonly CountAt[], atMs: number, count: numbe
   return [...counts.filter((each) => atMs - each.atMs < DAY_MS + 2 * HOUR_MS), { atMs, count }];
 }
 
-/** Returns the newest number that is at least a day old; null if there is none. */
+/** Returns the newest count that is at least a day old; null if no sample is that old. */
 export function dayAgo(counts: readonly CountAt[], nowMs: number): number | null {
   return counts.findLast(({ atMs }) => nowMs - atMs >= DAY_MS)?.count ?? null;
 }

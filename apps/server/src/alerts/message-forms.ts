@@ -89,7 +89,7 @@ function slackText(text: string, { sinceMs, endedMs }: AlertView, title: string,
   return `${what} (${escaped(title)}, ${lasted}). <${url}|Open Vivarium>`;
 }
 
-/** Slack reads these three characters as markup. */
+/** Escapes `&`, `<` and `>`, which Slack would read as markup. */
 function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -25,7 +25,7 @@ const MESSAGES_KEPT = 50;
 
 /** Evaluates the alert rules and sends notifications. */
 export interface Alerts {
-  /** Returns the rules, the present problems and the last messages. */
+  /** Returns the alert rules, the firing alerts and the most recent messages. */
   view(): AlertsView;
   /**
    * Sends a test message to the destination with index `to`. Returns the reason for a failure, null on success, or

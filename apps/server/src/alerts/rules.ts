@@ -25,11 +25,16 @@ const MIN = 60 * S;
 const HOUR = 60 * MIN;
 const DAY = 24 * HOUR;
 
-/** Time in which leader changes are counted. */
+/** Time window in which leader changes are counted, ms. */
 const CHANGES_MS = 10 * MIN;
-/** A lag of fewer transactions is ignored, because members are polled at different moments. */
+/**
+ * Default limit of the `lag` rule, in transactions. Members are polled at different times, so a small lag is normal.
+ */
 const LAG_MIN = 500;
-/** Smallest baseline for the growth rule, in znodes, because in a small tree any new data is a large percentage. */
+/**
+ * The growth rule treats yesterday's tree as having at least this many znodes. Otherwise any new data in a small tree
+ * would count as large growth.
+ */
 const ZNODES_MIN = 50_000;
 /** Samples older than this are ignored as stale. */
 const SAMPLE_AGE_MS = 30 * S;
@@ -42,7 +47,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
     limit: null,
     check: ({ isLed }) => (isLed === null ? [] : [{ about: null, holds: !isLed, value: null }]),
   },
-  // A leader that is cut off from its followers steps down after syncLimit, 10 s by default.
+  // Wait longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
   'two-leaders': {
     forMs: 15 * S,
     calmMs: 15 * S,

@@ -12,7 +12,7 @@ const shape = Type.Object({
   firing: Type.Array(Type.Object({ alert: alertView, toldMs: Type.Number() })),
   /** Newest first. */
   messages: Type.Array(alertMessage),
-  /** Number of znodes once an hour, oldest first. */
+  /** Hourly samples of the znode count, oldest first. */
   znodes: Type.Array(Type.Object({ atMs: Type.Number(), count: Type.Number() })),
 });
 export type StoredAlerts = Static<typeof shape>;

@@ -17,7 +17,7 @@ const FRESH_MS = 5_000;
  * unless a znode was created that could be the root of a new one.
  */
 const SEARCH_MS = 30_000;
-/** Read budget for building the application list once. A read costs the ensemble at most two requests. */
+/** Maximum number of reads for building the application list once. Each read sends at most two requests. */
 const READS_MAX = 600;
 /** Maximum depth below `/` at which an application's root znode is searched for. */
 const DEPTH_MAX = 3;
@@ -104,8 +104,8 @@ export class ApplicationBook {
   }
 
   /**
-   * Restores the clients of earlier runs, keyed by session alias. From then on calls `store` for each client that is
-   * new or changes its role.
+   * Restores the clients of earlier runs, keyed by session alias. After this call, `store` is called for each client
+   * that is new or changes its role.
    */
   continueWith(earlier: ReadonlyMap<string, KnownClient>, store: StoreClient): void {
     const listed = new Map(this.#clients);

@@ -9,7 +9,7 @@ export interface TableLimits {
   readonly lists: number;
 }
 
-/** Low search limits. With three ClickHouse replicas per table, a search costs about 100 reads. */
+/** Search limits that keep the load low. With three ClickHouse replicas per table, a search costs about 100 reads. */
 const FEW: TableLimits = { tables: 20, lists: 60 };
 const REPLICAS_MAX = 20;
 /** Maximum depth of a table below /clickhouse/tables. Usual layouts there are SHARD/DATABASE/TABLE and UUID/SHARD. */
@@ -74,8 +74,8 @@ export const clickhouse: Recogniser = {
 };
 
 /**
- * Returns the paths of the replicated tables of a ClickHouse. Searches level by level, because the depth depends on the paths
- * that the user chose for the tables.
+ * Returns the paths of a ClickHouse cluster's replicated tables. Searches level by level, because the depth depends on
+ * the paths that the user chose for the tables.
  */
 export async function replicatedTables(
   root: string,

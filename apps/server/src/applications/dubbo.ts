@@ -64,7 +64,10 @@ async function interfacesIn(tree: TreeSample, root: string, names: readonly stri
   return names.filter((_, at) => read[at] !== false);
 }
 
-/** Returns one entry for each process, because a process registers all of its interfaces. */
+/**
+ * Returns the providers or the consumers of these interfaces. A process registers once for each of its interfaces, but
+ * is listed only once.
+ */
 async function clientsIn(
   tree: TreeSample,
   root: string,

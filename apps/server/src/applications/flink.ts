@@ -2,10 +2,10 @@ import { below } from '../znodes/znode-path.ts';
 import { countBelow, holderAt, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 
 /**
- * Flink with high availability, below `high-availability.zookeeper.path.root` and the cluster id: `/flink/default`. Paths
- * are defined in ZooKeeperUtils.java. JobManagers elect a leader at `leader/latch`. The leader writes its addresses to
- * `connection_info` nodes as serialized Java objects. Each running job has a node in `execution-plans`, before Flink 2.0 in
- * `jobgraphs`.
+ * Recognises Flink with high availability. Its root is `high-availability.zookeeper.path.root` plus the cluster id,
+ * such as `/flink/default`. Paths are defined in ZooKeeperUtils.java. JobManagers elect a leader at `leader/latch`. The
+ * leader writes its addresses to `connection_info` nodes as serialized Java objects. Each running job has a node in
+ * `execution-plans` (in `jobgraphs` before Flink 2.0).
  */
 export const flink: Recogniser = {
   parts: ['execution-plans', 'jobgraphs', 'jobs', 'leader'],

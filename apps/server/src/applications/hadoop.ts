@@ -40,7 +40,10 @@ interface ActiveInfo {
   readonly name: string;
 }
 
-/** Reads the id of the active Hadoop server and, for HDFS, its host. Only HDFS's protobuf message has a field 3. */
+/**
+ * Reads the id of the active Hadoop server from field 2 of its protobuf message. Field 3 holds the host and exists only
+ * for HDFS, so it also distinguishes HDFS from YARN.
+ */
 function infoIn(node: SampledNode | Unread): ActiveInfo | null {
   if (typeof node === 'string' || node.data === null) return null;
   const fields = protobufFields(node.data);

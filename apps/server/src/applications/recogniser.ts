@@ -91,7 +91,7 @@ export async function latchLeader(tree: TreeSample, path: string): Promise<strin
   return first === undefined ? null : below(path, first.name);
 }
 
-/** Returns a field of a JSON object as text; null if the data are something else. */
+/** Returns a field of a JSON object as text. Returns null unless `data` is JSON and the field is a string or number. */
 export function jsonField(data: Uint8Array, field: string): string | null {
   try {
     const value: unknown = JSON.parse(Buffer.from(data).toString('utf8'));

@@ -5,7 +5,10 @@ import { jsonField, type NamedClient, ownersOf, type Recogniser } from './recogn
 
 /** Maximum number of services whose instances are counted. */
 const SERVICES_MAX = 50;
-/** Number of children sampled, one instance each, to decide whether a znode is a service registry. */
+/**
+ * Number of children that are sampled to decide whether a znode is a service registry. One instance is read from each
+ * sampled child.
+ */
 const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
 
@@ -63,7 +66,7 @@ export async function servicesAt(
   };
 }
 
-/** Reads one instance of a service; null if the node is something else. */
+/** Checks whether the child `name` is a service, by reading its first instance. Returns null if it is not a service. */
 async function serviceAt(tree: TreeSample, root: string, name: string): Promise<{ isDubbo: boolean } | null> {
   const path = below(root, name);
   const ids = await tree.names(path);

@@ -7,7 +7,9 @@ const TICK_MS = 1_000;
 /** If a check keeps failing, its last result is dropped after this many of the check's intervals. */
 const STALE_AFTER = 3;
 
-/** Most urgent first: what is about to break, then what will break if nothing changes. */
+/**
+ * Problem codes, most urgent first. Imminent failures rank above problems that only cause a failure if they persist.
+ */
 const URGENCY: readonly AttentionCode[] = [
   'memberDown',
   'sessionSilent',

@@ -5,7 +5,10 @@ import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
 import type { ApplicationReads } from './kafka-isr.ts';
 
-/** A queue of this length is reported at once. A shorter queue is reported if it does not shrink for minutes. */
+/**
+ * A queue of at least `LONG` entries is reported at once. A queue of at least `NOT_SHORT` entries is reported if it has
+ * not shrunk for several minutes.
+ */
 const LONG = 1_000;
 const NOT_SHORT = 100;
 const LIMITS = { tables: 200, lists: 200 };

@@ -14,7 +14,7 @@ export interface Growth {
 export class GrowthWatch {
   readonly #samples = new Map<string, { readonly atMs: number; readonly count: number }[]>();
 
-  /** Records a sample and returns the growth rate; null until the count has gone `GROWS_FOR_MS` without falling. */
+  /** Records a sample. Returns the growth rate if the count has not fallen for `GROWS_FOR_MS`, otherwise null. */
   note(key: string, count: number, nowMs: number): Growth | null {
     let samples = this.#samples.get(key);
     if (samples === undefined) {

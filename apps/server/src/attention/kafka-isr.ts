@@ -8,8 +8,8 @@ import type { Check } from './check.ts';
 const SHRUNK_MS = 300_000;
 const TOPICS_NAMED = 3;
 /**
- * Without a local replica of the tree, a run stops rechecking partitions once it has found this many whose ISR is still
- * shrunk. This saves read budget.
+ * Limits the rechecks in one run, to save reads when there is no local replica of the tree. Rechecking stops once this
+ * many partitions are confirmed to still have a shrunk ISR.
  */
 const RECHECKED_MAX = 50;
 
@@ -112,7 +112,7 @@ class IsrScan {
     }
   }
 
-  /** Compares the assigned replicas with the `isr` in the partition's state; returns true if it was read as shrunk. */
+  /** Reads a partition's ISR. Returns true if the read succeeded and the ISR has fewer members than `replicas`. */
   async #check(each: Partition, replicas: unknown, tree: Sample, nowMs: number): Promise<boolean> {
     const path = `${pathOf(each)}/partitions/${each.partition}/state`;
     const isr = fieldOf(await dataOf(tree, path), 'isr');
@@ -129,7 +129,7 @@ function pathOf({ root, topic }: Topic): string {
   return below(root, `brokers/topics/${topic}`);
 }
 
-/** Returns a function that reads the replicas of a topic by partition, and parses each topic once. */
+/** Returns a function that reads the assigned replicas of each partition of a topic. Results are cached per topic. */
 function assignmentReader(tree: TreeSample): (topic: Topic) => Promise<ReadonlyMap<string, unknown>> {
   const parsed = new Map<string, ReadonlyMap<string, unknown>>();
   return async (topic) => {

@@ -1,8 +1,8 @@
-/** Tracks since when each key has been reported without interruption. */
+/** Records the time since which each key has been present in every call to `note`. */
 export class Lasting {
   readonly #sinceMs = new Map<string, number>();
 
-  /** Returns when each of these keys was first reported; forgets all others. */
+  /** Returns the time at which each of these keys was first reported. Forgets keys that are not in `keys`. */
   note(keys: Iterable<string>, nowMs: number): ReadonlyMap<string, number> {
     const current = new Set(keys);
     for (const key of this.#sinceMs.keys()) if (!current.has(key)) this.#sinceMs.delete(key);

@@ -8,8 +8,8 @@ const DOWN_MS = 5_000;
 /** Longer grace period for a member that times out, ms: the machine may be busy or just back from sleep. */
 const SLOW_MS = 15_000;
 /**
- * A member may be behind by as many writes as are committed in this time, ms. Members are polled at different moments,
- * so even a healthy one seems to lack the latest writes.
+ * Tolerated lag, ms: a member may lack the writes that were committed in this time. Members are polled at different
+ * times, so even a healthy member seems to lack the latest writes.
  */
 const POLL_SKEW_MS = 10_000;
 const BEHIND_TXNS = 500;
@@ -53,7 +53,7 @@ export function memberCheck(picture: EnsemblePicture): Check {
   };
 }
 
-/** Returns how many transactions are committed within a time at the present rate. */
+/** Estimates how many transactions are committed in `ms` milliseconds at the current rate. */
 function txnsWithin(strata: readonly Stratum[], ms: number): number {
   const txns = strata.reduce((sum, each) => sum + (each.txns ?? 0), 0);
   const spanMs = strata.reduce((sum, each) => sum + each.spanMs, 0);

@@ -47,13 +47,14 @@ export function openAttention(ports: AttentionPorts): Attention {
   const survey = recipes.survey(LARGE_ZNODE_SHARE * (maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES));
   const surveying = surveyCheck((nowMs) => {
     if (isFree()) return null;
-    // `client()` throws if there is no connection. Fail here, because a failed survey is not retried for ten minutes.
+    // `client()` throws if there is no connection. Throw before the survey starts, because a failed search of the tree
+    // is not retried for ten minutes.
     watch.client();
     return survey.read(nowMs, ASKED_READS);
   });
   const found = () => surveying.findings(hub.nowMs);
   const surveyedSizes = { ready: async () => undefined, large: () => found().large };
-  // Ignore recipes while the demo is paused, because it then holds its locks on purpose.
+  // Ignore recipes while the demo is paused, because paused demo clients keep their locks on purpose.
   const running = <T extends { readonly path: string }>(surveyed: readonly T[]): (RecipeView | T)[] => {
     if (demo.view().isPaused) return [];
     const followed = recipes.latestBelow('/');

@@ -3,7 +3,7 @@ import type { Check } from './check.ts';
 
 /** A session is reported after being silent for this fraction of its timeout. Clients ping after a third. */
 const SILENT_SHARE = 2 / 3;
-/** Sessions with a shorter timeout are ignored, because they expire before anybody could react, ms. */
+/** Minimum session timeout for this check, ms. Sessions with a shorter one expire before anybody could react. */
 const TIMEOUT_MIN_MS = 15_000;
 
 export interface SilentSessionPorts {

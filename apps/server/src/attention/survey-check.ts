@@ -2,7 +2,7 @@ import type { Surveyed } from '../recipes/recipe-survey.ts';
 import type { Check } from './check.ts';
 
 const EVERY_MS = 30_000;
-/** Findings are dropped at this age, ms, because nothing renews them while no page is open. */
+/** Maximum age of the survey's findings, ms. They become stale because the survey runs only while a page is open. */
 const KEPT_MS = 3 * EVERY_MS;
 const NOTHING: Surveyed = { locks: [], queues: [], large: [] };
 

@@ -73,9 +73,9 @@ export function sha256(bytes: Uint8Array | string): string {
 }
 
 /**
- * Writes JSON lines, each with the SHA-256 of the line before it and of itself. A line that is changed or
- * removed later breaks the chain from there on. Each month has its own file, and the chain runs through all
- * of them. A record is on disk before its write is sent.
+ * Writes the audit log as JSON lines. Each line contains its own SHA-256 and that of the previous line, so changing or
+ * removing a line breaks the hash chain. Each month has its own file, and the chain continues across files. A record is
+ * on disk before the write that it describes is sent to ZooKeeper.
  */
 export class AuditLog {
   /** Path of the base file, `audit.jsonl`. The monthly files are in the same folder. */
@@ -104,7 +104,7 @@ export class AuditLog {
     this.#wallMs = wallMs;
   }
 
-  /** Opens the log and reads only the end of its chain. The first record creates the file if necessary. */
+  /** Opens the log and reads only its newest record. A missing file is created when the first record is written. */
   static async open(path: string, wallMs: () => number): Promise<AuditLog> {
     const files = await auditFiles(path);
     const newest = files.at(-1);
@@ -196,7 +196,7 @@ export class AuditLog {
     const month = this.#month === null || now > this.#month ? now : this.#month;
     const path = monthFile(this.path, month);
     if (this.#file?.path !== path) {
-      // Write outcomes that are not on disk yet to the old file first.
+      // Before switching to the new month's file, sync any pending outcome records to the old file.
       await this.#file?.append('');
       await this.#file?.close();
       this.#file = new AppendFile(path);

@@ -5,7 +5,7 @@ export interface Place {
   readonly seq: number;
   /** Index in the list of files. */
   readonly file: number;
-  /** An offset at or before the record. */
+  /** Byte offset in that file, at or before the start of the record. */
   readonly from: number;
 }
 
@@ -38,8 +38,10 @@ export async function findOutcomes(
 }
 
 /**
- * Reads forward until the outcome of the record at `place` is found, and adds all wanted outcomes that it passes to
- * `found`. Returns a sequence number: records before it that still lack an outcome will never have one.
+ * Reads forward until it finds the outcome of the record at `place`. Any outcome in `wanted` that it reads on the way
+ * is added to `found`.
+ *
+ * @returns a sequence number; earlier records whose outcome was not found will never have one
  */
 async function follow(
   files: readonly string[],

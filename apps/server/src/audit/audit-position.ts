@@ -16,7 +16,8 @@ export interface Start {
 }
 
 /**
- * Finds the position after the last record whose number is below `before`, without reading what follows it.
+ * Returns the position after the last record whose sequence number is below `before`. Uses a binary search, so the
+ * newer records need not all be read.
  */
 export async function startOf(files: readonly string[], before: number): Promise<Start> {
   let file = files.length - 1;

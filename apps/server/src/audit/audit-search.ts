@@ -86,8 +86,8 @@ async function pageOf(
 }
 
 /**
- * Whether all records of a file are older than `from`. Records of a monthly file are never newer than that
- * month.
+ * Whether all records of a file are older than `from`. The month in the file's name decides, because a monthly file
+ * never contains records of a later month.
  */
 function isOver(base: string, files: readonly string[], file: number, from: string | undefined): boolean {
   const month = monthOf(base, files[file] as string) ?? monthOf(base, files[file + 1] ?? base);

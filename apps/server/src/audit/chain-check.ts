@@ -26,8 +26,9 @@ export function chained(line: string): Chained | null {
 }
 
 /**
- * Verifies the hash chain line by line. A line that a crash cut off does not break the chain, as long as the next
- * record links to the record before that line. If somebody made a record unreadable, that link does not match.
+ * Verifies the hash chain line by line. A line that a crash cut off does not break the chain, because the next record
+ * links to the last complete record. If somebody makes a complete record unreadable, the next record's link does not
+ * match, and the chain is broken.
  */
 export class ChainCheck {
   lines = 0;

@@ -74,7 +74,8 @@ function isNumeric(host: string): boolean {
 }
 
 /**
- * Resolves a name once and returns its first address. Null unless the dashboard may connect to all of its addresses.
+ * Resolves a host name once and returns its first address. Returns null if the name does not resolve, or if the
+ * dashboard may not connect to one of its addresses.
  */
 export async function checkedAddress(
   host: string,

@@ -34,7 +34,7 @@ export function callerOf(deps: ServerDeps, request: FastifyRequest): Caller {
   if (session === null || !isProven(secrets, request, secret)) throw refuse(noSession(deps));
   const { principal, how } = session;
   if (how === 'proxy' && !isSamePerson(principal.person, proxyPerson(deps, request))) {
-    // End the session if the proxy's user or groups are missing or changed. The next visit opens a new one.
+    // The proxy no longer reports the same user and groups, so end the session. The next visit opens a new session.
     secrets.end(secret);
     throw refuse(noSession(deps));
   }

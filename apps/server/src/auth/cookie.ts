@@ -28,7 +28,7 @@ export function placeOf({ team, port }: Pick<Shared, 'team' | 'port'>): Place {
   return { path, isSecure, cookie: isSecure && path === '/' ? '__Host-vivarium' : cookieName(port()) };
 }
 
-/** Returns the value of one cookie of a Cookie header. Ours are base64url and need no unquoting. */
+/** Returns the value of one cookie in a Cookie header. Values are not unquoted, because our cookies are base64url. */
 export function cookieOf(header: string | undefined, name: string): string | undefined {
   for (const pair of header?.split(';') ?? []) {
     const equals = pair.indexOf('=');

@@ -118,9 +118,7 @@ export function isVisit({ method, url, headers }: FastifyRequest): boolean {
   return method === 'GET' && !url.startsWith('/api/') && headers.accept?.includes('text/html') === true;
 }
 
-/**
- * Shows an error as a page, in the preferred language of the browser. It contains nothing from the request.
- */
+/** Sends an error as an HTML page, in the browser's preferred language. The page contains no text from the request. */
 export function showRefusal(
   request: FastifyRequest,
   reply: FastifyReply,

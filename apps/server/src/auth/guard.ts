@@ -37,10 +37,14 @@ const WRITE_RATE = { burst: 400, perSecond: 50 };
 const DOOR_RATE = { burst: 30, perSecond: 1 };
 
 /**
- * Installs the checks that each request must pass, in this order: the exact Host (another name that resolves to
- * loopback is refused); for writes and WebSockets, the exact Origin; the session cookie and the session's header
- * secret; the route's right; the rate limit. Programs may send an API token instead of a session, and then need no
- * Origin. Every route must declare the right that it needs.
+ * Installs the checks that each request must pass, in this order:
+ * 1. The Host header matches exactly. Other names that resolve to loopback are refused.
+ * 2. For writes and WebSockets, the Origin header matches exactly.
+ * 3. The session cookie and the session's header secret are valid.
+ * 4. The caller has the right that the route needs. Every route must declare that right.
+ * 5. The caller is within the rate limit.
+ *
+ * Programs may send an API token instead of a session cookie. Such requests need no Origin header.
  */
 export function installGuard(app: FastifyInstance, deps: ServerDeps): void {
   app.decorateRequest('sessionSecret', '');

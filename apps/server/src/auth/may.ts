@@ -1,6 +1,6 @@
 import type { Right } from '@vivarium/contract';
 
-/** Author of a request. */
+/** The person or session on whose behalf a request is made. */
 export interface Principal {
   /** Name in audit records: the person's id, or a session alias such as `page-1` if nobody signed in. */
   readonly who: string;

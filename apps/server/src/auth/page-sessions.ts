@@ -11,7 +11,7 @@ export interface SessionTimes {
   readonly longestMs: number;
 }
 
-/** A page in a browser, or a program that keeps its cookie private. */
+/** Kind of client that owns a session: a browser, or a program. Only a program can keep its cookie private. */
 export type Visitor = 'browser' | 'program';
 
 /** A session that is about to begin. */
@@ -19,7 +19,7 @@ export interface NewSession {
   readonly principal: Principal;
   readonly how: SignInWay;
   readonly visitor: Visitor;
-  /** Whether the account still exists. If not, the session ends. Default: always. */
+  /** Checks on each use that the account or sign-in provider is still valid. If it returns false, the session ends. */
   readonly isWelcome?: () => boolean;
   /** OpenID ID token, sent back at sign-out so that the provider ends its own session too. */
   readonly idToken?: string;
@@ -40,7 +40,7 @@ export interface Entry {
   readonly key: string | null;
 }
 
-/** Maximum number of sessions per person, and of sessions opened by printed URLs. */
+/** Maximum number of sessions: `PERSON_MAX` per person, `NAMELESS_MAX` for all sessions opened by printed URLs. */
 const PERSON_MAX = 5;
 const NAMELESS_MAX = 20;
 

@@ -6,11 +6,11 @@ interface Bucket {
 export interface Rate {
   /** Number of requests allowed at once. */
   readonly burst: number;
-  /** Number of further requests per second. */
+  /** Sustained rate, in requests per second. */
   readonly perSecond: number;
 }
 
-/** Maximum number of tracked callers. The longest idle one is evicted, which resets its limit. */
+/** Maximum number of tracked callers. Beyond it, the least recently seen caller is forgotten and its limit resets. */
 const CALLERS_MAX = 1_000;
 
 /** Limits each caller with a token bucket. */

@@ -37,8 +37,8 @@ export interface SecretsOptions {
 
 /**
  * Creates and checks the secrets for signing in. A token from the printed URL works once and opens a session. A session
- * requests tickets, each of which opens one socket or one download within 30 s. Only digests are stored, so the
- * duration of a look-up reveals nothing.
+ * can request tickets. Each ticket opens one socket or one download within 30 s. Only digests of the secrets are
+ * stored, so timing a look-up reveals nothing about a secret.
  */
 export class Secrets {
   readonly #tokens = new Map<string, Token>();
