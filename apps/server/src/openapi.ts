@@ -34,7 +34,7 @@ interface ObjectSchema {
   readonly required?: readonly string[];
 }
 
-/** Adds every route that is registered from now on to a list, which grows while the plugins load. */
+/** Returns a list that collects the routes registered from now on. The list grows while the plugins load. */
 export function noteRoutes(app: FastifyInstance, routes: DeclaredRoute[] = []): readonly DeclaredRoute[] {
   app.addHook('onRoute', ({ method, url, config, schema, websocket = false }) => {
     if (config?.right === undefined) return;

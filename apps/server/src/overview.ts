@@ -32,7 +32,7 @@ export async function openOverview(ports: OverviewPorts): Promise<Overview> {
     hub,
     members,
     dir: state.dir,
-    // Skip configurations inside applications: they change constantly, like a collection's state in Solr.
+    // Skip configuration znodes inside applications, because they change constantly (a Solr collection's state, say).
     recipes: () =>
       recipes
         .latestBelow('/')

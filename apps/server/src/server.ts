@@ -110,7 +110,7 @@ export class DashboardServer {
     return this.#inTurn(() => this.#remove(name));
   }
 
-  /** Stops serving an ensemble and serves another one instead. Does nothing once the server is closed. */
+  /** Replaces the served ensemble `name` with the one in `options`. Does nothing once the server is closed. */
   replace(name: string, options: EnsembleOptions): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#isClosed) return;
@@ -193,7 +193,7 @@ async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Pr
     schemaController: { compilersFactory: lazyCompilers },
     bodyLimit: 131_072,
     ajv: { customOptions: STRICT },
-    // Ajv's optimiser only shortens the generated code, and delays the first response of each route.
+    // Turn off Ajv's optimiser: it only shortens the generated code, and it delays the first response of each route.
     serializerOpts: { ajv: { code: { optimize: false } } },
   });
   await app.register(plugin);

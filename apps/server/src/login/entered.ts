@@ -7,7 +7,10 @@ import { inert } from './sign-in-document.ts';
 
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivarium</title>';
 
-/** Browser script that saves the session's header secret in the per-origin localStorage, then opens the dashboard. */
+/**
+ * Browser script that stores the session's key in localStorage and then opens the dashboard. The key is a secret that
+ * the page sends in a request header. It is kept in localStorage, which is separate for each origin.
+ */
 export const ENTERED_SCRIPT = `const { key, to } = document.body.dataset;
 localStorage.setItem('${KEY_STORED}', key);
 location.replace(to);
@@ -47,7 +50,7 @@ function sendDocument(reply: FastifyReply, content: string): FastifyReply {
     .send(`${HEAD}${content}</html>`);
 }
 
-/** Returns the path to open after signing in; `/` if `to` leads to another site or back to signing in. */
+/** Returns `to` as the path to open after signing in. Returns `/` if `to` points to another site or a sign-in route. */
 export function wantedPath(to: string | undefined): string {
   return to !== undefined && /^\/(?![/\\])[^\s\\]*$/.test(to) && !/^\/(sign-in|enter)\b/.test(to) ? to : '/';
 }

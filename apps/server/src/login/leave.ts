@@ -5,7 +5,7 @@ import { recordSignIn } from './sign-in-log.ts';
 
 /**
  * Ends the request's session. Returns the URL for the browser to open next: the OpenID provider's logout URL or the
- * sign-in page; null if sessions are opened with a URL printed in the terminal instead.
+ * sign-in page. Returns null if the server has no sign-in page because it prints a sign-in URL in the terminal.
  */
 export async function leave(deps: ServerDeps, request: FastifyRequest): Promise<string | null> {
   const session = deps.secrets.details(request.sessionSecret);

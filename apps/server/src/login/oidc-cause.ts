@@ -16,7 +16,7 @@ const BY_CODE = new Map<string, SignInText>([
 
 interface Failure extends Error {
   readonly code?: string;
-  /** Code of OAuth, such as `access_denied`. */
+  /** OAuth error code, such as `access_denied`. */
   readonly error?: string;
   readonly error_description?: string;
 }

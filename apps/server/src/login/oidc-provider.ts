@@ -11,16 +11,16 @@ export interface Attempt {
   readonly verifier: string;
 }
 
-/** Claims of the provider about somebody. */
+/** Result of a completed sign-in: the provider's claims about the user, and the ID token. */
 export interface SignedIn {
   readonly claims: Readonly<Record<string, unknown>>;
   readonly idToken: string | null;
 }
 
-/** Cache lifetime of the discovery document, ms, because the provider's endpoints may change. */
+/** How long the provider's discovery document is cached, ms. It expires because the endpoints in it may change. */
 const DISCOVERED_MS = 3_600_000;
 const TIMEOUT_S = 10;
-/** Tolerated clock skew between this server and the provider. */
+/** Tolerated clock skew between this server and the provider, in seconds. */
 const CLOCKS_S = 30;
 
 /** The OpenID provider named in the configuration file. `openid-client` is only loaded when it is first needed. */
@@ -96,8 +96,8 @@ export class OidcProvider {
     const metadata = { [client.clockTolerance]: CLOCKS_S };
     const config = await client.discovery(issuer, clientId, metadata, this.#authentication(client), {
       timeout: TIMEOUT_S,
-      // Check signatures too, although the token comes directly from the provider. Allow plain HTTP only if the
-      // issuer's URL begins with `http:`.
+      // Verify the token's signature, even though the token comes directly from the provider. Allow plain HTTP only if
+      // the issuer's URL begins with `http:`.
       execute: [
         client.enableNonRepudiationChecks,
         ...(issuer.protocol === 'http:' ? [client.allowInsecureRequests] : []),
@@ -107,7 +107,10 @@ export class OidcProvider {
     return config;
   }
 
-  /** Sends the client secret in the form that the provider supports. Reads it each time, because it may be replaced. */
+  /**
+   * Returns a function that adds the client secret to a request, in a form that the provider supports. The secret is
+   * read again for each request, because it may have been replaced.
+   */
   #authentication(client: typeof import('openid-client')): ClientAuth {
     return (server, ...request) => {
       const source = this.declared?.clientSecret ?? null;

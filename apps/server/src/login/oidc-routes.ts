@@ -21,7 +21,7 @@ const start = Type.Object({ to: Type.Optional(Type.String({ maxLength: 2_000 }))
 /** Query string of the provider's redirect back to us. Providers may add parameters of their own. */
 const answer = Type.Object({ state: Type.Optional(Type.String({ maxLength: 200 })) });
 
-/** Routes that lead to an OpenID provider and back. */
+/** Routes that redirect the user to the OpenID provider and handle the redirect back. */
 export const oidcRoutes =
   (deps: ServerDeps, provider: OidcProvider): FastifyPluginAsyncTypebox =>
   async (app) => {

@@ -3,7 +3,7 @@ import { isIPv6 } from 'node:net';
 /** Number of failed sign-ins that triggers the first lockout: per account, and per IP address. */
 const ACCOUNT_TRIES = 5;
 const ADDRESS_TRIES = 30;
-/** A caller's failure count is reset after this long without a failure or a lockout, ms. */
+/** The failure count of an account or IP address is reset after this long without a failure or a lockout, ms. */
 const FORGOTTEN_MS = 15 * 60_000;
 /** Duration of the first lockout, ms. Each further failure doubles it. */
 const PAUSE_MS = 60_000;
@@ -27,8 +27,8 @@ export class Pace {
   }
 
   /**
-   * Counts an attempt as failed until `succeeded` is called, so that concurrent attempts count too, and returns 0.
-   * During a lockout it counts nothing and returns the remaining time, ms.
+   * Starts a sign-in attempt. Returns 0 if it may proceed, otherwise the remaining lockout time in ms. An attempt that
+   * proceeds counts as failed until `succeeded` is called, so that concurrent attempts count towards the limit too.
    */
   begin(account: string, address: string): number {
     const network = networkOf(address);

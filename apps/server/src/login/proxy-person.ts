@@ -18,7 +18,7 @@ export function proxyPerson({ team }: Pick<ServerDeps, 'team'>, request: Fastify
   const { user, groups, secret } = signIn.proxy;
   const name = headerOf(request, user);
   const shown = headerOf(request, PROXY_SECRET_HEADER);
-  // The address of the connection, not one that a header claims.
+  // Use the socket's address, because an address in a header can be forged.
   const peer = request.raw.socket.remoteAddress ?? '';
   if (name === null || shown === null || !isWithinNetworks(server.trustedProxies, peer)) return null;
   if (!isSame(digest(shown), digest(readSecret(secret, 'login.proxy.secret')))) return null;

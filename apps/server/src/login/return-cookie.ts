@@ -4,8 +4,9 @@ import { cookieOf, type Place } from '../auth/cookie.ts';
 const MAX_AGE_S = 30 * 24 * 3_600;
 
 /**
- * Returns the cookie that remembers that this browser signs in with OpenID, or clears it. After a server restart, the
- * user is then redirected straight to the provider and comes back without typing anything.
+ * Returns a `Set-Cookie` value that marks this browser as signing in with OpenID, or that clears the cookie if
+ * `isWanted` is false. After a server restart, a browser with this cookie is redirected straight to the provider, so
+ * the user does not have to type anything.
  */
 export function rememberProvider(place: Place, isWanted: boolean): string {
   const end = `Path=${place.path}; HttpOnly; SameSite=Lax${place.isSecure ? '; Secure' : ''}`;

@@ -12,8 +12,8 @@ export interface SignInEvent {
 }
 
 /**
- * Reports a sign-in or sign-out and writes it to the audit log. If the log is not writable, signing in still works, but
- * people can only read, because writes are refused.
+ * Records a sign-in or sign-out in the operator's log and in the audit log. If the audit log is not writable, users can
+ * still sign in and read, but their writes are refused.
  */
 export async function recordSignIn(
   { audit, log, tell }: ServerDeps,

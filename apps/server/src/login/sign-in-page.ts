@@ -15,11 +15,11 @@ export interface SignInNote {
 export interface SignInView {
   readonly status?: number;
   readonly note?: SignInNote | null;
-  /** The typed name. */
+  /** The account name that the user typed. */
   readonly name?: string;
-  /** Time until the next try, ms. */
+  /** Time until the next sign-in attempt is allowed, ms. */
   readonly pauseMs?: number;
-  /** Path to open afterwards. */
+  /** Path to open after signing in. */
   readonly to: string;
 }
 

@@ -4,8 +4,8 @@ import type { Family } from './prometheus.ts';
 const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member: String(id), name });
 
 /**
- * Wraps a metric getter to return null for a member that does not answer. Its values are stale, and a Prometheus sample
- * cannot show their age as the page does.
+ * Wraps a metric getter so that it returns null for a member that does not answer. Such a member's values are stale.
+ * The page shows their age, but a Prometheus sample cannot.
  */
 const fresh =
   <T>(of: (member: MemberView) => T | null) =>

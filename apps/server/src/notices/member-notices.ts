@@ -18,7 +18,7 @@ export class MemberNotices {
   readonly #elections = new Set<number>();
   /** The latest election while it is unfinished: members are still joining, or no write is acknowledged yet. */
   #running: FailoverSummary | null = null;
-  /** Whether the ensemble has had a leader, so that startup is not reported as a lost quorum. */
+  /** Whether the ensemble has had a leader yet. Until it has, a missing leader is not reported as a lost quorum. */
   #wasLed: boolean;
   readonly #outages = new Outages();
   readonly #unfollow: () => void;
@@ -78,7 +78,7 @@ export class MemberNotices {
   #elected({ id, toLeader, toEpoch, fromLeader, gapMs }: FailoverSummary, nowMs: number): void {
     if (toLeader === null || this.#elections.has(id)) return;
     this.#elections.add(id);
-    // The leader only stopped answering for a while, and nobody was elected.
+    // If there is no new epoch and the leader is the same, it was only briefly unresponsive. Report no election.
     if (toEpoch === null && toLeader === fromLeader) return;
     const { nameOf } = this.#picture;
     const from = fromLeader === null ? null : nameOf(fromLeader);

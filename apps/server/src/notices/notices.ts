@@ -28,7 +28,10 @@ export interface NoticesPorts {
   readonly recipes: () => readonly RecipeView[];
 }
 
-/** Keeps the last week's important events, across restarts. Routine znode writes never push them out of the list. */
+/**
+ * Keeps the last week's important events, across restarts. Routine znode writes are not listed, so they cannot push
+ * these events out.
+ */
 export class Notices {
   readonly #ports: NoticesPorts;
   readonly #file: string;
@@ -84,7 +87,7 @@ export class Notices {
   }
 }
 
-/** Returns an empty list if there is no file, or one that this version cannot parse. */
+/** Reads the stored events. Returns an empty list if the file is missing or this version cannot parse it. */
 async function readNotices(file: string, nowMs: number): Promise<readonly NoticeView[]> {
   const text = await readStored(file);
   if (text === null) return [];

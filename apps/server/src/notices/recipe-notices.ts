@@ -3,7 +3,10 @@ import type { NoticeFacts, RecipeView } from '@vivarium/contract';
 const NAME_MAX = 200;
 
 interface Known {
-  /** Change marker of a recipe: time of a group's last join or leave, a leader's token, or a configuration version. */
+  /**
+   * Value that is compared between reads to detect a change: the time of a group's last join or leave, the token of an
+   * election's leader, or the version of a configuration.
+   */
   readonly last: string | number;
 }
 

@@ -4,7 +4,7 @@ import { below } from '../znodes/znode-path.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 const READS_IN_FLIGHT = 8;
-/** Number of children whose sizes are compared. */
+/** Maximum number of children that `largestBelow` compares by size. It takes the first ones in name order. */
 const COMPARED_MAX = 50;
 /** How long a descendant count is cached, ms. Counting is expensive: the server scans all znode paths. */
 const COUNT_MS = 300_000;

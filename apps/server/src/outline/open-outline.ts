@@ -9,7 +9,7 @@ import { countedSource } from './counted-source.ts';
 import { Outline } from './outline.ts';
 import type { TreeSource } from './tree-source.ts';
 
-/** Interval of looking for applications and recipes while the outline is on a screen, ms. */
+/** Interval between searches for applications and recipes while a page shows the outline, ms. */
 const LOOK_MS = 10_000;
 /** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
 const SEARCHED_MAX = 500;

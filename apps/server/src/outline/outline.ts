@@ -9,7 +9,7 @@ import { WritePace } from './write-pace.ts';
 
 /** Shortest time between two outlines, ms. */
 const REDRAW_MS = 1_000;
-/** Update interval while nothing is written, ms. Updates go on because old writes leave the last minute's counts. */
+/** Update interval while nothing is written, ms. Write counts cover the last minute, so they change even when idle. */
 const IDLE_MS = 3_000;
 
 export interface OutlinePorts {
@@ -29,8 +29,8 @@ export interface OutlinePorts {
 }
 
 /**
- * Sends pages an outline of the tree: what the applications are, how large and how busy. It is made only while a page
- * shows it, at most once a second.
+ * Sends pages an outline of the tree: its applications, with their sizes and write rates. The outline is built only
+ * while a page shows it, at most once a second.
  */
 export class Outline {
   readonly #ports: OutlinePorts;
@@ -112,7 +112,8 @@ export class Outline {
       if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
       this.#text = text;
     } catch {
-      // While disconnected, pages keep the last outline and show its age. A later change triggers an update.
+      // If the read fails, as when disconnected, pages keep the last outline and show its age. The next change triggers
+      // another update.
       this.#known.clear();
     } finally {
       this.#isDrawing = false;

@@ -66,7 +66,7 @@ function sourceOf(read: readonly { readonly path: string; readonly found: Known 
   for (const { path, found } of read) {
     const { stat, made, names } = found;
     const own = { znodes: 0, bytes: 0, ephemerals: 0 };
-    // Do not count the nodes that were left out.
+    // Do not count the internal znodes (`OWN_NODES`) among the children of the root.
     const children =
       path === '/'
         ? [...(names ?? [])].filter((name) => !OWN_NODES.has(`/${name}`)).length

@@ -12,7 +12,7 @@ import { refuse } from '../faults.ts';
 import { statViewOf } from '../znodes/stat-view.ts';
 import { below } from '../znodes/znode-path.ts';
 
-/** A comparison is cached for `FRESH_MS`, or for `REST` times its duration if that is longer. */
+/** A comparison is cached for `FRESH_MS`, or for `REST` times as long as it took to compute, whichever is longer. */
 const FRESH_MS = 1_000;
 const REST = 20;
 
@@ -83,7 +83,7 @@ export class Comparisons {
     const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities);
     const top = path === '/' ? '' : path;
     const inside = difference.list.filter((each) => isWithin(top, each.path));
-    // Include entries of ancestors, because a removed or added subtree has only one entry, at its root.
+    // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
     const around = difference.list.filter((each) => each.path !== path && isWithin(each.path, path));
     const list = [...inside, ...around].slice(0, DIFFERENCES_MAX).map((each) => ({ ...each }));
     const counts = difference.countsAt(path);

@@ -44,7 +44,10 @@ export interface Past {
   changes(moments: ComparedMoments, path: string): Promise<PastChanges>;
   /** Returns the nearest transactions before and after a moment that changed a subtree. @throws PAST_NOT_KEPT */
   steps(at: string, path: string): Promise<PastSteps>;
-  /** Returns what restoring a znode, or its subtree, would write. @throws PAST_NOT_KEPT, NONODE */
+  /**
+   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree.
+   * @throws PAST_NOT_KEPT, NONODE
+   */
   restorePlan(at: string, path: string, isWhole: boolean): Promise<RestorePlan>;
   close(): Promise<void>;
 }

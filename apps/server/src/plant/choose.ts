@@ -4,7 +4,7 @@ import type { Recency } from './recency.ts';
 
 /**
  * Chooses which children of a znode to draw, and returns them sorted by name. Prefers the most recently changed
- * subtrees, then the first names; `/zookeeper` has the lowest priority.
+ * subtrees and breaks ties by name. `/zookeeper` has the lowest priority.
  */
 export function chooseChildren(
   parent: string,

@@ -11,7 +11,7 @@ import { Recency } from './recency.ts';
 /** Shortest time between two updates, ms. */
 const REDRAW_MS = 250;
 const READS_IN_FLIGHT = 16;
-/** Number of recent changes whose nodes are drawn whatever their depth. */
+/** Number of most recently changed znodes that are preferred, with their ancestors, when choosing what to draw. */
 const LIVELY_MAX = 80;
 const DEPTH_MAX = 8;
 
@@ -84,7 +84,8 @@ export class Plant {
       this.#view = { nodes, readAtMs: this.#hub.nowMs };
       this.#hub.publish({ kind: 'plant', plant: this.#view });
     } catch {
-      // While disconnected, pages keep the last drawing and its age. A later change triggers an update.
+      // If the read fails, as when disconnected, pages keep the last drawing and show its age. The next change triggers
+      // another update.
       this.#known.clear();
     } finally {
       this.#isGrowing = false;

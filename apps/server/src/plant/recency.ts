@@ -1,4 +1,4 @@
-/** Number of remembered paths; those unchanged longest are forgotten first. */
+/** Maximum number of remembered paths. The least recently changed path is evicted first. */
 const PATHS_MAX = 2_000;
 
 /** Remembers when each znode last changed, and in which order. */

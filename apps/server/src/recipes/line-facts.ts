@@ -10,7 +10,7 @@ import { type NodeFacts, textOf } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
 
-/** A participant in a lock or an election, before the holders are known. */
+/** A participant in a lock or an election, as parsed from its znode name. Does not say whether it is a holder. */
 export interface InLine extends LineName {
   readonly access: 'read' | 'write' | null;
 }
@@ -99,7 +99,7 @@ export function electionFacts(looked: Looked, memory: RecipeMemory, endOf: EndOf
   };
 }
 
-/** Returns all listed participants, without those deleted between listing and reading. */
+/** Returns the participants to show. Skips a participant whose znode was deleted after the children were listed. */
 function participants(
   { path, line, nodes, nowMs, aliasOf }: Looked,
   held: number,

@@ -55,12 +55,13 @@ export interface Counted {
 }
 
 /**
- * Returns the names whose sequence number is below the parent's counter, so that a server can have assigned it. The
- * counter follows from `cversion = 2 * creates - numChildren`.
+ * Keeps only the names whose sequence number is below the parent's sequence counter, because a server cannot have
+ * assigned a higher one. The counter is the number of creates, which follows from `cversion = 2 * creates -
+ * numChildren`.
  */
 export function givenBelow({ cversion, numChildren }: Counted, names: readonly LineName[]): LineName[] {
   const created = ((cversion + numChildren) >>> 0) / 2;
-  // After the counter has overflowed, older numbers are above it, so accept all names.
+  // A negative number means that the counter has overflowed. Valid numbers can then exceed it, so accept all names.
   const hasRunOver = names.some(({ number }) => number < 0);
   return names.filter(({ number }) => hasRunOver || number < created);
 }

@@ -24,7 +24,7 @@ import { isInternal, searchRecipes } from './search-recipes.ts';
 const READ_MS = 250;
 /** Refresh interval for recipes that a page shows, ms. Their rates decay even while nothing changes. */
 const REFRESH_MS = 2_000;
-/** Shortest time between two background searches, ms. They run only after the tree has changed. */
+/** Shortest time between two background searches, ms. A search runs only if the tree has changed. */
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
@@ -46,10 +46,11 @@ interface Remembered {
 const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
 
 /**
- * Finds recipes by the shape of their nodes, reads them on request, and sends changes to the pages that show them.
- * Every recipe that was found or requested is then read after each change, so that its history has no gaps. An embedded
- * ensemble is searched from startup on. For an external ensemble, only the local replica is read until a user opens the
- * recipes.
+ * Finds recipes by the layout of their znodes, reads them on request, and sends changes to the pages that show them.
+ * Once a recipe was found or requested, it is reread after each change, so that its history has no gaps.
+ *
+ * On an embedded ensemble, the search for recipes begins at startup. On an external ensemble, only the local replica is
+ * read until a user opens a recipe page.
  */
 export class RecipeBook {
   readonly #hub: Hub;
@@ -88,7 +89,8 @@ export class RecipeBook {
     const unrequested = background === reader ? this.#found.some : search(background, true);
     this.#refreshing = setInterval(() => this.look(), REFRESH_MS);
     this.#searching = setInterval(() => {
-      // Reread recipes that were read from the replica: it may have lagged behind the watch event at the last read.
+      // Reread the recipes that come from the replica. They were read right after a watch event, when the replica may
+      // not have had the change yet.
       for (const [key, known] of this.#memories) if (known.reader !== reader) this.#dirty.add(key);
       if (!this.#isOverlooked || !this.#canRead(background)) return;
       Promise.all([unrequested.get(), owned()]).catch(() => {
@@ -116,7 +118,7 @@ export class RecipeBook {
     throw refuse('NONODE');
   }
 
-  /** Returns what is known about the recognized recipes at and below a path, without reading anything. */
+  /** Returns the last known state of each recognized recipe at and below a path. Sends no requests. */
   latestBelow(path: string): RecipeView[] {
     const views: RecipeView[] = [];
     const top = path === '/' ? '' : path;
@@ -136,7 +138,7 @@ export class RecipeBook {
     return { ...rest, recipes: wanted.map((recipe) => this.#summarised(recipe)) };
   }
 
-  /** Creates a `RecipeSurvey` of the same ensemble. This `RecipeBook` does not track the recipes that it finds. */
+  /** Creates a `RecipeSurvey` of the same ensemble. Recipes that the survey finds are not tracked by this class. */
   survey(largeBytes: number): RecipeSurvey {
     return new RecipeSurvey(this.#reader, largeBytes);
   }
@@ -228,7 +230,7 @@ export class RecipeBook {
         this.#hub.publish({ kind: 'recipe', recipe });
       }
     } catch {
-      // Without a connection nothing is sent. After a reconnect everything is read again.
+      // If a read fails, as when disconnected, mark the recipes as dirty so that they are read again after a reconnect.
       for (const key of keys) this.#dirty.add(key);
     } finally {
       this.#isReading = false;

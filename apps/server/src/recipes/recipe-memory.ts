@@ -42,8 +42,8 @@ export class RecipeMemory {
   }
 
   /**
-   * Records the current holders of the lock and returns when each acquired it. A holder that was already present at the
-   * first read gets the time of that read, although it may have acquired the lock earlier.
+   * Records the current holders of the lock and returns when each acquired it. If a holder already had the lock at the
+   * first read, the time of that read is returned, although it may have acquired the lock earlier.
    */
   holding(names: readonly string[], nowMs: number): ReadonlyMap<string, Held> {
     const kind = this.looks === 0 ? 'atLeast' : 'seen';

@@ -47,7 +47,7 @@ export interface RecipeReaderPorts {
   readonly endOf: EndOf;
 }
 
-/** Reads recipes over the connected client, and searches in the replica if there is one. */
+/** Reads recipes through the ZooKeeper client. Searches for recipes use the replica instead, if there is one. */
 export class RecipeReader {
   readonly #client: () => ZooKeeper;
   readonly #replica: ReplicaSource;
@@ -70,8 +70,9 @@ export class RecipeReader {
   }
 
   /**
-   * Returns a node's children and the recipe recognized there; null if the node does not exist. Uses the local copy of
-   * the tree if there is one. Otherwise a leaf costs only one request, because a search visits many leaves.
+   * Returns a node's children and the recipe recognized at the node; null if the node does not exist. Uses the local
+   * copy of the tree if there is one. Otherwise it sends only one request for a leaf, which matters because a search
+   * visits many leaves.
    */
   async look(path: string): Promise<Seen | null> {
     const replica = this.#replica();
@@ -166,7 +167,7 @@ export class RecipeReader {
       path,
       line.map(({ name }) => name),
     );
-    // Leave out nodes that were deleted meanwhile: nobody waits for them.
+    // Skip participants that were deleted after the children were listed, because they no longer block anybody.
     const there = line.filter(({ name }, at) => at >= RECIPE_ROWS_MAX || nodes.has(name));
     const looked = { path, line: there, nodes, nowMs: this.#wallMs(), aliasOf: this.#aliasOf };
     return kind === 'lock' ? lockFacts(looked, memory) : electionFacts(looked, memory, this.#endOf);

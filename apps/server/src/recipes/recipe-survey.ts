@@ -7,13 +7,13 @@ import { searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two searches, ms. */
 const SEARCH_MS = 600_000;
-/** Number of locks and queues that are followed, largest first. */
+/** Maximum number of locks and queues that `read()` checks. The largest are chosen. */
 const FOLLOWED_MAX = 100;
-/** Number of large znodes that are followed, largest first. */
+/** Maximum number of large znodes that `read()` checks. The largest are chosen. */
 const LARGE_MAX = 10;
-/** Requests that reading a lock takes, besides one for each participant. */
+/** Number of requests budgeted for reading a lock, in addition to one request per participant. */
 const LOCK_READS = 10;
-/** Bytes in front of each name in a list of children. */
+/** Size of the length prefix of each name in a serialized list of children, bytes. */
 const LENGTH_BYTES = 4;
 
 /** A queue of which only the depth is known. */

@@ -6,7 +6,7 @@ export interface Shape {
   readonly path: string;
   /** Names of all children. */
   readonly names: readonly string[];
-  /** Whether a child is ephemeral, for the children that were read. */
+  /** Maps a child's name to whether the child is ephemeral. Contains only the children that were read. */
   readonly ephemeral: ReadonlyMap<string, boolean>;
   /** The node's child counter, to distinguish sequence numbers assigned by a server from other numeric suffixes. */
   readonly counted: Counted;
@@ -60,7 +60,7 @@ export function recognise(shape: Shape): Recognised | null {
   const known = [...shape.ephemeral];
   const isAllEphemeral = known.length > 0 && known.every(([, is]) => is);
   const isNoneEphemeral = known.every(([, is]) => !is);
-  // One or two other children, such as a config node or a subfolder, do not change the recipe.
+  // A majority is enough, so that a few unrelated children, such as a config node or a subfolder, do not hide a recipe.
   const isMost = (some: readonly LineName[]) => some.length * 2 > shape.names.length;
   if (isNoneEphemeral) return isMost(ending) ? queueAt(shape.path, ending, isMost(numbered)) : null;
   if (!isMost(numbered)) return isAllEphemeral && numbered.length === 0 ? groupAt(shape.path) : null;
@@ -92,9 +92,11 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
 }
 
 /**
- * Recognizes a queue. Numbered children are not enough: their prefix or the parent's name must also be typical of a
- * queue. `areGiven` is true if the parent's sequence counter can have produced the numbers. That is not required if the
- * prefix is typical, because the items may have been copied from another parent.
+ * Recognizes a queue. Numbered children alone are not enough. Either their prefix must be typical of a queue, or the
+ * parent's name must be typical and `areGiven` true.
+ *
+ * @param areGiven whether the parent's sequence counter can have produced the numbers. It is ignored for a typical
+ * prefix, because the items may have been copied from another parent.
  */
 function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
   const { prefix } = ending[0] as LineName;

@@ -26,21 +26,21 @@ export interface ReplicaChildren {
   readonly more: boolean;
 }
 
-/** Size of a subtree, the node itself included, as far as the connection's identity can list it. */
+/** Size of a subtree, including its root. Counts only the nodes that the ACLs let the dashboard's connection list. */
 export interface SubtreeSize {
   readonly nodes: number;
   readonly ephemerals: number;
   readonly dataBytes: number;
   /** UTF-8 bytes of the last component of each path. */
   readonly nameBytes: number;
-  /** Number of nodes whose children the identity may not list. What is below them is not counted. */
+  /** Number of nodes whose ACL denies listing their children. Their descendants are not counted. */
   readonly closed: number;
   /** Whether the tree changed while it was counted, so that the figures belong to no single zxid. */
   readonly isBlurred: boolean;
 }
 
 export interface SearchWanted {
-  /** At least one character. ASCII letters match in either case unless `isCaseSensitive`. */
+  /** Text to search for; must not be empty. ASCII letters match in either case unless `isCaseSensitive`. */
   readonly text: string;
   readonly where: 'names' | 'data' | 'both';
   /** Search only this node and everything below. */
@@ -55,9 +55,9 @@ export interface SearchHit {
   readonly where: 'name' | 'data';
   /** Total size of the node's data. */
   readonly bytes: number;
-  /** Byte offset of the first match in the data; 0 for a name. */
+  /** Byte offset of the first match in the data; 0 if the match is in the node's name. */
   readonly offset: number;
-  /** Bytes of the data around the match; empty for a name. */
+  /** Bytes of the data around the match; empty if the match is in the node's name. */
   readonly excerpt: Uint8Array;
   /** Offset of the match in `excerpt`. */
   readonly excerptOffset: number;
@@ -67,12 +67,12 @@ export interface SearchEnd {
   /** Number of searched nodes. */
   readonly searched: number;
   readonly hits: number;
-  /** Whether the limit or the signal ended the search. */
+  /** Whether the search stopped early, because it reached `limit` or was aborted. */
   readonly isCutShort: boolean;
   readonly zxid: number;
 }
 
-/** The real kind of a znode, which clients cannot see. */
+/** The kind of a znode as the server stores it. Clients cannot see that a znode is a container or a TTL node. */
 export interface TrueKind {
   readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl';
   readonly ttlMs: number | null;

@@ -3,7 +3,7 @@ import { applicationList, presentOrPast } from '@vivarium/contract';
 import type { Deps } from '../deps.ts';
 import { readersIn } from './readers-in.ts';
 
-/** Route /api/applications: what uses the ensemble, recognized by the layout of its znodes. */
+/** Route /api/applications: the applications that use the ensemble, recognized by the layout of their znodes. */
 export const applicationRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

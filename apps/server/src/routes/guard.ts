@@ -115,7 +115,11 @@ function aboutOf(body: GuardBody): string {
   return body.action === 'protect' ? body.prefixes.join(' ') : '';
 }
 
-/** @throws NOT_FOUND unless `TreeCheck` has found a mismatch */
+/**
+ * Records the user's decision after `TreeCheck` found a different tree at the ensemble's addresses: it is either the
+ * `same` ensemble or a `new` one.
+ * @throws NOT_FOUND if there is no such mismatch
+ */
 async function accept(
   { writes, separate }: Deps,
   ensemble: 'same' | 'new',

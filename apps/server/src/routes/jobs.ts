@@ -96,7 +96,11 @@ export const jobRoutes =
     );
   };
 
-/** Checks access to the results of another user's job, which may contain masked values. @throws NO_RIGHT */
+/**
+ * Checks that the user may read a job's results. Another user's results may contain data that is masked for this user,
+ * and then require the `reveal` right.
+ * @throws NO_RIGHT
+ */
 function permitResults(
   deps: Deps,
   { principal, query }: { readonly principal: Principal; readonly query: { readonly id: string } },

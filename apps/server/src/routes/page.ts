@@ -38,7 +38,7 @@ export const pageRoutes =
       cacheControl: false,
     });
     const config = { right: 'view', proof: 'cookie' } as const;
-    // Names of built assets contain their hash. All other files must be revalidated.
+    // Browsers may cache built assets, because their names contain a content hash. Other files are not cached.
     app.get<{ Params: { '*': string } }>('/assets/*', { config }, (request, reply) =>
       reply.header('cache-control', HASHED).sendFile(`assets/${request.params['*']}`),
     );

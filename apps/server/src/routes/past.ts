@@ -26,7 +26,7 @@ import { authorOf } from './author-of.ts';
 export const pastRoutes =
   ({ records, jobs, writes }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
-    // Opening a large tree can take longer than other reads.
+    // Use the long timeout, because loading a large past tree can be slow.
     const view = { config: { right: 'view' }, handlerTimeout: PATIENT_TIMEOUT_MS } as const;
     app.get(
       '/moment',

@@ -11,8 +11,8 @@ const LARGEST_KEPT_MS = 60_000;
 const LARGEST_COST = 0.001;
 
 /**
- * Metrics that `mntr` lacks: tree sizes from the observer tap, and the connection count of the busiest client host.
- * Only embedded members are asked for their connections, because external ones log each command.
+ * Provides metrics that `mntr` lacks: tree sizes from the observer tap, and the connection count of the busiest client
+ * host. Only embedded members are asked for their connections, because external members log each four-letter command.
  */
 export class BesideFacts {
   readonly #watch: RecordPorts['watch'];
@@ -24,7 +24,7 @@ export class BesideFacts {
     nowMs: () => number,
   ) {
     this.#watch = watch;
-    // Both reads throw if their value is unknown, so that nothing is cached and the next sample retries.
+    // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new Kept({
       keptMs: HOSTS_KEPT_MS,
       nowMs,

@@ -23,8 +23,8 @@ export class MemberMeter {
   #lag: number | null = null;
 
   /**
-   * Measures the member's lag behind the leader. Call it about once a second with the leader's zxid from the previous
-   * call: members are polled at different times, so the current zxid would show a false lag.
+   * Measures the member's lag behind the leader. Call it about once a second, and pass the zxid that the leader had one
+   * call earlier. Members are polled at different times, so the leader's current zxid would show a false lag.
    */
   look(member: MemberView, leaderZxid: number | null): void {
     if (leaderZxid === null || member.zxid === null || !isServing(member)) return;

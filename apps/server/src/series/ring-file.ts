@@ -40,7 +40,7 @@ interface Growing {
  */
 export class RingFile {
   readonly #handle: FileHandle;
-  /** When the file was begun, ms since 1970. */
+  /** Creation time of the file, ms since 1970. */
   readonly sinceMs: number;
   readonly #growing = new Map<Tier, Growing>();
   /** Rows that are not written yet, keyed by their position in the file. */

@@ -7,7 +7,10 @@ export interface Tier {
   readonly slots: number;
 }
 
-/** 10 s for 6 hours, 1 minute for 7 days, 15 minutes for 90 days. Each step is a multiple of the one before. */
+/**
+ * The ring buffers: one row per 10 s for 6 hours, per minute for 7 days, and per 15 minutes for 90 days. Each `stepMs`
+ * is a multiple of the previous one.
+ */
 export const TIERS: readonly [Tier, Tier, Tier] = [
   { stepMs: 10_000, slots: 2_160 },
   { stepMs: 60_000, slots: 10_080 },

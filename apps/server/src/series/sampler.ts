@@ -3,7 +3,7 @@ import type { EnsembleView } from '@vivarium/timeline';
 import { MemberMeter } from './member-meter.ts';
 import type { MemberSample, SampleValues } from './member-sample.ts';
 
-/** Time between two samples of a member. */
+/** Time between two samples of a member, ms. */
 export const SAMPLE_MS = 10_000;
 const LOOK_MS = 1_000;
 

@@ -12,7 +12,7 @@ const DAY_MS = 24 * HOUR_MS;
 /** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
 const HOURLY_MS = DAY_MS + HOUR_MS;
 const KEPT_MS = 90 * DAY_MS;
-/** Limits for one size record: how many znodes are visited, and how many of the largest children of each. */
+/** A size record visits at most `SUBTREES` znodes, and stores the sizes of the `BRANCHES` largest children of each. */
 const SUBTREES = 100;
 const BRANCHES = 16;
 const LISTED = 5;
@@ -29,7 +29,7 @@ interface SizeRecord {
 export interface SubtreeGrowthOptions {
   readonly dir: string;
   readonly clock: SampleClock;
-  /** Returns the replica's subtree sizes; null without an up-to-date replica. */
+  /** Returns the replica's subtree sizes; null if there is no up-to-date replica. */
   readonly counts: () => Pick<SubtreeCounts, 'ready' | 'of' | 'largestBelow'> | null;
   readonly log: (text: string) => void;
 }
@@ -144,7 +144,7 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
 
 /**
  * Returns an upper bound for a subtree's znode count in a size record. A record lists only the largest subtrees, so an
- * unlisted subtree may still have existed. It counts as 0 only if the record's limits cannot have excluded it.
+ * unlisted subtree may still have existed. Returns 0 only if the record had room to list the subtree but does not.
  */
 function mostNodes(sizes: Sizes, path: string): number {
   const recorded = sizes[path];

@@ -5,7 +5,7 @@ import type { ComingTime, PrintedTime } from './server-clock.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Reads `connections` of an AdminServer into the form of `cons`. */
+/** Converts the AdminServer's `connections` response to the same structure as a parsed `cons`. */
 export function connectionsIn(json: Json): ConnectionLine[] {
   return [...itemsOf(json.connections), ...itemsOf(json.secure_connections)].flatMap((item) => {
     const fields = fieldsOf(item);
@@ -48,12 +48,12 @@ export function dumpIn(json: Json): Dump {
   };
 }
 
-/** Reads `watches` of an AdminServer into the form of `wchc`. */
+/** Converts the AdminServer's `watches` response to the same structure as a parsed `wchc`. */
 export function watchesIn(json: Json): Map<bigint, string[]> {
   return pathsBySession(json.session_id_to_watched_paths);
 }
 
-/** Reads `watch_summary` of an AdminServer into the form of `wchs`. */
+/** Converts the AdminServer's `watch_summary` response to the same structure as a parsed `wchs`. */
 export function watchSumsIn(json: Json): WatchSums | null {
   const [sessions, paths, watches] = [json.num_connections, json.num_paths, json.num_total_watches].map(
     countOf,
@@ -82,7 +82,10 @@ function itemsOf(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** Parses a signed decimal session id, which is a number if it is short and a string otherwise. 0 means no session. */
+/**
+ * Parses a signed decimal session id. `parseExactJson` returns short ids as numbers and long ids as strings. Returns
+ * null for 0, which means no session.
+ */
 function sessionOf(value: unknown): bigint | null {
   const text = typeof value === 'number' ? String(value) : value;
   if (typeof text !== 'string' || !/^-?\d{1,19}$/.test(text) || text === '0') return null;

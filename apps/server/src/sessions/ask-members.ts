@@ -4,7 +4,7 @@ import type { AdminAnswer, AdminServers } from './admin-server.ts';
 import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine, whitelistLine } from './refusals.ts';
 
 const LIMITS = { timeoutMs: 5_000, maxBytes: 1_048_576 };
-/** Limits for the lists of sessions and watches of a large ensemble. */
+/** Timeout and response size limit, chosen to fit the session and watch lists of a large ensemble. */
 const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
 /**
  * How long a refused command is not retried, ms: the member logs each attempt, and its whitelist changes only with a
@@ -72,8 +72,8 @@ export class MemberWords {
   }
 
   /**
-   * Asks all members at the same time. One that does not answer is reported in `blind` and delays the others
-   * only until its timeout.
+   * Asks all members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
+   * its request times out.
    */
   async askAll<T>({ word, text, json }: ListReader<T>): Promise<{ told: Told<T>[]; blind: BlindSpot[] }> {
     const told: Told<T>[] = [];

@@ -53,7 +53,7 @@ export function closeSession(port: number, id: bigint): Promise<boolean> {
           if (replyHeader.read(reader).xid === XID) return end(() => resolve(true));
           continue;
         }
-        // For an ended session the answer has a timeout of 0.
+        // If the session has already ended, the connect response has a timeout of 0.
         if (connectResponse.read(reader).timeoutMs <= 0) return end(() => resolve(false));
         isOpen = true;
         socket.write(closing());

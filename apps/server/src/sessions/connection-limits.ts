@@ -7,7 +7,7 @@ const FRESH_MS = 600_000;
 /** Shorter cache time for the limits while some member has not reported its configuration, ms. */
 const INCOMPLETE_MS = 60_000;
 
-/** `maxClientCnxns`, where 0 means no limit; null if it is missing. */
+/** Reads `maxClientCnxns` from a member's configuration. 0 means no limit; null means that it is not reported. */
 const LIMIT: ListReader<number | null> = {
   word: 'conf',
   text: (text) => limitOf(wordPairs('conf', text).find(([name]) => name === 'maxClientCnxns')?.[1]),

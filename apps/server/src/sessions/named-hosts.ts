@@ -21,14 +21,17 @@ export interface JsonAnswer {
 }
 
 export interface NamedHostsOptions {
-  /** Servers given by the user. No other host is asked, whatever the ensemble reports about its members. */
+  /** Servers that the user specified. Only their hosts are contacted, even if the ensemble reports other members. */
   readonly named: readonly Where[];
-  /** Ports of this dashboard, which may run on the host of a member. */
+  /** Returns the dashboard's own ports, so that it does not query itself if it runs on a member's host. */
   readonly ownPorts: () => readonly number[];
   readonly nowMs?: () => number;
 }
 
-/** Reads JSON over HTTP from the hosts of the ensemble's servers. After a failure, pauses before asking there again. */
+/**
+ * Reads JSON over HTTP from the hosts of the ensemble's servers. After a failure, it waits before it retries the same
+ * host and port.
+ */
 export class NamedHosts {
   readonly #options: NamedHostsOptions;
   readonly #silentUntilMs = new Map<string, number>();
@@ -38,7 +41,7 @@ export class NamedHosts {
     this.#options = options;
   }
 
-  /** Returns how many of the given servers are on this host. */
+  /** Returns how many of the servers in `named` are on this host. */
   serversOn(host: string): number {
     return this.#options.named.filter((each) => each.host === host).length;
   }

@@ -1,6 +1,6 @@
 import { readNumber } from '@vivarium/observe';
 
-/** A connection from `cons`; null for values that it does not contain. */
+/** One connection in the output of `cons`. A field is null if the line does not contain it. */
 export interface ConnectionLine {
   readonly address: string;
   readonly session: bigint;

@@ -19,8 +19,8 @@ export function keeperAllows(conf: Answer): readonly string[] | null {
 }
 
 /**
- * Whether the connection was closed without an answer. ClickHouse Keeper does that to refuse a command, or if
- * a list is empty.
+ * Whether the server closed the connection without an answer. ClickHouse Keeper does this both when it refuses a
+ * command and when the requested list is empty.
  */
 export function isEmpty({ outcome, ...answer }: Answer): boolean {
   return outcome === 'unreachable' && 'reason' in answer && answer.reason.code === 'closedUnanswered';

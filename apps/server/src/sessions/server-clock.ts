@@ -18,9 +18,12 @@ export interface ComingTime {
 /** All current offsets from UTC are multiples of this. */
 const ZONE_STEP_MS = 15 * 60_000;
 const ZONE_MAX_MS = 15 * 3_600_000;
-/** Tolerance, because printed times are in whole seconds and the answer takes time. */
+/** Tolerance for the clock offset, ms. Printed times are in whole seconds, and the answer takes time to arrive. */
 const SLACK_MS = 2_000;
-/** Maximum uncertainty of a member's clock offset, ms. A rougher estimate is useless for timeouts of seconds. */
+/**
+ * Maximum uncertainty of a member's clock offset, ms. Session timeouts are only seconds long, so a rougher estimate
+ * would be useless.
+ */
 const BLUR_MAX_MS = 10_000;
 
 /**

@@ -20,7 +20,10 @@ export class SessionAliases {
     this.#key = key;
   }
 
-  /** Reads or creates the key, so that an alias in a link survives a restart. */
+  /**
+   * Loads the HMAC key from `file`, or creates and stores one. The key is stored so that aliases in links stay valid
+   * after a restart.
+   */
   static async open(file: string): Promise<SessionAliases> {
     const kept = (await readStored(file)) ?? '';
     if (KEY.test(kept)) return new SessionAliases(kept);
@@ -41,7 +44,7 @@ export class SessionAliases {
     return alias;
   }
 
-  /** Returns the session of an alias that was shown before. */
+  /** Returns the session id for an alias; null if `of` has not returned this alias since startup. */
   idOf(alias: string): bigint | null {
     return this.#ids.get(alias) ?? null;
   }

@@ -29,11 +29,11 @@ import type { SessionFacts, SessionSources } from './session-sources.ts';
 export interface SessionBookOptions {
   readonly sources: SessionSources;
   readonly aliases: SessionAliases;
-  /** Sessions that the dashboard has now, which are listed even if no member reports them. */
+  /** Returns the ids of the dashboard's current sessions. These are listed even if no member reports them. */
   readonly ownIds: () => readonly bigint[];
   /**
-   * Whether the dashboard itself opened this session, for example for its canary. Also true for sessions that it has
-   * lost, which stay listed until they expire.
+   * Whether the dashboard itself opened this session, for example for its canary writes. Also true for a session that
+   * the dashboard has lost, because members list it until it expires.
    */
   readonly isOwn: (id: bigint) => boolean;
   readonly ended: Pick<EndedSessions, 'view'>;
@@ -133,8 +133,8 @@ export class SessionBook {
   }
 
   /**
-   * Ends a session like its client would.
-   * @throws NO_SUCH_SESSION, NOT_OUR_SESSION, and the errors of the guard
+   * Ends a session by acting as its client and sending closeSession.
+   * @throws NO_SUCH_SESSION, NOT_OUR_SESSION, and the errors of the write guard
    */
   async close(alias: string, author: Author): Promise<CloseSessionResult> {
     const { aliases, sources, safeMode, audit, connection, embedded } = this.#options;

@@ -16,12 +16,12 @@ const OWN_DEADLINE_MS = 2_000;
 const INCOMPLETE = because({ code: 'watchesIncomplete' });
 const STOPPED = because({ code: 'memberStopped' });
 
-/** Returns all watches at an embedded member. Rejects if it does not run. */
+/** Returns all watches on an embedded member. Rejects if the member is not running. */
 export type OwnWatches = (
   member: number,
 ) => Promise<readonly { readonly session: bigint; readonly watches: readonly HeldWatch[] }[]>;
 
-/** Returns all sessions as known from transactions, by signed id; null if transactions are not observed. */
+/** Returns the sessions that the observer tap knows, keyed by signed session id; null if the tap is not in use. */
 export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
 
 /** Callback for the connections that members report. `isWhole` is true if all members answered. */
@@ -34,7 +34,7 @@ export interface SessionFacts {
   readonly timeoutMs: number | null;
   /** Expiry by our clock, ms; null if unknown. */
   readonly expiresMs: number | null;
-  /** Null if its ephemeral nodes are unknown, or only some are known. */
+  /** Paths of the session's ephemeral nodes; null if the complete list is not known. */
   readonly ephemerals: readonly string[] | null;
   /** Paths that the session watches; null if no member reports watches, or they were not requested. */
   readonly watches: readonly string[] | null;
@@ -42,7 +42,10 @@ export interface SessionFacts {
 
 export interface SessionsFound {
   readonly sessions: ReadonlyMap<bigint, SessionFacts>;
-  /** Index of watches, to find the sessions that a change notifies; null if watches were not reported or requested. */
+  /**
+   * Index for finding the sessions that a change notifies. Null if watches were not requested, or if no member reports
+   * them.
+   */
   readonly index: WatchIndex | null;
   readonly blind: readonly BlindSpot[];
   readonly sources: readonly SessionSource[];
@@ -59,8 +62,8 @@ export interface SessionSourcesOptions {
 }
 
 /**
- * Reads sessions and watches of any ensemble from `cons`, `dump` and `wchc`, from the AdminServer of members
- * that refuse those, and from the observer tap. Embedded members report all their watches.
+ * Reads the sessions and watches of any ensemble. The data sources are `cons`, `dump` and `wchc`, the AdminServer if a
+ * member refuses these commands, and the observer tap. Embedded members report all their watches directly.
  */
 export class SessionSources {
   readonly words: MemberWords;
