@@ -57,6 +57,6 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Znode, session, page or command' }).fill(`Start ${killed}`);
   await page.keyboard.press('Enter');
-  // The heading names the last failover once all voters are in sync.
+  // Once all voters are in sync, the page heading reports the last failover.
   await expect(page.getByTestId('verdict')).toContainText(/became leader|elected again/);
 });

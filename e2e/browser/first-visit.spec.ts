@@ -28,7 +28,8 @@ test('the tree page shows the mode, version and zxid that the leader reports', a
     /Zookeeper version: ([\d.]+)/.exec(srvr)?.[1] ?? '?',
   );
   const { stat } = await other.create('/first-visit');
-  // Sessions and the canary keep writing, so the page may show a later zxid than that of this write.
+  // Other sessions keep writing, such as the canary that measures write outages. The page may therefore show a zxid
+  // later than `stat.czxid`.
   const zxid = async () => Number(await page.locator('[data-figure=zxid]').textContent());
   await expect.poll(zxid).toBeGreaterThanOrEqual(stat.czxid);
 });

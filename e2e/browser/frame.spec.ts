@@ -49,13 +49,13 @@ test('a phone has four tabs, all other pages and settings behind More, and at le
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
   await page.keyboard.press('Escape');
 
-  // Every touch target in the frame is 44 px high.
+  // Every touch target in the header, the navigation and the slider is at least 44 px high.
   const targets = page.locator('header :is(button, a), nav :is(button, a), [role=slider]');
   const heights = await targets.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().height));
   expect(heights.length).toBeGreaterThan(7);
   expect(Math.min(...heights)).toBeGreaterThanOrEqual(43);
 
-  // The list closes when the current page is chosen, and Back does not reopen it.
+  // The "Pages" dialog closes even if the user picks the page that is already open. Back does not reopen the dialog.
   const pageList = page.getByRole('dialog', { name: 'Pages' });
   const choose = async (name: string): Promise<void> => {
     await page.getByRole('button', { name: 'More', exact: true }).click();
@@ -115,14 +115,15 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
       data: { action: 'restart', member: leader },
     });
   await expect.poll(async () => (await restart()).status()).toBe(200);
-  // The heading names the last failover once all voters are in sync.
+  // Once all voters are in sync, the page heading reports the last failover.
   await expect(verdict).toContainText(/became leader|elected again/);
 });
 
 test('a page in Chinese stays visible until the next one is ready', async ({ browser, vivarium }) => {
   const context = await browser.newContext({ locale: 'zh-CN' });
   const page = await context.newPage();
-  // After each DOM change, record the URL path if no heading is visible, because a screen reader would find none.
+  // After each DOM change, record the URL path if the heading has disappeared. A screen reader would find no heading at
+  // that point.
   await page.addInitScript(() => {
     const blanks: string[] = [];
     let isSeen = false;

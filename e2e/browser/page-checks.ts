@@ -10,7 +10,7 @@ export const PHONE = { width: 390, height: 844 };
 
 /** Returns the accessibility problems that axe finds, each with the elements that have it. */
 export async function accessibilityProblems(page: Page): Promise<string[]> {
-  // Load axe only once into each document: compiling it takes as long as a check.
+  // Load axe only once per document, because compiling axe takes as long as running it.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE_SOURCE);
   return page.evaluate(async () => {
     const { violations } = await axe.run({ resultTypes: ['violations'] });
@@ -23,7 +23,7 @@ function excessWidth(page: Page): Promise<number> {
   return page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 }
 
-/** Expects nothing wider than the window, once the page has its final layout. */
+/** Waits until the page is no wider than the window. Polls, because the layout may still change. */
 export async function expectFitting(page: Page): Promise<void> {
   await expect.poll(() => excessWidth(page), page.url()).toBeLessThanOrEqual(0);
 }

@@ -39,7 +39,7 @@ export default defineConfig({
     locale: 'en-US',
     colorScheme: 'dark',
     viewport: { width: 1440, height: 900 },
-    // Without a GPU, drawing animations takes most of the time. Tests about motion switch it on.
+    // Turn animations off, because without a GPU they take most of the run time. Tests of animations turn them on.
     contextOptions: { reducedMotion: 'reduce' },
     // Reset the page between tests instead of opening a new one, whose process would compile all scripts again.
     reuseContext: true,

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import type { ControlBody } from '@vivarium/contract';
 import { editor, expect, found, keepMessages, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
-/** Sends a control request to the page's server, with the page's session. */
+/** Sends a request that controls a member, such as kill or start. Uses the session cookie of `page`. */
 async function control(page: Page, vivarium: Vivarium, body: ControlBody): Promise<void> {
   const url = `${vivarium.origin}/api/ensemble/control`;
   const answer = await page.request.post(url, { data: body, headers: { origin: vivarium.origin } });

@@ -6,7 +6,10 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const MEMBERS = ['zk-1', 'zk-2', 'zk-3', 'zk-4'];
 
-/** When zk-2 gets a slow disk, stops (zk-3 takes over) and returns, in hours before the end of the day. */
+/**
+ * Times of a simulated incident, in hours before the end of the recorded day. The disk of zk-2 becomes slow, then zk-2
+ * stops and zk-3 becomes the leader, then zk-2 returns.
+ */
 export const INCIDENT = { slowFrom: 11, stops: 7.5, returns: 6.8 } as const;
 
 /**

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { freePort } from '../harness/index.ts';
 import { editor, expect, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
-/** Starts a server on a port that stays free while the server restarts. */
+/** Starts a server on a port from `freePort`, so that nothing else takes the port while the server restarts. */
 async function start(): Promise<Vivarium> {
   const folder = mkdtempSync(join(tmpdir(), 'vivarium-restart-'));
   return Vivarium.on(await freePort(), folder, ['--no-demo', '--members', '1']);

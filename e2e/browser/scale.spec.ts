@@ -27,7 +27,8 @@ test('a node with 100,000 children opens immediately and renders only visible on
     await expect(row(page, path(0))).toHaveCount(0);
     expect(await elements()).toBeLessThanOrEqual(3_000);
 
-    // A znode created while the folder is open appears in order, without reading the list again.
+    // A child created while its parent is expanded appears at its sorted position. The page does not fetch the list of
+    // children again.
     await tree.evaluate((list) => list.scrollTo({ top: 0 }));
     await other.create('/scale/a-first');
     await expect(row(page, '/scale/a-first')).toBeVisible();

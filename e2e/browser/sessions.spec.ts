@@ -62,7 +62,7 @@ test('a session is named by its role in an application, and found by it', async 
     await other.create(path);
   await other.create('/kafka-test/brokers/ids/7', '{}', { mode: 'ephemeral' });
   await vivarium.open(page, SESSIONS);
-  // Kafka's other znodes are missing, so the page shows the role as a guess.
+  // Kafka's other znodes are missing, so the page can only guess that this session is a broker ("probably").
   const row = page.getByTestId('sessions').getByRole('row').filter({ hasText: 'probably broker 7' });
   await expect(row).toHaveCount(1);
   const group = page.getByTestId('group-/kafka-test');
@@ -107,7 +107,7 @@ test('sessions are chosen with the keyboard, and folded groups show as many as f
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('answers')).toBeVisible();
   await expect(focused).toHaveCount(1);
-  // Read the rows and click in one script, because the list keeps refreshing.
+  // Read the rows and click the button in a single `evaluate`, so that the list cannot refresh in between.
   const folded = await more.evaluate((button: HTMLElement) => {
     const shown = [...(button.closest('tbody')?.querySelectorAll<HTMLElement>('[data-testid]') ?? [])];
     button.click();

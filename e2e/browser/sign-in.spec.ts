@@ -94,7 +94,7 @@ test('a person signs in at an OpenID provider, opens the wanted page, and signs 
   await page.waitForURL('**/c/prod/tree?path=%2Fzookeeper');
   await isLive(page);
 
-  // After a restart, a real provider signs users in again silently; the test provider needs a click.
+  // After Vivarium restarts, a real OpenID provider signs the user in again silently. The mock provider needs a click.
   await stop();
   await start();
   await page.goto(`${origin}/c/prod`);

@@ -20,7 +20,10 @@ interface Each {
   readonly strays: string[];
 }
 
-/** Browser tests share one `vivarium up`. Each uses its own paths, which are deleted afterwards. */
+/**
+ * Playwright's `test` with our fixtures. The tests of a worker share one `vivarium up`. Each test uses its own znodes,
+ * which are deleted afterwards.
+ */
 export const test = base.extend<Each, Worker>({
   vivarium: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures used here.
@@ -126,14 +129,14 @@ export async function confirm(page: Page, stopsWrites = false): Promise<void> {
   await expect(dialog).toHaveCount(0);
 }
 
-/** Returns the data editor of a node; it matches once the editor's code has loaded. */
+/** Locates the data editor of a znode. The locator matches only after the editor's JavaScript has loaded. */
 export function editor(page: Page) {
   return page.locator('.cm-content[aria-label="Data of the node, editable"]');
 }
 
 /**
- * Keeps toasts and notices in the tab title for as long as a test needs them. They disappear after 6 to 15 s,
- * which can be too short on a busy machine. Call it before the page is opened.
+ * Makes toasts, and notices in the tab title, stay for ten minutes. They normally disappear after 6 to 15 s, which can
+ * be too short on a busy machine. Call this before the page is opened.
  */
 export async function keepMessages(page: Page): Promise<void> {
   await page.addInitScript(() => {

@@ -27,7 +27,8 @@ test('watches are listed by path and session, very many only on request, and a t
     const answers = page.getByTestId('watch-answers');
     await expect(answers.getByRole('region', { name: 'Paths with most watchers' })).toContainText('/crowd');
 
-    // Listing very many watches puts load on the members, so the page waits for the user to request it.
+    // Pretend that there are 5,000 watches. Listing so many puts load on the members, so the page must wait until the
+    // user asks for the list.
     await page.route('**/api/c/local/watches', async (route) => {
       const response = await route.fetch();
       const list = await response.json();

@@ -110,7 +110,7 @@ test('Ctrl S right after a letter opens the review', async ({ page, vivarium, ot
   await other.create('/quick', 'a');
   await vivarium.open(page, treeUrl('/quick'));
   await editor(page).click();
-  // Type and press Ctrl S in one script, so that the page cannot render in between.
+  // Type and press Ctrl+S in a single `evaluate`, so that the page cannot render in between.
   await editor(page).evaluate((area) => {
     document.execCommand('insertText', false, 'b');
     const keys = { key: 's', ctrlKey: true, bubbles: true, cancelable: true };

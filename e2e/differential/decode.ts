@@ -26,7 +26,8 @@ export interface Masks {
   /** Converts a zxid of this server to the numbering of the reference server (Apache's). */
   zxid(value: number): number;
   /**
-   * Maps a session id to a name that is the same on both servers: the client's slot and the session's serial number.
+   * Maps a session id to a name that is the same on both servers. The name consists of the client's index (`slot`) and
+   * the session's serial number.
    */
   owner(value: bigint): string;
   /** Returns the wall clock time, ms. Only timestamps within `RUN_MS` of it are masked. */
@@ -91,8 +92,8 @@ export function masked(value: unknown, masks: Masks, field = ''): unknown {
 }
 
 /**
- * Sorts neighbouring digest identities. Apache replaces `auth` in an ACL by the client's identities in the order of a
- * hash set.
+ * Sorts each run of adjacent `digest` entries in an ACL. Apache replaces an `auth` entry with the client's identities,
+ * and takes them from a hash set, so their order is arbitrary.
  */
 function identitiesSorted(acl: unknown[]): unknown[] {
   const sorted: unknown[] = [];

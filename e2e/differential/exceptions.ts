@@ -2,11 +2,16 @@ import { OpCode } from '@vivarium/jute';
 import type { Step } from './step.ts';
 
 /**
- * Intended differences between Apache 3.8.0 and our server, each with its row in packages/engine/DIVERGENCE.md.
- * Differences that would affect later steps are not listed, because the script avoids them: a top-level check,
- * deleteContainer and createSession from a client, several watch modes on one path, watcher types 4 and 5, exists on
- * a znode that the client may not read, negative list counts, characters beyond U+FFFF (Java writes them as two
- * surrogates of three bytes each), and a wrong password while the session is still connected.
+ * An intended difference between Apache 3.8.0 and our server. Each has a row in packages/engine/DIVERGENCE.md.
+ *
+ * Differences that would affect later steps need no exception, because the script avoids their causes:
+ * - check outside a multi, deleteContainer or createSession sent by a client
+ * - several watch modes on one path
+ * - watcher types 4 and 5
+ * - exists on a znode that the client may not read
+ * - negative list counts
+ * - characters beyond U+FFFF (Java writes them as two surrogates of three bytes each)
+ * - a wrong password while the session is still connected
  */
 export interface Exception {
   readonly rule: string;
@@ -19,7 +24,10 @@ export interface Frame {
   readonly [field: string]: unknown;
 }
 
-/** NOWATCHER, and the MARSHALLINGERROR that 3.8 returns when it looks for the parents of a path that has no slash. */
+/**
+ * Error codes that mean "no such watch": NOWATCHER and MARSHALLINGERROR. Apache 3.8 returns MARSHALLINGERROR when it
+ * looks for the parents of a path that has no slash.
+ */
 const NOT_WATCHED: readonly number[] = [-121, -5];
 
 export const EXCEPTIONS: readonly Exception[] = [

@@ -25,7 +25,9 @@ const ODD_PATHS = [
   '/zookeeper/x',
   '/absent',
 ] as const;
-/** Paths that the script never writes: invalid data there kills Apache's thread that applies transactions. */
+/**
+ * Paths that the script never writes. Invalid data in them would crash the thread in which Apache applies transactions.
+ */
 const READ_ONLY_PATHS = [
   '/zookeeper/quota',
   '/zookeeper/quota/a',

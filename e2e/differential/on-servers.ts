@@ -4,7 +4,10 @@ import { type DifferentialResult, differential } from './differential.ts';
 import type { Outcome } from './step.ts';
 
 const SUPER = 'root:root';
-/** Disables the deletion of empty containers: it runs by the clock, so it could happen between any two steps. */
+/**
+ * Interval between checks for empty containers. One day in effect disables the check, which could otherwise delete a
+ * container between any two steps.
+ */
 const SWEEP_MS = '86400000';
 /** Settings of both servers, in addition to those of the harness. */
 const CONFIG = {

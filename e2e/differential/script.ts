@@ -36,9 +36,9 @@ interface SlotPlan {
   /** True while this client has a session that was not closed. */
   session: boolean;
   xid: number;
-  /** Watch mode of each path on this connection: see `watchable`. */
+  /** Watch mode of each path on this connection. `#watchable` uses it to avoid mixing modes on one path. */
   readonly watched: Map<string, WatchKind>;
-  /** A path that the client could read in the last step, so that exists may be sent for it. */
+  /** A path that the last step has shown to be readable by this client. The next step sends `exists` for it. */
   readable: string | null;
 }
 
@@ -50,7 +50,7 @@ const HEADER_BYTES = 8;
 interface Reply {
   readonly header: { readonly err: number };
 }
-/** Request types that are corrupted only by truncation: a changed byte could hit a difference in DIVERGENCE.md. */
+/** Request types that `#mangled` only truncates. Changing a byte could trigger a known difference (DIVERGENCE.md). */
 const ONLY_CUT: ReadonlySet<number> = new Set([
   OpCode.createTTL,
   OpCode.getAllChildrenNumber,
@@ -73,8 +73,8 @@ const WITH_LISTS: ReadonlySet<number> = new Set([
   OpCode.multi,
 ]);
 /**
- * Requests that are never damaged. Most of them affect the connection or have no body; for a malformed reconfig,
- * Apache logs an error with the previous zxid (DIVERGENCE.md).
+ * Request types that `#mangled` never corrupts. Most of them affect the connection or have no body. For a malformed
+ * reconfig, Apache logs an error with the previous zxid (DIVERGENCE.md).
  */
 const UNMANGLED: ReadonlySet<number> = new Set([
   OpCode.auth,
@@ -137,8 +137,8 @@ export class Script {
   }
 
   /**
-   * Sends exists only for readable znodes, where all versions agree: 3.8.0 does not check the read permission, later
-   * versions do (DIVERGENCE.md).
+   * Returns an `exists` request for a znode that the client may read. On other znodes the versions disagree: 3.8.0 does
+   * not check the read permission, but later versions do (DIVERGENCE.md).
    */
   #exists(at: number): Step {
     const slot = this.#slots[at] as SlotPlan;
@@ -335,8 +335,8 @@ export class Script {
   }
 
   /**
-   * Returns a checkWatches or removeWatches request. Avoids watcher types 4 and 5, which exist only from 3.9 on, and
-   * types 1 and 2 on a persistent watch: 3.9 leaves that watch alone, while 3.8 removes half of it (DIVERGENCE.md).
+   * Returns a checkWatches or removeWatches request. Avoids watcher types 4 and 5, which 3.8 lacks. For a persistent
+   * watch, also avoids types 1 (children) and 2 (data): 3.8 removes that half of it, but 3.9 does not (DIVERGENCE.md).
    */
   #watcherType(slot: SlotPlan): Plan {
     const op = this.#random.pick([OpCode.checkWatches, OpCode.removeWatches]);
@@ -425,7 +425,7 @@ export class Script {
     return fixed(OpCode.multi, encodeMulti(parts), `quota ${limits}: ${parts.map((p) => p.text).join('; ')}`);
   }
 
-  /** Returns a request that no ordinary client sends. Omits op codes 13 (check), 20 and -10 (see DIVERGENCE.md). */
+  /** Returns a request that no normal client sends. Omits check, deleteContainer and createSession (DIVERGENCE.md). */
   #odd(): Plan {
     return this.#random.weighted<() => Plan>([
       [2, () => fixed(OpCode.sasl, encode(saslToken, { token: text.encode('x') }), 'sasl')],

@@ -52,7 +52,7 @@ export class Side {
   readonly name: string;
   readonly port: number;
   readonly #slots: Slot[];
-  /** Maps each session id to a name that is equal on both servers: its client slot and serial number. */
+  /** Maps each session id to a name that is the same on both servers: the client's index and a serial number. */
   readonly #sessions = new Map<bigint, string>();
   #serial = 0;
   /**

@@ -1,6 +1,6 @@
 import type { Zxid } from '@vivarium/jute';
 
-/** How a connection asks for a session. */
+/** The kind of session that a connect request asks for. */
 export type Attach =
   /** A new session. The script uses a timeout long enough that a stall of the machine does not expire it. */
   | { readonly as: 'new'; readonly timeoutMs: number }

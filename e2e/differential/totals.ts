@@ -18,9 +18,9 @@ import { masked } from './decode.ts';
 import type { Side } from './side.ts';
 
 /**
- * Figures of `mntr` that must be equal. Excludes zk_approximate_data_size, which drifts in Apache because quota
- * statistics are changed without being counted, and zk_watch_count, because 3.8 counts a recursive watch twice and
- * 3.9 once; `wchs` is compared instead.
+ * Values of `mntr` that must be equal on both servers. zk_approximate_data_size is left out, because Apache does not
+ * count changes to quota statistics, so its value drifts. zk_watch_count is left out, because 3.8 counts a recursive
+ * watch twice and 3.9 once. Watches are compared with `wchs` instead.
  */
 const FIGURES = ['zk_znode_count', 'zk_ephemerals_count'];
 
@@ -41,7 +41,7 @@ export async function totals(
       path,
       masked(node, {
         zxid: (value) => side.relativeZxid(value),
-        // Session ids differ between the servers. The replies already compare which session owns a node.
+        // Session ids differ between the servers. Ownership was already checked when the replies were compared.
         owner: (value) => (value === 0n ? 'none' : 'a session'),
         nowMs: () => Date.now(),
       }),

@@ -61,7 +61,7 @@ async function storm(
     tally.connections++;
     tally.frames++;
     connection.send(handshake(random));
-    // Send chunks until the server closes the connection, which it usually does.
+    // Send up to 60 chunks. The server usually closes the connection before that.
     for (let chunks = 1 + random.below(60); chunks > 0 && !connection.closed; chunks--) {
       chunk.reset();
       for (let left = random.below(FRAMES_PER_CHUNK); left >= 0; left--) {

@@ -7,7 +7,8 @@ process.on('exit', () => {
   for (const pid of groups) killGroup(pid);
 });
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-  // Use `on`, not `once`: a second signal from `timeout` would otherwise end this process before its servers.
+  // Use `on`, not `once`. The `timeout` command may send a second signal, which would otherwise end this process before
+  // it has killed its servers.
   process.on(signal, () => process.exit(signal === 'SIGINT' ? 130 : 143));
 }
 

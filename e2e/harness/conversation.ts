@@ -34,7 +34,10 @@ export class Conversation {
     return this.#child.pid;
   }
 
-  /** Sends a line, unless it is empty, and resolves with the new output once that matches `until`. */
+  /**
+   * Sends `line`, unless it is empty. Waits until the output printed after this call matches `until`, and resolves with
+   * that output.
+   */
   async say(line: string, until: RegExp, timeoutMs = 30_000): Promise<string> {
     const from = this.#output.length;
     if (line !== '') this.#child.stdin?.write(`${line}\n`);

@@ -26,7 +26,7 @@ export interface ReadRecord {
   readonly register: string;
   readonly invokedMs: number;
   readonly returnedMs: number;
-  /** Start time of a sync that the same session completed just before this read. */
+  /** Start time of the sync that this session completed just before the read. Undefined if there was no such sync. */
   readonly syncedMs: number | undefined;
   /** The last transaction that the server had applied. */
   readonly zxid: bigint;
@@ -35,7 +35,7 @@ export interface ReadRecord {
   readonly mzxid: bigint;
 }
 
-/** The results of all clients. The records of one client are in the order in which it made them. */
+/** The recorded reads and writes of all clients. Each client's records are in the order of its requests. */
 export class History {
   readonly writes: WriteRecord[] = [];
   readonly reads: ReadRecord[] = [];
@@ -156,8 +156,8 @@ function checkOrder(placed: ReadonlyMap<string, Placed[]>, history: History, fou
 }
 
 /**
- * Checks that an operation is ordered before all operations that started after its reply. Reads count only if they
- * follow a sync.
+ * Checks real-time order: if a write was answered before another operation started, the write must be ordered first. A
+ * read is checked only if it follows a sync.
  */
 function checkRealTime(history: History, found: string[]): void {
   const done = history.writes.filter((write) => write.outcome !== undefined);

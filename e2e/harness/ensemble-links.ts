@@ -150,7 +150,7 @@ class Connection {
   async dial(port: number, refusedMs: number): Promise<void> {
     const started = performance.now();
     while (!this.#near.destroyed) {
-      // Do not connect while a direction is stalled; a TCP handshake needs both.
+      // Do not connect while either direction is stalled, because a TCP handshake needs both directions.
       if (this.#gates.some((gate) => gate.isStalled)) {
         await delay(retryAfterMs);
         continue;

@@ -8,9 +8,9 @@ export interface EnsembleLoadOptions extends EnsembleClientOptions {
   readonly clients: number;
   readonly registers: number;
   /**
-   * Ports of Apache's members; a read there never counts as a read after a sync. Apache's leader answers a sync from
-   * its own clients before it has applied the writes that its followers have acknowledged, so the next read may miss
-   * those writes. Default: none.
+   * Client ports of Apache's members. Reads on these ports are checked as plain reads, even after a sync. The reason is
+   * that Apache's leader answers its own clients' syncs before it has applied the writes that its followers have
+   * acknowledged. The next read may miss those writes. Default: none.
    */
   readonly apachePorts?: readonly number[];
 }
@@ -177,7 +177,7 @@ export class EnsembleLoad {
     const invokedMs = performance.now();
     let isSame = synced;
     const reply = await client.call((current) => {
-      // A sync counts only if the same connection is used for the read.
+      // Record this as a read after a sync only if both used the same connection, and not to an Apache member.
       isSame = synced && current === session && !apachePorts.includes(current.port);
       return current.read(register);
     });

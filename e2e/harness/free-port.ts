@@ -2,8 +2,8 @@ import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
 /**
- * Start of the port range for tests. The range is below Linux's ephemeral ports, which any outgoing connection could
- * take first, and below those of embedded ensembles (from 21,000), which other processes may start at the same time.
+ * Start of the port range for tests. The range lies below Linux's ephemeral ports, which any outgoing connection could
+ * take. It also lies below the ports of embedded ensembles (from 21,000), which other processes may start at any time.
  */
 const LOWEST = 10_000;
 const HIGHEST = 21_000;

@@ -11,12 +11,12 @@ export interface KeeperOptions {
    * commands.
    */
   readonly backend: number;
-  /** Keeper's `server_id`; 1 when absent. */
+  /** Keeper's `server_id`. Default: 1. */
   readonly id?: number;
   readonly role?: 'standalone' | 'leader' | 'follower' | 'observer';
   /** Version that Keeper reports. Releases before 23.7 print the zxid in decimal. */
   readonly release?: string;
-  /** Keeper's `four_letter_word_allow_list`; its default when absent. */
+  /** Keeper's `four_letter_word_allow_list`. Defaults to Keeper's default list. */
   readonly allowed?: readonly string[];
   /** The cluster description that Keeper sends to its own dashboard, from release 26.8 on. */
   readonly cluster?: object;
@@ -27,7 +27,7 @@ const ALLOWED = 'conf,cons,crst,envi,ruok,srst,srvr,stat,wchs,dirs,mntr,isro,rcv
   ',',
 );
 
-/** Operations of release 23.8. Keeper closes the connection without a reply on any other. */
+/** Operations that release 23.8 supports. On any other operation, Keeper closes the connection without a reply. */
 const KNOWN: ReadonlySet<number> = new Set([
   OpCode.create,
   OpCode.delete,
@@ -110,7 +110,7 @@ export class Keeper {
     return [...this.#clients].filter(({ session }) => session !== null);
   }
 
-  /** Sets whether Keeper has a leader. Without one, it closes all connections. */
+  /** Sets whether Keeper has a leader. Setting it to false closes all connections. */
   set isActive(isActive: boolean) {
     this.#isActive = isActive;
     if (!isActive) this.cut();

@@ -6,7 +6,7 @@ const PACE_MS = 10;
 const PATIENCE_MS = 500;
 const LEADER_MS = 60_000;
 
-/** One reply to `srvr`: the times of the request and the reply, and whether the member reported to be the leader. */
+/** One reply to `srvr`: when it was requested, when it arrived, and whether the member said that it is the leader. */
 interface Seen {
   readonly sid: number;
   readonly askedAtMs: number;
@@ -33,14 +33,14 @@ export class LeaderMeter {
     this.#loops = ensemble.members.map((member) => this.#ask(member));
   }
 
-  /** Resolves once a member reports to be the leader. */
+  /** Starts polling, and resolves once a member reports that it is the leader. */
   static async start(ensemble: Ensemble): Promise<LeaderMeter> {
     const meter = new LeaderMeter(ensemble);
     await meter.#untilSeen(1);
     return meter;
   }
 
-  /** Resolves once another member leads; rejects if none does within a minute. */
+  /** Waits until a different member is the leader, then stops and returns the measurement. Rejects after a minute. */
   async stop(): Promise<Leaderless> {
     try {
       await this.#untilSeen(2);

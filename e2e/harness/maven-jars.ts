@@ -7,8 +7,8 @@ import { run } from './children.ts';
 const cache = fileURLToPath(new URL('../../.cache/jars', import.meta.url));
 const MAVEN_MS = 300_000;
 /**
- * Loggers that are never fetched as dependencies: two of them on one class path conflict. Each test names the one it
- * needs.
+ * Loggers that are excluded from the fetched dependencies, because two loggers on one class path conflict. Each test
+ * names the logger that it needs.
  */
 const LOGGERS = ['ch.qos.logback:logback-classic', 'org.slf4j:slf4j-log4j12', 'org.slf4j:slf4j-reload4j'];
 

@@ -35,8 +35,8 @@ type Settle = (reply: RawReply | undefined) => void;
 const openToWorld = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
 
 /**
- * A session that encodes its own bytes, so that a bug in our codec cannot hide from the tests. Requests are
- * pipelined; each resolves with its reply, or with undefined if the connection ended first.
+ * A session that encodes requests without our codec, so that a bug in the codec cannot hide from the tests. Requests
+ * are pipelined. Each resolves with its reply, or with undefined if the connection ended first.
  */
 export class RawSession {
   readonly port: number;

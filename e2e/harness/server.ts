@@ -230,8 +230,8 @@ class ServerProcess implements RunningServer {
 }
 
 /**
- * Waits until a process has stopped after SIGSTOP. On a busy machine that can take a while, in which some of its threads
- * still work.
+ * Waits until a process has stopped after SIGSTOP. On a busy machine, some of its threads can keep running for a while
+ * after the signal.
  */
 function waitUntilStopped(pid: number): void {
   const clock = new Int32Array(new SharedArrayBuffer(4));

@@ -46,7 +46,7 @@ export class Vivarium {
 
   /** Starts `vivarium up` on a given port and data directory, for example to restart it. Port 0 picks a free one. */
   static on(port: number, dataDir: string, more: readonly string[]): Promise<Vivarium> {
-    // Disable the default AdminServer port, so that the dashboard only queries servers of this test.
+    // Turn off queries to the default AdminServer port, where a server unrelated to this test may listen.
     const isElsewhere = more.includes('--connect') || more.includes('--connect-config');
     const noAdmin = isElsewhere && !more.includes('--admin-port') ? ['--admin-port', '0'] : [];
     const args = [LAUNCHER, 'up', '--port', String(port), '--data', dataDir, ...noAdmin, ...more];
@@ -95,7 +95,7 @@ export class Vivarium {
     return `${this.#cookie.name}=${this.#cookie.value}`;
   }
 
-  /** Opens a separate client session, whose reads see every finished write of the page; the test must close it. */
+  /** Opens a separate client session. Its reads see every write that the page has completed. The test must close it. */
   async client(): Promise<ZooKeeper> {
     const client: ZooKeeper = new ZooKeeper(this.members.join(','), {
       // Sync before each read: this client's member may be behind the one that the page writes to.

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { freshDirectory, run } from '../harness/index.ts';
 
 /**
- * Creates a folder of test certificates with openssl: an authority (ca.crt), its certificates for a server and a
- * client (NAME.crt, NAME.key, and both in NAME.pem), and an unrelated authority (other.crt).
+ * Creates a folder of test certificates with openssl. It holds a CA (ca.crt) and an unrelated CA (other.crt). The first
+ * CA signs a server and a client certificate, each stored as NAME.crt, NAME.key and NAME.pem (both in one file).
  */
 export async function makeCertificates(): Promise<string> {
   const folder = freshDirectory('certificates');
@@ -33,8 +33,8 @@ export async function makeCertificates(): Promise<string> {
 export const STORE_PASSWORD = 'changeit';
 
 /**
- * Adds key stores to that folder: the server's certificate in server.p12 and server.jks, the authority in trust.p12
- * and trust.jks, and the unrelated authority as a server in other.p12.
+ * Adds key stores to a folder from `makeCertificates`. server.p12 and server.jks hold the server's certificate.
+ * trust.p12 and trust.jks hold the CA. other.p12 holds the unrelated CA's certificate, for use as a server certificate.
  */
 export async function makeStores(folder: string): Promise<string> {
   const make = async (file: string, ...args: string[]): Promise<void> => {

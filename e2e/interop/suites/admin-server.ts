@@ -30,7 +30,10 @@ const COMMANDS = [
   ['connection_stat_reset', 'crst', 'snapshot', 'snap', 'restore', ''],
 ].flat();
 
-/** Commands whose values must match. Others are compared by field names and types, plus `command` and `error`. */
+/**
+ * Commands whose replies must have equal values. For other commands, only the field names, the field types and the
+ * values of `command` and `error` must match.
+ */
 const EQUAL_VALUES =
   /^(watch|wch|leader|lead|ruok|hash|voting_view|zabstate|isro|is_read|.*trace_mask|.tmk|nothing)/;
 /** Commands whose fields are not compared, because they are Java's system properties. */
@@ -101,7 +104,7 @@ async function startWithAdmin(kind: ServerKind): Promise<Asked> {
   return askedAt(await startServer({ kind, config: adminKeys(port) }), port);
 }
 
-/** Gives both servers the same znodes, session, watch and ephemeral node. */
+/** Creates the same znodes, watch and ephemeral node on any server. Returns the client, which stays connected. */
 async function fill(server: RunningServer): Promise<ZooKeeper> {
   const client = new ZooKeeper(server.address);
   await client.connect();
@@ -212,7 +215,7 @@ async function killDuringRestore(report: SuiteReport, ours: Asked): Promise<void
   const restored = await childrenOf(ours);
   const startedMs = performance.now();
   await restore(ours, snapshot);
-  // Spreads the kills over the time that a restore takes here.
+  // Spread the kills evenly over the duration of the restore that was just measured.
   const stepMs = (performance.now() - startedMs) / KILL_ROUNDS;
   const outcomes = { old: 0, restored: 0 };
   for (let round = 0; round < KILL_ROUNDS; round += 1) {

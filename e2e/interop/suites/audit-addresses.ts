@@ -24,7 +24,7 @@ export const auditAddressesSuite: Suite = {
       config: { 'audit.enable': 'true' },
     });
     try {
-      // The logger of these servers writes everything to one file.
+      // These servers have no separate audit log file: their audit entries are in server.log.
       const logs = ensemble.members.map(({ server }) => join(dirname(server.dataDir), 'server.log'));
       const flags = logs.flatMap((log) => ['--zookeeper-audit', log]);
       await report.check('a client has an unknown address without the audit logs', async () =>

@@ -10,7 +10,8 @@ const cliMt = '/usr/lib/zookeeper/bin/cli_mt';
 interface Step {
   readonly command: string;
   /**
-   * Matches the end of the command's output. Steps with `until` share one shell process; others each start a new one.
+   * Matches the end of the command's output. All steps that set `until` run in one shell process. Every other step
+   * starts its own process.
    */
   readonly until?: RegExp;
 }
@@ -71,7 +72,8 @@ async function openShared(server: RunningServer): Promise<Conversation> {
 }
 
 /**
- * Sorts the output: threads of the shell print commands, replies and events in any order, and children have no order.
+ * Sorts the output, because the shell's threads print commands, replies and events in any order. The order of a node's
+ * children is undefined too.
  */
 function ordered(printed: string): string {
   return printed

@@ -132,11 +132,12 @@ class Survivor {
     if (random.below(2) === 0) await server.kill();
     else await server.stop();
     if (isHeld) this.#gate.hold();
-    // Hold the second client too; otherwise the round would have to wait for its retry delay.
+    // Hold the second client's connections at its proxy too. Otherwise its reconnect would fail, and the test would
+    // have to wait for its retry delay.
     this.#writerGate.hold();
     await away;
-    // Keep the client away until the server is ready: while Apache's server loads its data, it accepts connections but
-    // never answers them.
+    // Keep the client disconnected until the server is ready. While Apache's server loads its data, it accepts
+    // connections but never answers them.
     if (server.kind === 'apache') this.#gate.hold();
     await server.start();
     this.#writerGate.open();
@@ -166,7 +167,7 @@ class Survivor {
   }
 
   async #verify(): Promise<void> {
-    // The reply arrives after the watch events of all earlier changes.
+    // This read also waits for the watch events of all earlier changes, because they arrive before its reply.
     const mine = await repeated(() => this.#client.exists('/mine'));
     const { state } = this.#client;
     if (sessionOf(state) !== this.#sessionId) throw new Error(`another session: ${JSON.stringify(state)}`);

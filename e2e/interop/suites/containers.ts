@@ -12,8 +12,9 @@ const text = (path: string): string => readFileSync(join(root, path), 'utf8');
 const READY_MS = 60_000;
 
 /**
- * Runs the steps of the Dockerfile and the services of docker-compose.yml as plain processes: with the same commands,
- * each on its own host if possible. Then starts the servers the way that ZooKeeper's official Docker image is started.
+ * Runs the Dockerfile's steps and the services of docker-compose.yml with their own commands, but as plain processes.
+ * If possible, each service runs in its own network namespace. Then starts the servers in the way that ZooKeeper's
+ * official Docker image is started.
  */
 export const containersSuite: Suite = { name: 'containers', run: compose };
 
@@ -82,8 +83,8 @@ async function buildImage(): Promise<string> {
 }
 
 /**
- * Starts three servers as the official Docker image documents it. On separate hosts, the third server gets no
- * ZOO_MY_ID, only its host name.
+ * Starts three servers as documented for the official Docker image. If the servers have separate hosts, the third gets
+ * no ZOO_MY_ID and must find its id by its host name.
  */
 async function likeOfficial(hosts: Hosts, settings: Settings, image: string): Promise<void> {
   const three = hosts.members.slice(0, 3);
@@ -131,8 +132,8 @@ interface Settings {
 }
 
 /**
- * Returns the replacements for these hosts. If each process has its own host, only the folders differ from the
- * container; if they share a host, all ports differ too.
+ * Returns the addresses and ports to substitute on these hosts. If each process has its own host, the ports stay as in
+ * the container and only the folders differ. If the processes share a host, all ports are replaced.
  */
 async function settingsFor(names: readonly string[], { members }: Hosts): Promise<Settings> {
   const apart = members.every(({ name }, at) => name === names[at]);

@@ -88,7 +88,7 @@ export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promis
   await expectTree(other, '/imported');
 }
 
-/** Removes what `bulk` leaves, so that it can run again on the same tree. */
+/** Deletes the znodes that `bulk` left behind, so that `bulk` can run again on the same tree. */
 export async function removeBulk(other: ZooKeeper): Promise<void> {
   for (const top of ['/bulk', '/copied', '/imported']) {
     const { children } = await other.getChildren(top);
@@ -105,8 +105,8 @@ async function expectTree(client: ZooKeeper, top: string): Promise<void> {
 }
 
 /**
- * Checks that the session list contains the dashboard's own session, and that it reports members whose sessions could
- * not be read.
+ * Checks that the session list contains the dashboard's own session. If it has no other session, it must name a member
+ * whose sessions could not be read.
  */
 export async function listsSessions(dashboard: DashboardClient): Promise<void> {
   const { sessions, blind } = await dashboard.get<SessionList>('/api/sessions');

@@ -198,7 +198,7 @@ class Trial {
       }
     });
     const ended = Promise.any(saving.map((each) => each.catch((error: unknown) => error)));
-    // Wait for the first save: this test is about writes, and the initial reads must have finished.
+    // Wait for the first acknowledged save, so that the kill interrupts writes and not the initial reads.
     while (acknowledged.size === 0) {
       const failure = await Promise.race([ended, delay(10)]);
       if (failure !== undefined) throw failure;

@@ -68,7 +68,10 @@ export async function tryMoveFromApache(): Promise<void> {
   }
 }
 
-/** Runs the manual's ensemble examples on three voters. They do not know member 4 until it replaces member 3. */
+/**
+ * Runs the manual's ensemble examples on three voters. Member 4 is left out of their configuration until an example
+ * replaces member 3 with it.
+ */
 export async function tryMaintenance(report: SuiteReport): Promise<void> {
   const ensemble = await prepareEnsemble({
     members: ['vivarium', 'vivarium', 'vivarium'],

@@ -8,7 +8,10 @@ import { type KillTarget, Round, summariseKills } from './kill-rounds.ts';
 
 const kills = 60;
 const acknowledgedInTotal = 100_000;
-/** Number of ensemble processes that the kills are split over: while one restarts, the other receives writes. */
+/**
+ * Number of `vivarium up` processes that are tested in parallel, each with a share of the kills. While one restarts,
+ * the other receives writes.
+ */
 const processes = 2;
 const readyTimeoutMs = 60_000;
 
@@ -46,7 +49,7 @@ async function killOneUnderLoad(
     await round.writeUntilKilled(process);
     await process.recover();
     rounds.push(round);
-    // Verify through another member each time, including the observer.
+    // Verify through a different member each time, including the observer.
     await report.check(`${name}, kill ${index + 1}`, () => round.verify(process.port(index)));
   }
   await report.check(`${name}: everything once more, by other members, after the last kill`, async () => {

@@ -23,7 +23,10 @@ const learnerSays: Readonly<Record<Strategy, RegExp>> = {
   TRUNC: /Truncating log to get in sync with the leader/,
 };
 
-/** Checks whether an Apache leader has logged this sync strategy for the learner `sid`. It logs nothing for TRUNC. */
+/**
+ * Checks that an Apache leader's log shows this sync strategy for the learner `sid`. The leader logs nothing for TRUNC,
+ * so for TRUNC this only checks that no snapshot was sent.
+ */
 function leaderSays(strategy: Strategy, sid: number, said: string): boolean {
   if (strategy === 'DIFF') return new RegExp(`Sending DIFF zxid=.* for peer sid: ${sid}\\b`).test(said);
   return /Sending snapshot last zxid of peer/.test(said) === (strategy === 'SNAP');

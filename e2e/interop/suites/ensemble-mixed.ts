@@ -50,8 +50,8 @@ async function mixAll(report: SuiteReport): Promise<void> {
     const complaints = async () => newComplaints(usual, await new Mix(program, report, scenario).run());
     let fresh = await complaints();
     if (fresh.length > 0) {
-      // Rerun and keep only the logged errors that recur: Apache has rare races at a leader change, while a bug of ours
-      // shows every time.
+      // Run again, and keep only the errors that are logged both times. Apache's races at a leader change are rare, but
+      // a bug of ours would show in every run.
       report.note(`${scenario.name}: again, because Apache's logs complain of\n${fresh.join('\n')}`);
       const again = await complaints();
       fresh = fresh.filter((kind) => again.includes(kind));

@@ -6,7 +6,7 @@ const patienceMs = 30_000;
 
 /**
  * Pipelines writes and syncs from several sessions on every member. An Apache follower keeps the pending requests of
- * all sessions in one queue, so if replies arrive in another order, it stops answering everyone.
+ * all sessions in one queue. If the leader answers them out of order, the follower stops answering all its clients.
  */
 export async function pipelineSyncs(ensemble: Ensemble, root: string): Promise<void> {
   const sessions: { readonly session: RawSession; readonly sid: number; readonly path: string }[] = [];

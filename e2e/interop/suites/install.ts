@@ -36,7 +36,7 @@ export const installSuite: Suite = {
       // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
       const env = {
         ...{ GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'safe.directory', GIT_CONFIG_VALUE_0: '*' },
-        // Unset this: `npm run` takes it from this repository's .npmrc, which a new user's npm does not read.
+        // Unset this variable. `npm run` sets it from this repository's .npmrc, which a new user's npm does not read.
         npm_config_ignore_scripts: undefined,
       };
       const started = performance.now();

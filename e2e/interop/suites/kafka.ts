@@ -80,7 +80,7 @@ async function tryKafka(report: SuiteReport, { vivarium, zookeeper, kafka, brows
   await same('after both are back');
 
   await report.check('every acknowledged record is read', async () => {
-    // The total also includes records whose acknowledgement was lost, some of them twice.
+    // The topic also holds records whose acknowledgement was lost, some of them twice. Ask Kafka for the total.
     const offsets = await kafka.tool('GetOffsetShell', '--topic', TOPIC);
     const total = [...offsets.matchAll(/:(\d+)$/gm)].reduce((sum, [, offset]) => sum + Number(offset), 0);
     const args = ['--topic', TOPIC, '--group-id', 'readers', '--reset-policy', 'earliest', '--verbose'];

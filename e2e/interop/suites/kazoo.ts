@@ -47,7 +47,10 @@ interface ReportLine {
 const severity: Readonly<Record<Outcome, number>> = { passed: 0, skipped: 1, failed: 2 };
 const reruns = 3;
 
-/** Writes the configuration of the servers for one pytest process, and returns how the plugin must run them. */
+/**
+ * Writes the server configurations for one pytest process. Returns the command, port and log file of each server, for
+ * our pytest plugin (e2e/interop/kazoo).
+ */
 export type PrepareServers = (kind: ServerKind, dir: string) => Promise<readonly ServerSetting[]>;
 
 export interface ServerSetting {
@@ -58,7 +61,7 @@ export interface ServerSetting {
 
 export interface KazooRun {
   readonly prepare: PrepareServers;
-  /** Test files without "test_" and ".py"; each group gets its own servers. */
+  /** Groups of test files, named without "test_" and ".py". Each group gets its own servers. */
   readonly groups: readonly (readonly string[])[];
   /** Additional arguments of pytest. */
   readonly pytest: readonly string[];
@@ -103,7 +106,8 @@ export async function compareKazoo(report: SuiteReport, set: KazooRun): Promise<
 }
 
 /**
- * Reruns a test that did worse on our server, three times on each server. Fails only if it fails more often on ours.
+ * Reruns a test that had a worse result on our server, three times on each server. Reports a failure only if the test
+ * fails more often on our server than on Apache's.
  */
 async function judge(
   test: string,
@@ -143,7 +147,7 @@ async function runAll(side: Side, report: SuiteReport, set: KazooRun): Promise<M
   return new Map(parts.flatMap((part) => [...part]));
 }
 
-/** Runs pytest with its own servers, which the plugin starts and stops. */
+/** Runs pytest on fresh servers. Our pytest plugin (e2e/interop/kazoo) starts and stops them. */
 async function runTests(
   kind: ServerKind,
   targets: readonly string[],

@@ -14,13 +14,13 @@ const PAUSE_MAX_MS = 2_500;
 /** Longest time between resuming a paused member and the kill. */
 const AFTER_PAUSE_MAX_MS = 300;
 
-/** Flags for additional data sources besides `srvr`. */
+/** Dashboard flags for each run of the test. They enable data sources in addition to `srvr`. */
 const WAYS = [[], ['--probe'], ['--probe', '--tap']] as const;
 
 /**
  * Repeatedly kills the leader of three Apache members, half of the time right after a member was paused and resumed.
- * For each kill, the dashboard must keep one record with the killed leader and the outage. The release check compares
- * that outage with the one measured by polling `srvr`.
+ * For each kill, the dashboard must store one failover record with the killed leader and the length of the outage. With
+ * `--release`, that length must also match the outage that this test measures by polling `srvr`.
  */
 export const leaderKillsSuite: Suite = {
   name: 'leader kills',
@@ -117,9 +117,9 @@ async function pause({ server }: EnsembleMember, ms: number): Promise<void> {
 }
 
 /**
- * Returns the outage that the dashboard recorded minus the outage that this test measured, in ms; null if the record is
- * wrong. Only the release check requires the two to match, because machine load lengthens them unequally. Other runs
- * only require that the recorded outage is within `atMostMs`, the time from just before the kill until now.
+ * Returns the outage that the dashboard recorded minus the outage that this test measured, in ms. Returns null if the
+ * record is wrong. The two outages must match only with `--release`, because machine load lengthens them unequally.
+ * Other runs only require that the recorded outage is within `atMostMs`, the time from just before the kill until now.
  */
 function judge(
   { cause, fromLeader, toLeader, gapMs, gapResolutionMs }: FailoverSummary,

@@ -2,7 +2,7 @@ import { type Ensemble, RawSession } from '../../harness/index.ts';
 import type { SuiteReport } from '../report.ts';
 
 /**
- * Kills the leader as often as the ensemble has members, so that every member has to join a new leader. After each
+ * Kills the leader once for each member of the ensemble, so that every member has to join a new leader. After each
  * kill, writes through every member and reads all earlier writes back.
  */
 export async function leadInTurn(report: SuiteReport, name: string, ensemble: Ensemble): Promise<void> {

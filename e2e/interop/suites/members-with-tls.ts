@@ -43,7 +43,7 @@ async function changeToTls(report: SuiteReport): Promise<void> {
     members: [subject, `apache-${VERSION}`, subject],
     tickTimeMs: 500,
     label: 'members-with-tls',
-    // Without fips-mode Apache's members check host names too.
+    // Turn `fips-mode` off, so that Apache's members also verify host names.
     config: { preAllocSize: '1024', 'fips-mode': 'false', portUnification: 'true' },
     configOf: (sid) => ({
       ...store('keyStore', sid === 1 ? 'server.p12' : 'server.jks'),

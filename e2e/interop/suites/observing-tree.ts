@@ -72,8 +72,8 @@ async function fillUp(
       : (await client.setData(scratch, '')).mzxid;
   while (zxid % DIGESTED_EVERY !== 0) zxid = (await client.setData(scratch, String(zxid))).mzxid;
   await onlooker.until('the last write', () => onlooker.tree.lastProcessedZxid >= zxid);
-  // Only Apache's leader keeps digests. It sends a transaction before applying it, so its digest may appear only after
-  // our replica has the transaction. Retry until it does.
+  // Our server keeps no digests, so ask only if the leader is Apache's (`isTold`). The leader sends a transaction
+  // before applying it, so our replica may have the transaction first. Retry until the leader reports the digest.
   for (let tries = 0; isTold && tries < HASH_TRIES; tries += 1) {
     const answer = await fourLetterWord(port, 'hash', 5_000);
     const digest = new RegExp(`^${zxid.toString(16)}: (-?\\d+)$`, 'm').exec(answer)?.[1];
