@@ -35,13 +35,19 @@ export interface DashboardOptions {
    * an embedded ensemble is started.
    */
   readonly connect?: string;
-  /** File that declares a running ensemble with its TLS and logins; instead of `connect`. */
+  /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
   readonly connectConfig?: ConnectConfig;
-  /** Asks running servers for their votes over their election ports. Embedded members are always asked. */
+  /**
+   * Whether to run the election probe, which asks external servers for their votes on their election ports. Embedded
+   * members are always probed.
+   */
   readonly probe?: boolean;
-  /** Observes running servers over their leader's quorum port. Embedded members are always observed. */
+  /**
+   * Whether to run the observer tap, which receives the transactions of external servers from the leader's quorum port.
+   * Embedded members are always tapped.
+   */
   readonly tap?: boolean;
-  /** Audit logs of running servers (`audit.enable=true`), which name the addresses of their clients. */
+  /** Paths of external servers' audit logs (`audit.enable=true`), which contain the addresses of their clients. */
   readonly zookeeperAudit?: readonly string[];
   /**
    * HTTP port to query when an external server refuses a four-letter command; only the hosts in `connect` are queried.
@@ -60,7 +66,7 @@ export interface DashboardOptions {
    * the default is `open` for embedded members and `review` for external ones.
    */
   readonly safeMode?: SafeMode;
-  /** Writes at and below these paths must be confirmed, in addition to `/zookeeper`. */
+  /** Paths at and below which writes must be confirmed. `/zookeeper` is always protected in this way. */
   readonly protectedPrefixes?: readonly string[];
   /** YAML file whose section `alerts:` says which problems are reported, and where. Default: only on the page. */
   readonly alertsFile?: string;

@@ -40,7 +40,10 @@ export type Separate = (tree: TreeSight) => Promise<() => void>;
 
 /** Dependencies of the routes of the server itself. */
 export interface ServerDeps extends Omit<Shared, 'may'> {
-  /** Checks a right on the request's ensemble, or on the server itself if the request names none. */
+  /**
+   * Checks whether a user has a right on the request's ensemble. If the request names no ensemble, checks the right on
+   * the server itself.
+   */
   readonly may: MayHere;
 }
 
@@ -95,7 +98,8 @@ export interface Deps extends ServerDeps {
   /** The name of the connection in audit records. */
   readonly connection: string;
   /**
-   * Creates separate state when a different ensemble answers at this ensemble's addresses; null if that cannot happen.
+   * Creates separate stored state when a different ensemble answers at this ensemble's addresses. Null if no other
+   * ensemble can appear at these addresses.
    */
   readonly separate: Separate | null;
   /** Returns the disk space that the data folder occupies. */

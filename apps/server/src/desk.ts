@@ -53,7 +53,7 @@ export interface DeskOptions {
   readonly log: (text: string) => void;
 }
 
-/** The services that change an ensemble: guard, undo, jobs. */
+/** The services through which an ensemble is changed: checked writes, undo and jobs. */
 export interface Desk {
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;

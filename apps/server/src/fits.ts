@@ -11,8 +11,8 @@ const checks = new WeakMap<TSchema, Check>();
 let compile: Compile | undefined;
 
 /**
- * Whether a value matches a schema. It uses the validator of requests, which is loaded anyway, and compiles
- * each schema on first use.
+ * Whether a value matches a schema. Reuses Ajv, which is already loaded to validate HTTP requests. Each schema is
+ * compiled on first use.
  */
 export function fits<T extends TSchema>(schema: T, value: unknown): value is Static<T> {
   let check = checks.get(schema);

@@ -5,8 +5,8 @@ import type { FastifyServerOptions } from 'fastify';
 type Factory = NonNullable<NonNullable<FastifyServerOptions['schemaController']>['compilersFactory']>;
 
 /**
- * Common type of the compilers: creates, from shared schemas and options, a function that compiles the schema of one
- * route.
+ * Common type of the validator and serializer compilers. Takes the shared schemas and options, and returns a function
+ * that compiles the schema of one route.
  */
 type Build<T> = (schemas: unknown, options: unknown) => (route: RouteSchema) => T;
 

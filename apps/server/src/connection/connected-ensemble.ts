@@ -22,7 +22,7 @@ export interface ConnectedOptions {
   readonly protectedPrefixes?: readonly string[];
 }
 
-/** An ensemble that runs elsewhere: how it is reached, named, observed and written to. */
+/** Settings of an external ensemble: its clients, its names, how it is observed, and how its writes are protected. */
 export interface ConnectedEnsemble {
   readonly clients: EnsembleClients;
   /** Name on the page and in the audit log. */
@@ -31,9 +31,9 @@ export interface ConnectedEnsemble {
   readonly title?: string;
   /** Display names of the servers, in the order of the connect string. Default: their addresses. */
   readonly memberNames?: readonly string[];
-  /** Tag in its configuration file, such as PROD; null without one. */
+  /** Tag from the configuration file, such as PROD; null if the ensemble has no tag. */
   readonly tag: string | null;
-  /** Name under which its state is kept. If missing, the ensemble is recognized by its hosts and its tree. */
+  /** Name under which the ensemble's state is stored. If missing, the state is found by the hosts and the tree. */
   readonly name?: string;
   /** Interval of polling the members, ms; null for the default. */
   readonly pollMs: number | null;
@@ -41,7 +41,7 @@ export interface ConnectedEnsemble {
   readonly tap: boolean;
   /** Whether to contact only servers in the connect string, not addresses that the ensemble reports. Default: no. */
   readonly isPinned?: boolean;
-  /** Audit logs of the servers, which name the addresses of their clients. */
+  /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
   readonly auditLogs: readonly string[];
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
@@ -79,9 +79,9 @@ export async function connectedEnsemble(options: ConnectedOptions): Promise<Conn
 }
 
 /**
- * Returns how to reach an ensemble of a configuration file; flags take precedence.
+ * Returns the settings of an ensemble that is declared in a configuration file. Command-line flags take precedence.
  *
- * @throws ConfigError for secrets and certificates
+ * @throws ConfigError if a secret or a certificate cannot be loaded
  */
 export async function declaredEnsemble(
   ensemble: DeclaredEnsemble,

@@ -21,11 +21,14 @@ export interface EnsembleConnection {
 /** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, TLS and logins. */
 export class EnsembleClients {
   readonly servers: readonly Endpoint[];
-  /** Root of all paths on the server; "" without a chroot. */
+  /** Chroot path from the connect string; "" if there is no chroot. */
   readonly chroot: string;
   readonly connectString: string;
   readonly login: EnsembleConnection['options'];
-  /** Ids of the sessions opened, oldest first. Ended ones are kept, because members list them until they expire. */
+  /**
+   * Ids of the sessions that these clients opened, oldest first. The ids of ended sessions are kept too, because
+   * members list those sessions until they expire.
+   */
   readonly #opened = new Set<bigint>();
 
   /** @throws TypeError for an invalid connect string */

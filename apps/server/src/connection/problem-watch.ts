@@ -17,7 +17,7 @@ export interface ProblemWatchOptions {
   readonly clients: EnsembleClients;
   /** The client of the dashboard's own session. */
   readonly own: () => ZooKeeper;
-  /** Called when the problem changes; null for none. */
+  /** Called when the problem changes. The argument is null once the problem has ended. */
   readonly onProblem: (problem: ConnectionProblem | null) => void;
 }
 

@@ -33,7 +33,7 @@ export async function reachStranger(
   const ask = (timeoutMs: number) => fourLetterWord({ timeoutMs, maxBytes: MAX_BYTES });
   const plain = await ask(PLAIN_MS)({ host: address, port }, 'srvr');
   if (isZooKeeper(plain)) return [resolved, { step: 'srvr', ok: true, tookMs: tookMs(), text: plain.text }];
-  // No secret is sent, so any certificate is accepted.
+  // Try again over TLS. Any certificate is accepted, because no secret is sent.
   const leftMs = Math.max(1, FAILURE_MS - tookMs());
   const secure = await ask(leftMs)({ host: address, port, tls: { rejectUnauthorized: false } }, 'srvr');
   if (isZooKeeper(secure)) {

@@ -17,7 +17,7 @@ import { speaksTls } from './speaks-tls.ts';
 /** Timeouts for the DNS lookup and for the server's response, ms. */
 const NAME_MS = 1_000;
 const ANSWER_MS = 3_000;
-/** First byte of a TLS alert, with which some servers answer plain text. */
+/** First byte of a TLS alert. Some TLS servers send an alert when they receive plain text. */
 const TLS_ALERT = 0x15;
 
 export type Problem = NonNullable<ReachStep['problem']>;
@@ -130,7 +130,7 @@ class Greeting {
     else this.#judge(answer, options !== null);
   }
 
-  /** Returns the answer, or why there is none. */
+  /** Connects and sends `srvr`. Resolves with the server's reply, or with the reason why no reply arrived. */
   #ask(tls: ConnectionOptions | null): Promise<Buffer | ConnectionFault> {
     const server = this.#server;
     return new Promise((resolve) => {

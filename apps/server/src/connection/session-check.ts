@@ -37,8 +37,8 @@ export async function checkSession(
 }
 
 /**
- * Returns what prevents this client from reading the root of its tree; null if nothing does.
- * @throws ZooKeeperError
+ * Tries to read the root znode. Returns a problem if the chroot is missing or unreadable, and null on success.
+ * @throws ZooKeeperError for any other failure
  */
 export async function readRoot(client: ZooKeeper, chroot: string): Promise<Problem | null> {
   try {

@@ -19,7 +19,7 @@ import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const TELL_MS = 500;
-/** Part of the demo's rate limit that is reserved for deletions of expired sessions' nodes, writes per second. */
+/** Writes per second that the demo leaves unused, to allow for deleting the nodes of expired sessions. */
 const WRITES_SPARED = 1;
 const NO_DEMO: DemoView = {
   isAvailable: false,
@@ -33,7 +33,7 @@ const NO_DEMO: DemoView = {
 export type DemoSize = 'small' | 'large';
 
 export interface DemoDeskOptions {
-  /** Null for ensembles that run elsewhere, where the demo is off. */
+  /** Connect string for the demo clients; null for an external ensemble, which has no demo. */
   readonly connectString: string | null;
   readonly hub: Hub;
   readonly audit: AuditLog;
@@ -123,7 +123,7 @@ export class DemoDesk {
       if (actor === null) await this.#run?.end();
       removing = demo.remove(actor satisfies DemoActorId | null);
     });
-    // Data that could not be deleted stay visible and can be removed again.
+    // If the deletion fails, update the pages. They still show the remaining data, so the user can retry.
     removing.catch(() => this.#tell());
     return this.view();
   }

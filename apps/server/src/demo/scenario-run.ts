@@ -69,7 +69,7 @@ export class ScenarioRun {
     } catch (error) {
       this.#failure = error instanceof Error ? error.message : String(error);
     }
-    // Anything left is below the demo's root, and is deleted with the demo's data.
+    // Ignore a failed cleanup: leftover znodes are below the demo's root, so they are deleted with the demo's data.
     if (!this.#ending.signal.aborted) await this.#sweep().catch(() => undefined);
     this.#state = this.#failure === null ? 'done' : 'failed';
     this.#tell();

@@ -2,7 +2,7 @@ import type { ZooKeeper } from '@vivarium/client';
 
 const CONFIG_DEADLINE_MS = 2_000;
 
-/** Returns the text of /zookeeper/config; null without a connection, or if it is unreadable or missing. */
+/** Returns the text of /zookeeper/config; null if the client is disconnected or the znode is unreadable or missing. */
 export async function configOf(client: () => ZooKeeper): Promise<string | null> {
   try {
     const { data } = await client().getConfig({ deadlineMs: CONFIG_DEADLINE_MS });

@@ -14,7 +14,7 @@ export interface Connected {
   readonly label: string;
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
-  /** Why a data source is off. */
+  /** The reason for each data source that is turned off. */
   readonly off: Readonly<Partial<Record<MeansName, Reason>>>;
   /** Whether the members run in this process and report their events directly. */
   readonly fed: boolean;
@@ -22,8 +22,8 @@ export interface Connected {
 
 const NAMES: readonly MeansName[] = ['member-feed', 'status-poll', 'election-probe', 'observer-tap'];
 /**
- * Precision of the observer tap, ± ms: normally the delay of a reported commit; during an election the interval at
- * which it searches for the leader.
+ * Timing precision of the observer tap, ± ms. `idle` is the delay until a commit is reported. `busy` applies during an
+ * election, and is the interval at which the tap searches for the leader.
  */
 const TAP_RESOLUTION_MS = { idle: 5, busy: 20 };
 const FEED_RESOLUTION_MS = { idle: 1, busy: 1 };

@@ -61,7 +61,7 @@ export class EnsembleControls {
       if (error instanceof ControlError) throw refuse(error.code);
       throw error;
     }
-    // The action has happened, even if recording its outcome fails.
+    // Ignore a failure to record the outcome, because the action has already happened.
     await this.#audit.end([[record, 'ok']]).catch(() => 0);
     return {
       consequence: { ...consequence, cutOff: [...consequence.cutOff] },

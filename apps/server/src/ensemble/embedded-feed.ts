@@ -5,9 +5,9 @@ import type { Hub } from '../stream/hub.ts';
 import { LinkMeter } from './link-meter.ts';
 
 /**
- * Passes on the events of the embedded members and the messages between them.
+ * Forwards the embedded members' events to `accept`, and sends pages the counts of messages between the members.
  *
- * @returns a function that stops it
+ * @returns a function that stops the forwarding
  */
 export function feedFrom(
   ensemble: EmbeddedEnsemble,

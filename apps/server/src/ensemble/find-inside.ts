@@ -25,13 +25,13 @@ export interface Search {
   /** Called with the new list when further members or server ids are discovered. */
   readonly relist: (members: readonly PolledMember[]) => void;
   readonly inside: Inside;
-  /** Returns the connected client; throws without one. */
+  /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   /** Emits an event about the ensemble. */
   readonly tell: (body: EventBody) => void;
   /** Whether clients reach the members over TLS. Then members may use TLS with each other too. */
   readonly isTls: boolean;
-  /** Versions of the members; null for each that has not reported it yet. */
+  /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
   readonly versions: () => readonly (string | null)[];
   /** Which data sources to start once the members are found: the election probe and the observer tap. */
   readonly wanted: { readonly probe: boolean; readonly tap: boolean };
@@ -130,7 +130,7 @@ export function named(members: readonly PolledMember[], { members: known, sids }
   return polled;
 }
 
-/** Resolves after a time, or at once when the signal aborts. */
+/** Resolves after `ms`, or as soon as the signal aborts. */
 export function pause(ms: number, signal: AbortSignal): Promise<void> {
   return delay(ms, undefined, { signal }).catch(() => undefined);
 }

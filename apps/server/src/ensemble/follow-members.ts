@@ -11,15 +11,15 @@ export interface Followed {
   /** The observed members; `relist` changes this list in place. */
   readonly members: readonly PolledMember[];
   readonly relist: (members: readonly PolledMember[]) => void;
-  /** Returns the connected client; throws without one. */
+  /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   readonly serverIds: ServerIds;
 }
 
 /**
- * Polls the ensemble's configuration, and updates the observed members when `reconfig` adds or removes some.
+ * Polls the ensemble's configuration, and updates the observed members when `reconfig` adds or removes a member.
  *
- * @returns a function that stops it
+ * @returns a function that stops the polling
  */
 export function followMembers(followed: Followed): () => void {
   const abort = new AbortController();

@@ -17,7 +17,10 @@ import {
 import { because, type EnsembleView, type Reason, type TimelineEvent } from '@vivarium/timeline';
 import type { AgedReplica, Replica } from '../replica/replica.ts';
 
-/** Range of the server id that probe and tap use: above any configured id, and exact as a JavaScript number. */
+/**
+ * Range from which the server id of the election probe and the observer tap is chosen. These ids are above any
+ * configured id, but small enough to be exact as JavaScript numbers.
+ */
 const SID_MIN = 2 ** 40;
 const SID_MAX = SID_MIN + 2 ** 47;
 /** How long the replica is still used after the tap has lost its connection to the leader, ms. */
@@ -72,7 +75,11 @@ export class Inside {
     this.#ports = ports;
   }
 
-  /** Starts the election probe and the observer tap. `isNamed`: whether the polled members' server ids are known. */
+  /**
+   * Starts the election probe and the observer tap.
+   *
+   * @param isNamed whether the server ids of the polled members are known; the probe starts only if they are
+   */
   async start(
     { members }: Pick<Discovery, 'members'>,
     isNamed: boolean,
@@ -168,7 +175,7 @@ export class Inside {
     return this.#replica?.reader ?? null;
   }
 
-  /** Sizes of all subtrees; null without a replica. Counting starts when this getter is first used. */
+  /** Sizes of all subtrees; null if there is no replica. Counting starts when this getter is first used. */
   get counts(): SubtreeCounts | null {
     if (this.#counts === null && this.#replica !== null)
       this.#counts = new SubtreeCounts(
@@ -202,7 +209,7 @@ export class Inside {
     return this.#isStreaming;
   }
 
-  /** Returns the state of the tap; null without one. */
+  /** Returns the state of the observer tap; null if the tap has not been started. */
   async standing() {
     const replica = this.#replica;
     if (replica === null || this.#tap === null) return null;

@@ -98,7 +98,7 @@ function linesOf(file: string): string[] {
   }
 }
 
-/** Returns null for a damaged line and for one of another version. */
+/** Parses a stored election record. Returns null if the line is damaged or has another format version. */
 function parsed(line: string): FailoverRecord | null {
   try {
     const { v, record } = JSON.parse(line) as { v?: unknown; record?: Partial<FailoverRecord> };

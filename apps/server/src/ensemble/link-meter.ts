@@ -29,7 +29,7 @@ export class LinkMeter {
     this.#pairs.set(key, pair);
   }
 
-  /** Returns the messages since the last call; null if there were none. */
+  /** Returns the message counts since the last call and resets them; null if no message was counted. */
   take(wallMs: number): LinkCounts | null {
     const spanMs = wallMs - this.#sinceMs;
     this.#sinceMs = wallMs;

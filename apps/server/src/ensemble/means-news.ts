@@ -4,7 +4,7 @@ import type { Hub } from '../stream/hub.ts';
 import { type Connected, meansOf } from './connections.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
-/** Returns which data sources are possible for this ensemble. */
+/** Returns a description of the connection, including which data sources are turned off and why. */
 export function connectedBy(watched: WatchedEnsemble): Connected {
   const { label, embedded, pollIntervalMs, inside, ensemble, members, clients } = watched;
   const off: Partial<Record<MeansName, Reason>> = {};

@@ -11,7 +11,7 @@ import type { EnsembleWatch } from './watch-ensemble.ts';
 
 /** The actions on members of an ensemble, and their results. */
 export interface MemberActions {
-  /** Returns all details of an election; null if it is not kept. */
+  /** Returns all details of an election; null if no record of that election is stored. */
   failover(id: number): FailoverView | null;
   /** Runs an action on members. @throws NOT_EMBEDDED if it needs control of an external member's process */
   control(body: ControlBody, author: Author): Promise<ControlResult>;
@@ -20,7 +20,7 @@ export interface MemberActions {
 }
 
 interface Parts {
-  /** Missing if the members run elsewhere. */
+  /** The embedded ensemble; undefined for an external ensemble. */
   readonly ensemble: EmbeddedEnsemble | undefined;
   readonly watch: EnsembleWatch;
   readonly writes: GuardedWrites;

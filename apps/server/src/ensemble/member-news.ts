@@ -6,7 +6,7 @@ interface Known {
   readonly mode: Mode | null;
 }
 
-/** Adds changes of members to the event list: up, down, another mode. */
+/** Adds an entry to the event list when a member goes up or down or changes its mode. */
 export class MemberNews {
   readonly #hub: Hub;
   readonly #known = new Map<number, Known>();

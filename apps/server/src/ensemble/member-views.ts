@@ -55,7 +55,10 @@ function stateOf(member: MemberView): MemberForPage['state'] {
   return member.mode === null && member.failure === null ? 'unknown' : 'up';
 }
 
-/** Returns how many committed transactions a member lacks; null without a leader or a known zxid. */
+/**
+ * Returns the number of transactions by which a member is behind the leader. Returns null if there is no leader, or if
+ * either zxid is unknown.
+ */
 function lagOf(member: MemberView, { members, verdict }: EnsembleView): number | null {
   if (verdict.kind !== 'led' || member.zxid === null) return null;
   const leader = members.find(({ id }) => id === verdict.leader);

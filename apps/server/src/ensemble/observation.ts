@@ -58,7 +58,7 @@ export class Observation {
     return { txns: txns.map((each) => this.#views.of(each, maySee)), more, keptFrom };
   }
 
-  /** Returns the newest transactions that the tap saw, oldest first; none without a tap. */
+  /** Returns the newest transactions that the observer tap received, oldest first. Empty if the tap is not running. */
   latest(): readonly TxnView[] {
     return this.#feed.latest(TXNS_MAX).txns;
   }

@@ -30,7 +30,7 @@ export class EnsemblePicture {
   readonly #options: PictureOptions;
   readonly #strata: Strata;
   #view: EnsembleView;
-  /** The last view whose changes were all sent. */
+  /** The last view whose changes were all sent to pages. */
   #told: EnsembleView;
   #derived: readonly ReasonView[] = [];
   #toldDerived: readonly ReasonView[] = [];
@@ -108,7 +108,7 @@ export class EnsemblePicture {
     return this.#client;
   }
 
-  /** Sets why the client has no connection or cannot read; null for no problem. */
+  /** Records why the client cannot connect or read. Pass null once the problem has ended. */
   problem(problem: ConnectionProblem | null): ClientView {
     const { problem: _before, ...client } = this.#client;
     this.#client = problem === null ? client : { ...client, problem };
@@ -149,7 +149,7 @@ export class EnsemblePicture {
   }
 }
 
-/** Returns the leader's zxid, from which each lag is computed; null without a leader. */
+/** Returns the leader's zxid, from which each member's lag is computed; null if there is no leader. */
 function zxidOfLeader({ members, verdict }: EnsembleView): number | null {
   if (verdict.kind !== 'led') return null;
   return members.find(({ id }) => id === verdict.leader)?.zxid ?? null;

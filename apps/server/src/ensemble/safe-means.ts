@@ -1,6 +1,6 @@
 import type { Reason } from '@vivarium/timeline';
 
-/** Why the election probe and the observer tap must stay off; null if they are safe. */
+/** Reasons why the election probe and the observer tap must stay off. A field is null if that source is safe. */
 export interface Unsafe {
   readonly probe: Reason | null;
   readonly tap: Reason | null;

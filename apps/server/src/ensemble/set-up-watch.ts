@@ -7,14 +7,17 @@ import { configOf } from './config-of.ts';
  * Interval of checks, ms. Configurations change rarely, and each request adds a line to the log of an Apache member.
  */
 const LOOK_MS = 60_000;
-/** Retry interval until a member answers, ms. Attempts are limited: a 3.4 server that refuses `conf` never answers. */
+/**
+ * Retry interval while no member has answered, ms. Only `FIRST_LOOKS` attempts use it, because a 3.4 server that
+ * refuses `conf` never returns a configuration.
+ */
 const FIRST_LOOK_MS = 2_000;
 const FIRST_LOOKS = 5;
 
 export interface SetUpWatchOptions {
   /** Members to ask; the list may change in place. */
   readonly members: readonly PolledMember[];
-  /** Returns the connected client; throws without one. */
+  /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   /** Called after each check. */
   readonly onReasons: (reasons: readonly ReasonView[]) => void;

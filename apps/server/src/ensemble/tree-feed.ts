@@ -8,12 +8,12 @@ import { inParallel } from '../znodes/in-parallel.ts';
 
 const STATS_IN_FLIGHT = 16;
 /**
- * Interval between rounds of refreshing znode stats, ms, and the maximum number of stats per round. This coalesces
- * updates of a znode that changes all the time.
+ * Stats of changed znodes are read in rounds: one round every `ROUND_MS`, with at most `ROUND_MAX` stats. A znode that
+ * changes constantly is therefore read only once per round.
  */
 const ROUND_MS = 100;
 const ROUND_MAX = 64;
-/** With more outdated stats than this, tell pages to reload their nodes instead, at most once per `REREAD_MS`. */
+/** If more stats than this are outdated, pages are asked to reload their nodes, at most once per `REREAD_MS`. */
 const DIRTY_MAX = 2_000;
 const REREAD_MS = 2_000;
 
@@ -44,8 +44,8 @@ export class TreeFeed {
   }
 
   /**
-   * Publishes a znode change. `isRecursive` means that a recursive watch reports each created or deleted child itself,
-   * so pages need not read lists of children again.
+   * Publishes a znode change. Set `isRecursive` if the change comes from a recursive watch. Such a watch reports each
+   * created or deleted child, so pages need not read the list of children again.
    */
   take(told: ZnodeTold, isRecursive: boolean): void {
     const { path, zxid } = told;

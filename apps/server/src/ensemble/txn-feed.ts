@@ -4,7 +4,7 @@ import { factsOf, type ReplicaReader, type TxnFacts, type TxnListener } from '@v
 import type { Hub } from '../stream/hub.ts';
 
 /**
- * Interval of sending transactions to pages, ms, and the maximum number per message. Any further transactions are only
+ * Transactions are sent to pages every `TELL_MS`, at most `TOLD_AT_ONCE` per message. Any further transactions are only
  * counted, because nobody could read them that fast.
  */
 const TELL_MS = 50;
@@ -50,7 +50,10 @@ export class TxnFeed implements TxnListener {
   #kept: TxnView[] = [];
   #fresh: TxnView[] = [];
   #left = 0;
-  /** Paths that were visible before the current transaction, which may delete the ACLs that decide visibility. */
+  /**
+   * Paths of the current transaction that were visible before it was applied. They are checked in advance, because the
+   * transaction may delete the ACLs that decide visibility.
+   */
   #before: ReadonlySet<string> = new Set();
 
   constructor(hub: Hub, views: TxnViews, reader: () => ReplicaReader | null) {

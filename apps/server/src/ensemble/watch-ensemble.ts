@@ -52,7 +52,7 @@ export interface WatchedEnsemble {
   readonly canary: boolean;
   /** Verifies for each new session of the dashboard that the servers still hold the same tree. */
   readonly check?: TreeCheck | null;
-  /** Whether to treat the members as the dashboard's own rather than external. Tests set it without `ensemble`. */
+  /** Whether to treat the members as embedded. Tests may set this flag without passing `ensemble`. */
   readonly embedded: boolean;
   /** The embedded ensemble, if the members run in this process. */
   readonly ensemble?: EmbeddedEnsemble;
@@ -62,11 +62,11 @@ export interface WatchedEnsemble {
   readonly follows?: boolean;
 }
 
-/** An observed ensemble: source of the page's view, and the client for its writes. */
+/** An observed ensemble. Provides the state that pages show, and the ZooKeeper client through which they write. */
 export interface EnsembleWatch {
   /** The polled members under the ids that the page uses. Changes in place when server ids become known. */
   readonly members: readonly PolledMember[];
-  /** Null if there is no replica that is up to date; then reads use the client. */
+  /** Returns the local replica of the tree. Returns null if it is missing or outdated; reads then use `client`. */
   readonly replica: ReplicaSource;
   readonly inside: Inside;
   readonly auditLogs: readonly string[];
@@ -76,9 +76,7 @@ export interface EnsembleWatch {
   readonly hub: Hub;
   readonly picture: EnsemblePicture;
   readonly reader: ZnodeReader;
-  /**
-   * Returns the connected client; throws CONNECTIONLOSS without one, so that a page does not have to wait.
-   */
+  /** Returns the ZooKeeper client. Throws CONNECTIONLOSS if it is not connected, so that pages do not have to wait. */
   readonly client: () => ZooKeeper;
   /** Ids ("0x…") of the sessions kept open to each member in order to notice immediately when the member stops. */
   readonly linkSessions: () => readonly string[];
@@ -89,7 +87,7 @@ export interface EnsembleWatch {
    * then it starts if it is enabled.
    */
   readonly guardCanary: (permit: () => Promise<boolean>) => void;
-  /** Calls a listener for each event of any source. Returns a function that stops it. */
+  /** Calls `listener` for each event from any data source. Returns a function that unsubscribes. */
   readonly subscribe: (listener: (event: TimelineEvent) => void) => () => void;
   /** Accepts events about the members from another source. */
   readonly accept: (event: TimelineEvent) => void;

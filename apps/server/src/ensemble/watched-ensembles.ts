@@ -9,7 +9,8 @@ const EMBEDDED_POLL_MS = 500;
 /** HTTP admin ports: Apache ZooKeeper's default, and the one in ClickHouse Keeper's docs (Keeper has no default). */
 const ADMIN_PORTS = { zookeeper: 8080, keeper: 9182 };
 /**
- * Apache's servers log a line for each four-letter command: send at most one in 5 s, even if a timer is late.
+ * Poll interval for external members, ms. Apache ZooKeeper logs a line for each four-letter command. An interval of 6 s
+ * keeps the commands at least 5 s apart, even if a timer fires late.
  */
 const CONNECTED_POLL_MS = 6_000;
 const CONNECTED_BUSY_POLL_MS = 50;

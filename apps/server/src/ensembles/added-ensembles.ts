@@ -23,7 +23,10 @@ export interface StoredEnsemble {
   readonly connect: string;
   /** `user:password` for the scheme digest. */
   readonly login: string | null;
-  /** PEM text: the CA certificates, and our client certificate with its key. Each may be empty. Null without TLS. */
+  /**
+   * Certificates as PEM text; null if TLS is not used. `ca` holds the CA certificates, and `own` holds our client
+   * certificate with its key. Either string may be empty.
+   */
   readonly tls: { readonly ca: string; readonly own: string } | null;
 }
 

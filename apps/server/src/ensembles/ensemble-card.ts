@@ -2,7 +2,7 @@ import type { AlertView, EnsembleCard, EnsembleView, MemberView, Stratum } from 
 
 /** An unreachable ensemble is shown as unknown after this long without an answer, ms. */
 const SILENT_MS = 20_000;
-/** A lag of fewer transactions is ignored, because members are polled at different moments. */
+/** A lag of up to this many transactions is ignored, because members are not polled at the same time. */
 const LAG_MIN = 500;
 /** Time over which writes are counted, ms. */
 const RATE_MS = 10_000;
@@ -83,7 +83,10 @@ function stateOf(
   return { state: 'well', sinceMs: wellSince(nowMs, members, failovers) };
 }
 
-/** Returns since when the ensemble has been stable: the end of the last election or the latest member start. */
+/**
+ * Returns the time at which the ensemble became stable: the end of the last election or the latest start of a member,
+ * whichever is later.
+ */
 function wellSince(
   nowMs: number,
   members: readonly MemberView[],
@@ -97,7 +100,7 @@ function wellSince(
   return changes.length === 0 ? null : Math.max(...changes);
 }
 
-/** Returns the transactions per second; null while none are counted. */
+/** Returns the transactions per second; null if the newest timeline bar has no transaction count. */
 function rateOf(strata: readonly Stratum[]): number | null {
   const newest = strata.at(-1);
   if (newest === undefined || newest.txns === null) return null;

@@ -6,7 +6,7 @@ import type { Series } from '../series/open-series.ts';
 import { cardState } from './ensemble-card.ts';
 import { LastHour } from './last-hour.ts';
 
-/** Time for which the list of applications is reused, because a search reads many znodes, ms. */
+/** Cache lifetime of the list of applications that use the ensemble, ms. Searching for them reads many znodes. */
 const USES_MS = 600_000;
 /** Retry delay after a failed search, ms. */
 const RETRY_MS = 30_000;
@@ -67,7 +67,7 @@ export class EnsembleSummary {
     this.#hour.close();
   }
 
-  /** Looks for applications in the background if the last search is old. */
+  /** Starts a background search for the applications that use the ensemble, unless the last search is recent. */
   #search(): void {
     const { applications, wallMs } = this.#ports;
     const nowMs = wallMs();

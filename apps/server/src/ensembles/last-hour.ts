@@ -6,8 +6,8 @@ const MINUTES = 60;
 type Minute = { readonly at: number; readonly writes: number };
 
 /**
- * Writes per second in each minute of the last hour. Earlier minutes are read from disk once; then each sample is added,
- * so that a list of many ensembles reads no files.
+ * Tracks the writes per second for each minute of the last hour. Earlier minutes are read from disk once, and new
+ * samples are added in memory. Listing many ensembles therefore reads no further files.
  */
 export class LastHour {
   readonly #series: Pick<Series, 'read' | 'onSample'>;
@@ -26,7 +26,7 @@ export class LastHour {
     });
   }
 
-  /** Returns one value for each whole minute, oldest first; null where no member reported any. */
+  /** Returns the write rate of each complete minute, oldest first; null for a minute in which no rate was reported. */
   async read(): Promise<(number | null)[]> {
     this.#earlier ??= this.#readEarlier();
     await this.#earlier;

@@ -4,7 +4,10 @@ import { type CheckedAddress, checkedAddress } from '../auth/address-policy.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { StoredEnsemble } from './added-ensembles.ts';
 
-/** A server name as the user typed it, and its resolved address; `server` is null if unresolvable or forbidden. */
+/**
+ * A server's `name` as the user typed it, and its resolved address. `server` is null if the name does not resolve or
+ * the address is forbidden.
+ */
 export interface PinnedServer {
   readonly name: string;
   readonly server: Endpoint | null;

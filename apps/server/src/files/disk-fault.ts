@@ -1,8 +1,6 @@
 import { FaultError, refuse } from '../faults.ts';
 
-/**
- * Returns why a file of the data folder could not be written; null for errors that are not about the disk.
- */
+/** Converts a disk error from writing to the data folder into an API error. Returns null for any other error. */
 export function diskFault(error: unknown): FaultError | null {
   if (error instanceof FaultError) return null;
   switch ((error as Partial<NodeJS.ErrnoException> | null)?.code) {

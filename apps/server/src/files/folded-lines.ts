@@ -26,7 +26,7 @@ export class FoldedLines {
     this.#timer.unref();
   }
 
-  /** Takes a line with its line feed. */
+  /** Adds a line, which must end with a line feed. */
   add(line: string): void {
     const key = line.replace(/^\d{4}-\d\d-\S+ /, '').replace(/(?<=:)\d+|0x[\da-f]+/gi, '#');
     const fold = this.#folds.get(key);

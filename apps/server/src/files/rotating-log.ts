@@ -10,7 +10,7 @@ export interface RotatingLogOptions {
 /** Default: 40 MB in all. */
 const DEFAULTS: RotatingLogOptions = { bytesMax: 10_000_000, files: 4 };
 
-/** A text file that is renamed when it is full: `NAME.1` is the newest of the older files. Ignores errors. */
+/** A log file that is renamed when it is full. `NAME.1` is the newest rotated file. Write errors are ignored. */
 export class RotatingLog {
   readonly #path: string;
   readonly #options: RotatingLogOptions;

@@ -2,8 +2,8 @@ import { type FileHandle, open } from 'node:fs/promises';
 
 const CHUNK = 262_144;
 /**
- * Maximum line length, above that of any record or znode. A longer line means that the file is damaged, for example by
- * the zeros that a power loss can leave.
+ * Maximum line length, bytes. No record or znode needs a longer line, so such a line means that the file is damaged,
+ * for example by the zeros that a power loss can leave.
  */
 const LINE_BYTES_MAX = 134_217_728;
 const NEWLINE = 0x0a;

@@ -31,7 +31,10 @@ export class Certificate {
     return this.#pair;
   }
 
-  /** Polls the files and applies a renewed certificate to new connections. `report` gets each error only once. */
+  /**
+   * Polls the files and applies a renewed certificate to new connections. Calls `report` with null after a renewal, or
+   * with the message of an error. An error that persists is reported only once.
+   */
   renewFor(
     server: Pick<Server, 'setSecureContext'>,
     report: (fault: string | null) => void,

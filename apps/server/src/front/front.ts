@@ -110,7 +110,7 @@ export class Front {
       return;
     }
     const app = this.#choose(request);
-    // Drop the connection while the application is being replaced, so that the page retries.
+    // Drop the connection while the ensemble's Fastify app is being replaced, so that the page retries.
     if (app === null) request.destroy();
     else app.server.emit('request', request, response);
   }

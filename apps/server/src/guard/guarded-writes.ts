@@ -33,10 +33,11 @@ export type Written<T> = { readonly seq: number } & (
 );
 
 /**
- * Sends every write to the ensemble, from the page, jobs and the shell. It checks the author's right and the safe mode,
- * stores the record on disk, sends the write, and records its result. Nothing else in this server may call `create`,
- * `setData`, `delete`, `setACL` or `multi` of a client, except the demo, and the canary, which calls `permit` before
- * each write.
+ * Sends all writes to the ensemble, whether they come from the page, a job or the shell. For each write it checks the
+ * author's right and the safe mode, stores an audit record on disk, sends the write, and records the result.
+ *
+ * No other code in this server may call a client's `create`, `setData`, `delete`, `setACL` or `multi`. The two
+ * exceptions are the demo and the canary. The canary calls `permit` before each write.
  */
 export class GuardedWrites {
   readonly safeMode: SafeMode;
@@ -91,7 +92,7 @@ export class GuardedWrites {
     const first = await this.#audit.begin(planned.map(({ intent }) => ({ ...intent, ...about })));
     await Promise.all(planned.map(({ before }, at) => before?.(first + at).catch(() => undefined)));
     const written = await Promise.all(planned.map(({ write }, at) => settle(write, first + at, check)));
-    // The writes have happened, even if recording their outcomes fails.
+    // Ignore a failure to record the outcomes, because the writes have already been sent.
     await this.#audit.end(written.map((each) => [each.seq, outcomeOf(each)])).catch(() => undefined);
     return written;
   }

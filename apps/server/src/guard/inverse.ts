@@ -24,8 +24,8 @@ export const inverse = Type.Union([
   }),
   Type.Object({ op: Type.Literal('delete'), path: Type.String(), version: Type.Integer(), czxid: hex }),
   /**
-   * Undoes a create whose reply was lost. The node counts as the created one if it is newer than `madeAfter` and has
-   * the intended data.
+   * Undoes a create whose reply was lost. The znode at `path` is deleted only if it was created after the zxid
+   * `madeAfter` and has the data that the create sent.
    */
   Type.Object({
     op: Type.Literal('delete'),

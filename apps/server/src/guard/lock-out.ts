@@ -6,7 +6,7 @@ import { digestIdOf, Perms } from '@vivarium/jute';
 export interface Standing {
   /** Answer of `whoAmI`; null if the servers do not support it. */
   readonly identities: readonly { readonly scheme: string; readonly id: string }[] | null;
-  /** Ids of its digest credentials, including the hash. */
+  /** ACL ids of the session's digest logins, including the hash. */
   readonly digestIds: readonly string[];
 }
 
@@ -19,7 +19,10 @@ export function withHashes(acl: readonly AclView[]): AclView[] {
   );
 }
 
-/** Returns who could no longer change the ACL once `acl` is set: everybody or the dashboard; null if neither. */
+/**
+ * Checks whether setting `acl` would prevent everybody, or just the dashboard, from changing the ACL again. Returns the
+ * matching error code, or null if the dashboard could still change the ACL.
+ */
 export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null {
   // A superuser passes every ACL.
   if (us.identities?.some(({ scheme }) => scheme === 'super') === true) return null;

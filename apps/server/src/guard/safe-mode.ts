@@ -13,7 +13,7 @@ export interface SafeModeOptions {
   readonly file: string;
   /** Label of the connection. Users type it to unlock. */
   readonly connection: string;
-  /** Chroot of the connection; `/` without one. Paths stored in `file` include the chroot. */
+  /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
   readonly root: string;
   /** Default mode, used until somebody chooses one. Ignored if `least` is set. */
   readonly otherwise: Mode;
@@ -130,8 +130,8 @@ export class SafeMode {
   /**
    * Sets the mode.
    *
-   * @throws LOCKED for loosening a locked connection that is not unlocked; SET_AT_START for a mode looser than the one
-   * given at the start
+   * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `asker`
+   * @throws SET_AT_START if `mode` is looser than the minimum given at startup
    */
   async choose(mode: Mode, asker?: Asker): Promise<void> {
     if (mode !== 'locked' && this.#isLocked(asker)) throw refuse('LOCKED');
@@ -145,7 +145,8 @@ export class SafeMode {
   /**
    * Unlocks the connection for 15 minutes.
    *
-   * @throws WRONG_NAME if `name` is not its label; REASON_SHORT if unlocking needs a reason
+   * @throws WRONG_NAME if `name` is not the connection's label
+   * @throws REASON_SHORT if a reason is required and `reason` is too short
    */
   async unlock(name: string, asker?: Asker, { reason = '', ticket = '' }: WriteGuard = {}): Promise<void> {
     const { connection, rules } = this.#options;
@@ -194,7 +195,10 @@ export function isWithin(path: string, top: string): boolean {
   return path === top || top === '/' || path.startsWith(`${top}/`);
 }
 
-/** Converts a protected path to a path relative to the chroot `root`; an empty list if it is outside the chroot. */
+/**
+ * Returns the protected path `prefix` relative to the chroot `root`, as a list with one element. The list is empty if
+ * the protected subtree lies entirely outside the chroot.
+ */
 export function seenFrom(root: string, prefix: string): string[] {
   if (root === '/') return [prefix];
   if (isWithin(root, prefix)) return ['/'];

@@ -6,7 +6,7 @@ export interface LedgerFile {
   /** Undo steps that earlier runs of this job stored, one JSON object per line. */
   readonly earlier: string;
   append(text: string): Promise<void>;
-  /** Replaces everything that is stored. Returns null and stores nothing if it is too large. */
+  /** Replaces the stored undo steps with `text`. If `text` is too large, stores nothing and returns null. */
   replace(text: string): Promise<UndoOffer | null>;
 }
 
@@ -25,7 +25,7 @@ export class UndoLedger {
     this.#file = file;
   }
 
-  /** Stores inverses before their writes are sent. A job does not fail if this fails. */
+  /** Stores inverses before their writes are sent. Storage errors are ignored, so that the job continues. */
   async plan(inverses: readonly Inverse[]): Promise<void> {
     if (inverses.length > 0) await this.#file?.append(linesOf(inverses)).catch(() => undefined);
   }

@@ -84,7 +84,10 @@ export class UndoStore {
     });
   }
 
-  /** Returns the stored lines. Removes a line that a crash cut off, so that the next one is not appended to it. */
+  /**
+   * Returns the stored lines. If a crash left the last line incomplete, removes that line, so that new text is not
+   * appended to it.
+   */
   async #wholeLines(id: string): Promise<string> {
     const text = await readFile(this.#file(id), 'utf8');
     const whole = text.slice(0, text.lastIndexOf('\n') + 1);

@@ -18,7 +18,7 @@ export interface UnlocksOptions {
   readonly onEnd: () => void;
 }
 
-/** The people who have unlocked a locked connection, each for some time. */
+/** Tracks who has temporarily unlocked a locked connection, and until when. */
 export class Unlocks {
   readonly #options: UnlocksOptions;
   readonly #byId = new Map<string, Unlock>();

@@ -21,7 +21,7 @@ const RUNNING_MAX = 8;
 const HELD_MAX = 50;
 /** Interval at which pages receive the progress of a running job, ms. */
 const TELL_MS = 200;
-/** Interval at which the progress of a running job is stored, ms. A crash loses at most this much. */
+/** Interval at which the progress of a running job is stored, ms. A crash loses the progress of one interval. */
 const KEEP_MS = 2_000;
 const ID = /^[a-z0-9-]{1,40}$/;
 

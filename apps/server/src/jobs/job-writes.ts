@@ -9,7 +9,7 @@ import type { Tools } from './works/tools.ts';
 /** Number of writes whose audit records share one fsync. */
 export const WRITES_AT_ONCE = 64;
 
-/** A write of a job, with a way to check whether it happened when its answer was lost. */
+/** A write of a job. If its reply is lost, `lookAgain` checks whether the write was applied. */
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before'> {
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**
@@ -82,8 +82,8 @@ async function lookFor<T>(
 }
 
 /**
- * Checks whether the job may write to `path`; null if it may. Returns PROTECTED for a protected path, because that
- * fails only this write. Throws all other refusals.
+ * Checks whether the job may write to `path`, and returns null if it may. For a protected path it returns PROTECTED,
+ * because only this one write has to fail. Any other refusal is thrown.
  */
 function refusal(writes: GuardedWrites, job: Job, path: string): string | null {
   try {

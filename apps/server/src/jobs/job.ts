@@ -21,7 +21,7 @@ export interface JobSpec {
   readonly path: string;
   readonly target: string | null;
   readonly query: string | null;
-  /** The body of the route that started it. */
+  /** Body of the HTTP request that started the job. */
   readonly body: unknown;
   readonly author: Author;
 }

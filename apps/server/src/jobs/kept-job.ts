@@ -59,7 +59,7 @@ export async function readKept(dir: string): Promise<KeptJob | null> {
   }
 }
 
-/** Reads the results of a job, without a line that a crash cut off. */
+/** Reads the results of a job. Skips a line that a crash left incomplete. */
 export async function readItems(dir: string): Promise<JobItem[]> {
   const text = await readFile(join(dir, 'items.jsonl'), 'utf8').catch(() => '');
   return text.split('\n').flatMap((line) => {

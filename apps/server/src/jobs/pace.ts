@@ -1,4 +1,4 @@
-/** Time over which a rate is measured, and time that must pass before the remaining time is estimated, ms. */
+/** The rate is measured over the last `SPAN_MS`. The remaining time is estimated only after `SETTLED_MS` of work. */
 const SPAN_MS = 5_000;
 const SETTLED_MS = 2_000;
 

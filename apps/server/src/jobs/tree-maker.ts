@@ -40,7 +40,10 @@ export class TreeMaker {
   readonly #tools: Tools;
   readonly #ledger: UndoLedger;
   readonly #unfinished = new Map<string, Unfinished>();
-  /** Extra session, authenticated as both the dashboard and `UnfinishedMark`; null until a node needs it. */
+  /**
+   * Extra session that has both the dashboard's logins and the login of `UnfinishedMark`. Null until a node needs the
+   * temporary ACL entry.
+   */
   #session: ZooKeeper | null = null;
   #identified: Promise<boolean> | null = null;
 
@@ -50,7 +53,7 @@ export class TreeMaker {
     this.#ledger = ledger;
   }
 
-  /** Returns the connected client for reads and writes of the job. @throws CONNECTIONLOSS without one */
+  /** Returns the client for the job's reads and writes. @throws CONNECTIONLOSS if the client is not connected */
   readonly client = (): ZooKeeper => {
     if (this.#session === null) return this.#tools.client();
     if (['expired', 'closed'].includes(this.#session.state.name)) {
@@ -79,7 +82,8 @@ export class TreeMaker {
   async make(nodes: readonly NewNode[]): Promise<Made[]> {
     const isMarked = this.#session !== null || (nodes.some(mayForbidChildren) && (await this.identify()));
     const marked = nodes.map(
-      // Defer ACLs with the scheme `auth` too: servers would expand it to include the `UnfinishedMark` identity.
+      // An ACL with the scheme `auth` needs `finish` too, because servers expand `auth` to all identities of this
+      // session, including that of `UnfinishedMark`.
       (node) => isMarked && (mayForbidChildren(node) || node.acl.some(({ scheme }) => scheme === 'auth')),
     );
     const { entry } = this.#tools.unfinished;
@@ -236,8 +240,8 @@ function aclWrite({ path, version, back }: Unfinished, acl: readonly AclView[]):
 }
 
 /**
- * Whether an ACL might forbid the dashboard to create children. Only an entry for `world` is certain to allow it,
- * because digests are hidden and addresses can be ranges.
+ * Whether an ACL might prevent the dashboard from creating children. Only a `world:anyone` entry is certain to allow
+ * that. Other entries may not match: digest hashes are hidden, and `ip` entries can be ranges.
  */
 function mayForbidChildren({ acl, hasChildren }: Pick<NewNode, 'acl' | 'hasChildren'>): boolean {
   const isOpen = ({ scheme, id, perms }: AclView): boolean =>

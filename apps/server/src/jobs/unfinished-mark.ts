@@ -39,8 +39,8 @@ export class UnfinishedMark {
 }
 
 /**
- * Whether an ACL contains the mark. Only the user name is compared, because digests are hidden without the admin
- * permission.
+ * Whether an ACL contains the temporary entry of `UnfinishedMark`. Only the user name is compared, because servers hide
+ * the digest's hash from clients that lack the admin permission.
  */
 export function hasMark(acl: readonly AclView[]): boolean {
   return acl.some(isMark);

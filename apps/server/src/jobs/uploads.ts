@@ -40,7 +40,7 @@ export class Uploads {
     missing = (_id: string): FaultError => refuse('BAD_UPLOAD'),
   ): Promise<Uploads> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
-    // Remove what a killed server was still receiving or converting.
+    // Remove partial files that were left because the server was killed while receiving or converting an upload.
     const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl'));
     await Promise.all(names.map((name) => rm(join(dir, name), { force: true })));
     return new Uploads(dir, wallMs, missing);
@@ -76,7 +76,7 @@ export class Uploads {
     if (!existsSync(path)) throw this.#missing(id);
     for await (const { bytes } of readOn(path)) {
       const head = headOf(bytes.toString('utf8', 0, bytes.indexOf('\n') + 1));
-      // The first release stored files as they were uploaded.
+      // Convert a file that has no header line: the first release stored uploads unconverted.
       return head ?? (await this.#convert(id, path));
     }
     throw refuse('BAD_UPLOAD');

@@ -38,8 +38,8 @@ export interface WalkWants {
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
   /**
-   * Set if no write depends on the result. The replica then only has to be as recent as this connection's last seen
-   * transaction.
+   * Set this if no write depends on the result. The nodes are then read from the local replica, provided that it
+   * catches up with the ensemble in time.
    */
   readonly isOnlyLook?: boolean;
 }
@@ -69,7 +69,7 @@ export async function* walk(
   for (let at = 0; at < queue.length; ) {
     const paths = queue.slice(at, at + CHUNK);
     at += paths.length;
-    // Free processed nodes in large blocks.
+    // Remove processed paths from the queue in large blocks, to free their memory.
     if (at > 65_536) {
       queue.splice(0, at);
       at = 0;
@@ -100,7 +100,10 @@ export function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<
   return job.patiently(() => client().sync('/'));
 }
 
-/** Returns the local replica once it has the last committed transaction; null if there is none or on timeout. */
+/**
+ * Waits until the local replica has the last committed transaction, and returns the replica. Returns null if there is
+ * no replica or the wait times out.
+ */
 export async function upToDate(job: Job, { client, replica }: Sources, top: string): Promise<Replica | null> {
   if (replica() === null) return null;
   const newest = await job.patiently(async () => {

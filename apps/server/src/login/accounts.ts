@@ -13,7 +13,7 @@ export interface Account {
   readonly hash: string | null;
   /** Time at which the password was set, ISO 8601. Sessions opened before it are invalid. */
   readonly since: string;
-  /** The link that lets somebody choose a password; null for none. */
+  /** The pending link for choosing a password; null if the account has no such link. */
   readonly invitation: { readonly digest: string; readonly untilMs: number } | null;
 }
 

@@ -9,11 +9,11 @@ import type { JobWrite } from '../job-writes.ts';
 export interface AclBefore {
   readonly path: string;
   readonly stat: Stat;
-  /** Null if it may not be read. */
+  /** The current ACL; null if the dashboard may not read it. */
   readonly acl: readonly AclView[] | null;
 }
 
-/** Replaces an ACL, unless somebody else has done so since it was read. */
+/** Returns a write that replaces an ACL. The write fails if the ACL has changed since it was read. */
 export function aclWrite(before: AclBefore, wanted: readonly AclView[]): JobWrite<Stat> {
   const { path, stat, acl } = before;
   const version = stat.aversion;
@@ -34,7 +34,11 @@ export function aclWrite(before: AclBefore, wanted: readonly AclView[]): JobWrit
   };
 }
 
-/** Returns the write that restores the old ACL; null if that is not fully readable. `version` is the new aversion. */
+/**
+ * Returns the write that restores the old ACL; null if the old ACL could not be read in full.
+ *
+ * @param version the node's `aversion` after the write that is to be undone
+ */
 export function aclInverse({ path, stat, acl }: AclBefore, version: number): Inverse | null {
   if (acl === null || isMasked(acl)) return null;
   return { op: 'setACL', path, acl: [...acl], version, czxid: hex64(stat.czxid) };

@@ -8,7 +8,7 @@ import type { Job } from '../job.ts';
 import { hasMark, withoutMark } from '../unfinished-mark.ts';
 import type { Tools } from './tools.ts';
 
-/** What importing or restoring a node would do to the current tree. */
+/** The effect that importing or restoring a node would have on the current tree. */
 export type Difference = 'create' | 'change' | 'same' | 'conflict' | 'skipped';
 
 /** An existing node. */
@@ -16,7 +16,7 @@ export interface Found {
   readonly data: Uint8Array | null;
   readonly stat: Stat;
   readonly made: NodeKind;
-  /** Null if it may not be read. */
+  /** The node's ACL; null if the dashboard may not read it. */
   readonly acl: readonly AclView[] | null;
   /** Whether an earlier import created the node and stopped before all of its children existed. */
   readonly isUnfinished: boolean;
@@ -97,7 +97,10 @@ function isKindSame({ kind, kindKnown, ttlMs }: UploadNode, { made }: Found): bo
   return kind === made.kind && ttlMs === made.ttlMs;
 }
 
-/** Whether the data are the same. Only Vivarium's own format distinguishes missing data from empty data. */
+/**
+ * Whether both nodes have the same data. If `isExact`, null data and empty data count as different. Only Vivarium's own
+ * export format distinguishes the two.
+ */
 function isDataSame(node: UploadNode, now: Found, isExact: boolean): boolean {
   if (node.isImplied) return true;
   const isSame = Buffer.from(now.data ?? []).equals(Buffer.from(node.data ?? []));

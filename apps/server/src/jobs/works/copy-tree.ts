@@ -30,7 +30,7 @@ export async function copyTree(job: Job, tools: Tools): Promise<void> {
   }
 }
 
-/** Copies everything first and then deletes the source, each node only at the version that was copied. */
+/** Copies the whole subtree and then deletes the source. A node whose data changed meanwhile is not deleted. */
 export async function moveTree(job: Job, tools: Tools): Promise<void> {
   job.names('copied', 'same', 'skipped', 'deleted', 'gone', 'failed');
   const isMoved = async () => (await tools.client().exists(job.spec.path)) === null;

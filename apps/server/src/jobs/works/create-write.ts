@@ -11,7 +11,7 @@ export interface NewNode {
   readonly acl: readonly AclView[];
   readonly kind: CreateKind;
   readonly ttlMs: number | null;
-  /** Whether the job creates nodes below it. */
+  /** Whether the job also creates children of this node. */
   readonly hasChildren: boolean;
 }
 

@@ -54,7 +54,7 @@ export async function digestOfTree(job: Job, sources: Sources, path: string): Pr
   return digest.digest('hex');
 }
 
-/** Deletes the planned nodes, children first, each only at the version that was seen. */
+/** Deletes the planned nodes, children first. A node whose data changed after the job read it is not deleted. */
 export async function deleteTree(job: Job, tools: Tools): Promise<void> {
   const body = job.spec.body as DeleteTreeBody;
   job.names('deleted', 'gone', 'failed');
@@ -78,7 +78,7 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
       await deleteAll(job, tools, batch, ledger);
     }
   } finally {
-    // Offer the undo of a cancelled delete too, for the nodes that it deleted.
+    // Offer an undo even if the job was cancelled, so that the nodes deleted so far can be restored.
     job.offer(await ledger.close());
   }
 }

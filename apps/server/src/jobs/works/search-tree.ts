@@ -38,7 +38,10 @@ export async function searchTree(job: Job, tools: Tools): Promise<void> {
   job.expect(job.counted('looked'));
 }
 
-/** Whether the replica can answer the search. It compares bytes, so it can ignore the case of ASCII letters only. */
+/**
+ * Whether the local replica can run this search. The replica compares bytes, so a case-insensitive search works only
+ * for an ASCII query.
+ */
 function isForReplica({ as, matchCase, query }: SearchBody): boolean {
   return as === 'text' && (matchCase || [...query].every((char) => char <= '\u007f'));
 }

@@ -13,7 +13,7 @@ import type { Uploads } from '../uploads.ts';
 /** Dependencies of the jobs. */
 export interface Tools {
   readonly client: () => ZooKeeper;
-  /** The replica; null while there is none, and then the client is used. */
+  /** Returns the local replica of the tree. If it returns null, jobs read through `client` instead. */
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
   readonly writes: GuardedWrites;

@@ -103,7 +103,7 @@ async function takeBack(
   batch: readonly NodeInverse[],
 ): Promise<NodeInverse[]> {
   const all = batch.filter((step) => step.op !== 'create');
-  // Undo several steps of one node one after the other, because each requires the state after the previous one.
+  // If a node has several undo steps, run them in sequence, because each expects the state that the previous one left.
   const paths = new Set<string>();
   const later: Written[] = [];
   const steps = all.filter((step) => {
@@ -149,7 +149,10 @@ async function takeBack(
 
 const WHOLE = { data: true, acl: true };
 
-/** Whether there is nothing to undo: a killed server never sent the write, or an earlier run has undone it. */
+/**
+ * Whether an undo step is unnecessary. That is the case if the server was killed before it sent the original write, or
+ * if an earlier run has already undone that write.
+ */
 function isAsBefore(step: Written, now: Walked | null): boolean {
   if (now === null) return step.op === 'delete';
   if (step.op === 'delete')

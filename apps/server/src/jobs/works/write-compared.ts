@@ -43,14 +43,17 @@ export async function createMissing(
 
 interface Over {
   readonly planned: JobWrite<Stat>;
-  /** Returns the inverse, given the version after the write. */
+  /** Returns the write that undoes `planned`. `version` is the node's version after `planned` was applied. */
   readonly back: (version: number) => Inverse | null;
   readonly left: (stat: Stat) => number;
   /** Called after the write. */
   readonly after?: (stat: Stat) => void;
 }
 
-/** If `isWanted`, overwrites existing nodes that differ. Differing nodes that stay unchanged are reported as `kept`. */
+/**
+ * Overwrites existing nodes that differ from the imported or restored ones, but only if `isWanted` is true. Nodes that
+ * differ and are not overwritten are reported as `kept`.
+ */
 export async function writeOver(
   job: Job,
   tools: Tools,
