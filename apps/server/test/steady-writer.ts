@@ -3,8 +3,8 @@ import { ZooKeeper } from '@vivarium/client';
 const PAUSE_MS = 5;
 
 /**
- * Writes continuously with one client per member, and records when each write is acknowledged. Uses nothing of the
- * dashboard except the ports of the members.
+ * Writes continuously with one client per member, and records when each write is acknowledged. The clients connect
+ * directly to the members, bypassing the dashboard.
  */
 export class SteadyWriter {
   readonly acknowledgedAtMs: number[] = [];
@@ -17,8 +17,8 @@ export class SteadyWriter {
   }
 
   /**
-   * Returns the longest time between two consecutive acknowledged writes (`gapMs`) and the second longest (`blurMs`),
-   * which serves as the measurement error on a busy machine.
+   * Returns the two longest pauses between acknowledged writes. `gapMs` is the longest. `blurMs` is the second longest,
+   * which tests use as the measurement error on a busy machine.
    */
   get longestGaps(): { readonly gapMs: number; readonly blurMs: number } {
     const times = this.acknowledgedAtMs;

@@ -12,7 +12,7 @@ import { watchVersion } from './shared/stores/version.ts';
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
-// No top-level `await`: the translations import code from this bundle, so each would wait for the other.
+// Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void speak(languageAtStart(), false).then(() =>
   createRoot(root).render(
     <StrictMode>

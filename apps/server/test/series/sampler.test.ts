@@ -149,7 +149,7 @@ describe('Sampler', () => {
   it('does not mistake the time between two polls for lag', () => {
     const rig = new Rig();
     for (let second = 0; second < 20; second += 1) {
-      // The leader commits 50 transactions a second; member 3 has been behind by 1000 all the time.
+      // The leader commits 50 transactions a second. Member 3 is always 1,000 transactions behind.
       const newest = 5_000 + 50 * second;
       rig.answers(2, status(newest - 25));
       rig.answers(3, status(newest - 1_000));

@@ -85,7 +85,7 @@ it('keeps the history during a read error, and continues it afterwards', async (
   const file = join(dir, 'subtrees.json');
   const first = { atMs: clock.wallMs(), sizes: {} };
   await writeFile(`${file}.good`, JSON.stringify({ version: 1, records: [first] }));
-  // A symlink to itself cannot be read, even by root, but can be replaced.
+  // Make the file a symlink to itself. Not even root can read such a link, but a write could still replace it.
   await symlink(file, file);
   const growth = await open();
   await pass(growth, 1);

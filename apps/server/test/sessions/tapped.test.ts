@@ -13,7 +13,7 @@ it('lists sessions from the observer tap if no member reports any', async () => 
   const found = await new SessionSources({ words, tapped: () => SESSIONS }).read(false);
   expect([...found.sessions.values()]).toMatchObject([
     { id: 0xffff_ffff_ffff_ffffn, timeoutMs: 6_000, ephemerals: ['/a'], connection: null, expiresMs: null },
-    // One ephemeral node is hidden from the dashboard, so the list is incomplete and must not be shown as complete.
+    // One ephemeral node of this session is hidden from the dashboard. Expect null rather than an incomplete list.
     { id: 2n, timeoutMs: 30_000, ephemerals: null },
   ]);
   expect(found.sources).toEqual([{ name: 'tap', members: [] }]);

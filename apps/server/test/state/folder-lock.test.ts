@@ -34,8 +34,8 @@ async function kill(child: ChildProcess): Promise<void> {
 }
 
 /**
- * Returns a hash of every file, except those that the first process keeps writing: logs and its members'
- * transactions.
+ * Returns a hash of each file in `folder`. Skips the files that a running dashboard keeps changing: its log, its
+ * history and its members' data (`version-2`).
  */
 async function filesIn(folder: string): Promise<Record<string, string>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });

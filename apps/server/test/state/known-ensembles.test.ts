@@ -8,7 +8,7 @@ import { compareTrees, type TreeSight } from '../../src/state/tree-facts.ts';
 
 const SERVERS = ['server.1=zk1:2888:3888:participant', 'server.2=zk2:2888:3888:participant'];
 
-/** Returns a tree with these top-level nodes, each with the zxid that created it. */
+/** Builds a fake tree. `nodes` maps the name of each top-level node to the zxid that created the node. */
 function tree(zxid: number, nodes: Record<string, number>, more: Partial<TreeSight> = {}): TreeSight {
   return {
     root: '/',

@@ -18,7 +18,7 @@ it.each<[string, (dir: string) => Promise<unknown>]>([
   const dir = await mkdtemp(join(tmpdir(), 'vivarium-read-'));
   onTestFinished(() => rm(dir, { recursive: true }));
   const file = join(dir, name);
-  // A symlink to itself cannot be read, even by root, but can be replaced.
+  // Make the file a symlink to itself. Not even root can read such a link, but a write could still replace it.
   await symlink(file, file);
   await expect(open(dir)).rejects.toThrow(`${file} cannot be read (ELOOP)`);
   expect(await readlink(file)).toBe(file);

@@ -76,7 +76,9 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** Starts another ensemble on the same address. It has its own tree and a higher zxid than the known one. */
+/**
+ * Replaces the ensemble with another one on the same address. The new ensemble has different nodes and a higher zxid.
+ */
 async function takeOver(): Promise<void> {
   const port = server.clientPort ?? 0;
   await server.stop();

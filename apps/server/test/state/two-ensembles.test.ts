@@ -45,7 +45,7 @@ afterAll(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** Returns an export of a node and its children, all with the same data. */
+/** Returns the text of an export file with `nodes` znodes: `root` and its children. All have the same data. */
 function importFile(root: string, nodes: number): string {
   const lines: object[] = [{ format: 'vivarium-znodes', version: 1, root, connection: 'x', atMs: 0 }];
   const zxids = { czxid: '0x1', mzxid: '0x1', pzxid: '0x1', ephemeralOwner: '0x0' };
@@ -59,7 +59,7 @@ function importFile(root: string, nodes: number): string {
   return lines.map((line) => JSON.stringify(line)).join('\n');
 }
 
-/** Starts a dashboard for running servers and stops the previous one. */
+/** Stops the previous dashboard, and starts a new one that connects to `member` as an external server. */
 async function connect(member: TestDashboard, options: object = {}): Promise<Asker> {
   await dashboard?.close();
   dashboard = await startDashboard({

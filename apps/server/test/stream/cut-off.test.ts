@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { expect, it } from 'vitest';
 import { enter, startTestDashboard } from '../dashboard.ts';
 
-/** Shorter than the 30 s after which the server closes an unresponsive socket anyway. */
+/** Time limit for the shutdown. It must be below 30 s, after which the server closes an unresponsive socket anyway. */
 const PATIENCE_MS = 20_000;
 
 it('the server stops without waiting for a page that does not answer', async () => {

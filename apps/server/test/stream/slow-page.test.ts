@@ -57,7 +57,7 @@ class Page {
     page.say({ type: 'hello', ticket: '' });
     page.say({ type: 'look', open: ['/'], focus: null });
     await page.until(() => page.messages.length > 0);
-    // The first message only shows that the page is signed in. Also wait until the server has processed `look`.
+    // The first message only confirms the sign-in. Also wait until the server has processed our `look` message.
     while (!hub.isSeen('/any')) {
       hub.looked();
       await new Promise((resolve) => setTimeout(resolve, 5));

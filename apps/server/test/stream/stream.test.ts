@@ -49,7 +49,7 @@ class Page {
     this.socket.send(JSON.stringify(message));
   }
 
-  /** Returns the first defined result of `find`, for the messages received so far and all later ones. */
+  /** Waits for the first message, past or future, for which `find` returns a value, and returns that value. */
   async until<T>(find: (message: ServerMessage) => T | undefined): Promise<T> {
     for (let at = 0; ; at += 1) {
       while (at >= this.messages.length) {

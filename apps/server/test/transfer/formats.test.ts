@@ -13,7 +13,9 @@ beforeAll(async () => {
 afterAll(() => rm(dir, { recursive: true }));
 
 interface Read extends UploadHead {
-  /** `path = data` in the order of creation; only `path` if the file contains no data for the node. */
+  /**
+   * One string per node, in the order of creation: `path = data`, or just `path` if the file has no data for the node.
+   */
   readonly lines: readonly string[];
   /** One string per skipped node: the error code, the line number and what the error is about. */
   readonly failures: readonly string[];

@@ -37,7 +37,7 @@ function isLeaderless(now: Live): boolean {
   return isQuorumLost(now) || now.ensemble?.standing.verdict.kind === 'electing';
 }
 
-/** Layout around every page: list of pages, top bar, transaction timeline and messages. */
+/** Layout around every page of an ensemble: navigation, top bar, transaction timeline and banners. */
 export function Frame() {
   const isLost = useStore(live, isQuorumLost);
   const isDark = useStore(live, isLeaderless);

@@ -33,7 +33,7 @@ export function NotFound() {
   );
 }
 
-/** Shown instead of every page of an ensemble that does not exist; links to those that do. */
+/** Error page for a URL that names an unknown ensemble. Links to the existing ensembles. */
 export function NoEnsemble() {
   const t = useTranslate();
   const { data } = useEnsembles();

@@ -51,7 +51,7 @@ const Entry = memo(function Entry({ page, count, look }: EntryProps) {
       to={to}
       params={paramsOf(page)}
       className={look.entry}
-      // Match exactly, because every other URL starts with that of the Overview.
+      // The Overview link needs an exact match, because its URL is a prefix of every other page's URL.
       activeOptions={{ includeSearch: false, exact: to === '/c/$conn' }}
       title={letter === null ? t(name) : `${t(name)} (G ${letter})`}
     >

@@ -26,14 +26,14 @@ import type { Key } from '../shared/i18n/language.ts';
 import type { RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { here } from '../shared/wire/address.ts';
 
-/** Groups in the list of pages: main pages, recipes, history and tools. */
+/** Sections of the navigation menu: main pages, recipes (`wild`), history (`record`) and tools. */
 export type PageGroup = 'main' | 'wild' | 'record' | 'tools';
 
 /** An entry in the navigation menu, with the letter of its "G, then a letter" shortcut. */
 export interface PageEntry {
   readonly group: PageGroup;
   readonly to: NonNullable<LinkProps['to']>;
-  /** Distinguishes pages that share a route. */
+  /** Tells apart the recipe pages, which share one route. */
   readonly kind?: RecipePageName;
   readonly name: Key;
   readonly letter: string | null;
@@ -42,7 +42,7 @@ export interface PageEntry {
 
 const RECIPES = '/c/$conn/recipes/$kind';
 
-/** All pages in the order of the list. The palette and the keyboard shortcuts use the same order. */
+/** All pages, in the order of the navigation menu. The palette and the keyboard shortcuts use the same order. */
 export const PAGES: readonly PageEntry[] = [
   { group: 'main', to: '/c/$conn', name: 'nav.overview', letter: 'C', icon: Sprout },
   { group: 'main', to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', icon: Orbit },

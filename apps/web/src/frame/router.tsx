@@ -43,7 +43,7 @@ const root = createRootRoute({
   notFoundComponent: NotFound,
 });
 
-// Each page loads its own code and texts, so the first screen waits for no other page.
+// Load each page's code and texts lazily, so that the first page does not wait for the other pages to download.
 const OverviewPage = lazyRouteComponent(
   () => fetched(() => import('../pages/overview/overview-page.tsx')),
   'OverviewPage',

@@ -8,9 +8,12 @@ import { Settings } from './settings.tsx';
 import { Switcher } from './switcher/switcher.tsx';
 import css from './top-bar.module.css';
 
-/** Shows the ensemble switcher, safe mode, path and search. On phones the other controls move to the page list. */
+/**
+ * Top bar with the ensemble switcher, safe mode, path and search. Except on phones, it also has the demo button and the
+ * settings.
+ */
 export function TopBar() {
-  // Use the matched route, not the URL: the URL may already name the next page.
+  // Check the matched route, not the URL: during a navigation, the URL changes before the page does.
   const isTree = useMatch({ from: '/c/$conn/tree', shouldThrow: false }) !== undefined;
   const isPhone = useIsPhone();
   useDemo();

@@ -8,13 +8,13 @@ import { live } from '../shared/stores/live.ts';
 /** Interval at which recipes are counted, ms. */
 const COUNT_MS = 15_000;
 
-/** Number to show beside each page, by page key. Pages without a known number are missing. */
+/** Returns the count to show next to each page in the navigation, by page key. Unknown counts are omitted. */
 export function usePageCounts(): ReadonlyMap<string, number> {
   const ensemble = useStore(live, (now) => now.ensemble);
   const recipes = useStore(found, (now) => now.list);
   const running = useStore(live, ({ jobs }) => jobs.filter((job) => job.endedAtMs === null).length);
   const isOurs = ensemble?.embedded === true;
-  // An external ensemble is searched for recipes only on request.
+  // Poll for recipes only in an embedded ensemble. An external ensemble is searched only when the user asks.
   useEffect(() => (isOurs ? searchEvery(COUNT_MS) : undefined), [isOurs]);
   return useMemo(() => {
     const jobs: [string, number][] = running === 0 ? [] : [['/c/$conn/jobs', running]];

@@ -6,8 +6,8 @@ import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
 
 /**
- * Tells the user that the server has a newer version of the web app. This tab can then no longer fetch the parts of the
- * old version that it has not loaded yet.
+ * Tells the user that the server has a newer version of the web app. After such an upgrade, this tab can no longer
+ * lazy-load code of its old version.
  */
 export function VersionNote() {
   const t = useTranslate();

@@ -17,7 +17,7 @@ const LABEL_SHARE = 0.22;
 
 interface Mark {
   readonly card: EnsembleCard;
-  /** Place on the time axis, from 0 to 1. */
+  /** Position on the time axis, from 0 (an hour ago) to 1 (now). */
   readonly at: number;
   readonly isNamed: boolean;
 }
@@ -78,7 +78,10 @@ export function HomeTimeline() {
   );
 }
 
-/** Returns the problems that began in the last hour. If two labels would overlap, only the newer one is shown. */
+/**
+ * Returns a marker for each problem that began in the last hour. If two labels would overlap, only the newer marker
+ * gets a label.
+ */
 function marksOf(cards: readonly EnsembleCard[], nowMs: number): Mark[] {
   const marks: Mark[] = [];
   const recent = cards

@@ -14,7 +14,7 @@ export interface Command {
   readonly run: () => void;
 }
 
-/** Commands that the pages on the screen have registered, by area. */
+/** Commands that mounted components have registered, keyed by the `area` name that they passed to `useCommands`. */
 export const pageCommands = createStore<ReadonlyMap<string, readonly Command[]>>(new Map());
 
 /** Registers commands in the palette while the component is mounted. `commands` must be memoised. */

@@ -22,7 +22,7 @@ export function PaletteDoor() {
     setEarly('');
   }, []);
   const help = useCallback(() => setShown('keys'), []);
-  // Use a layout effect, so that the palette is open before the next key; otherwise that key would be a page
+  // Use a layout effect, so that the palette opens before the next key press. Otherwise that key would trigger a page
   // shortcut.
   useLayoutEffect(() => {
     const text = takeEarlyText();

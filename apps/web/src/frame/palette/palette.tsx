@@ -61,7 +61,8 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     event.preventDefault();
   };
   return (
-    // Esc fires `cancel` at once and `close` later. That late event must not close a palette that has been reopened.
+    // Esc fires `cancel` at once and `close` later. Unmount on `cancel`, so that the late `close` event cannot close a
+    // palette that the user has reopened in the meantime.
     <dialog
       ref={dialog}
       className={css.palette}

@@ -14,7 +14,7 @@ export function fitOf(text: string, typed: string): Fit | null {
   return hasInOrder(hay, needle) ? 3 : null;
 }
 
-/** Whether the text contains what was typed at the start of a word, and not only its letters somewhere. */
+/** Whether `typed` matches at the start of a word in `text`. A fuzzy match of scattered letters does not count. */
 export function isCloseFit(text: string, typed: string): boolean {
   return (fitOf(text, typed) ?? 3) < 3;
 }

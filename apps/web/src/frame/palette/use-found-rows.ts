@@ -46,7 +46,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
   const paths = name === '' ? [] : (nodes.data?.paths ?? []).filter(isMatch);
   const roleOf = (alias: string) => roles.get(alias)?.text ?? '';
-  // Rank role matches first: the 3 of "broker 3" also occurs in the addresses of other brokers.
+  // Rank matches on the role first: a search for "broker 3" also finds other brokers with a 3 in their address.
   const rank = (alias: string) => (roleOf(alias).toLowerCase().endsWith(text.toLowerCase()) ? 0 : 1);
   const matched = matching(
     sessions,

@@ -8,10 +8,10 @@ import { PageGroups } from '../page-groups.tsx';
 import { Settings } from '../settings.tsx';
 import css from './more-pages.module.css';
 
-/** Lists all pages on a phone, with the settings that larger windows have in their top bar. */
+/** Navigation menu for phones. It lists all pages, and the settings that larger screens show in the top bar. */
 export function MorePages({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  // Close on any link click. A URL change closes the list too, but the link to the current page causes none.
+  // Close the menu on any link click. Navigation closes it too, but a link to the current page does not navigate.
   const closeOnLink = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest('a') !== null) onClose();
   };

@@ -3,8 +3,8 @@ import { ApiFault, get } from '../../shared/wire/call.ts';
 import { parseSearchText, searchText } from '../search-text.ts';
 
 /**
- * Query parameters that are kept when switching ensembles. Member, session and job ids and past moments are dropped,
- * because they are specific to one ensemble.
+ * Query parameters that are kept when switching ensembles. Ids of members, sessions and jobs are dropped, and so is a
+ * selected past time, because they are specific to one ensemble.
  */
 const KEPT = new Set([
   'path',

@@ -33,7 +33,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const [at, setAt] = useState(0);
   const list = useId();
   const all = worstFirst(data?.ensembles ?? []);
-  // Fall back to the first ensemble, which URLs from earlier releases call `local`.
+  // Fall back to the first ensemble, because URLs from earlier releases use the name `local` instead of its real name.
   const current = all.find(({ name }) => name === here) ?? data?.ensembles[0];
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const found = all.filter(({ name, title, tag, members }) => {

@@ -166,7 +166,7 @@ function steppedBar(key: string, from: number, bars: number): number | null {
   return step === undefined || bars === 0 ? null : Math.min(bars - 1, Math.max(0, from + step));
 }
 
-/** For example `14:02:07 – 14:02:09 · 12 txns · 0x700001a3f – 0x700001a4a`. */
+/** Formats the description of the selected bars: `14:02:07 – 14:02:09 · 12 txns · 0x700001a3f – 0x700001a4a`. */
 export function pickWords({ fromMs, toMs, txns, zxids }: Pick, t: Translate, language: Language): string {
   const [from, to] = [formatTime(fromMs, language), formatTime(toMs, language)];
   const time = from === to ? to : `${from} – ${to}`;

@@ -17,7 +17,7 @@ export function barAt(fromRightPx: number, bars: number): number {
   return Math.min(bars - 1, Math.max(0, bar));
 }
 
-/** Returns the index of the bar that ends closest to a moment; -1 if there are no bars. */
+/** Returns the index of the bar whose end time is closest to `atMs`; -1 if there are no bars. */
 export function barOf(strata: readonly Stratum[], atMs: number): number {
   let nearest = -1;
   for (const [bar, stratum] of strata.entries()) {
@@ -40,7 +40,10 @@ export function barsWithin(strata: readonly Stratum[], fromMs: number, toMs: num
   return first < 0 || last < first ? null : { first, last };
 }
 
-/** Returns the bar of a moment in the URL: a zxid, ms since 1970 or an ISO time; null if it is not shown. */
+/**
+ * Returns the bar that contains `at`, or null if `at` is outside the timeline. `at` is a URL parameter: a zxid, ms
+ * since 1970 or an ISO time.
+ */
 export function barOfMoment(strata: readonly Stratum[], at: string): Bars | null {
   if (!at.startsWith('0x')) {
     const ms = /^\d+$/.test(at) ? Number(at) : Date.parse(at);

@@ -40,7 +40,7 @@ export interface TimelineShape {
   readonly perSecond: number;
 }
 
-/** Minimum for the top of the vertical scale, in transactions, so that one transaction does not look like a peak. */
+/** The vertical scale covers at least this many transactions, so that a single one does not look like a peak. */
 const LEAST_PEAK = 12;
 
 /**

@@ -161,7 +161,7 @@ function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) 
   );
 }
 
-/** First letters of the first and the last word. */
+/** Returns the initials of a name's first and last word. */
 function initialsOf(name: string): string {
   const words = name.split(/[\s.@_-]+/).filter((word) => word !== '');
   return `${words[0]?.[0] ?? ''}${words.length > 1 ? (words.at(-1)?.[0] ?? '') : ''}`.toUpperCase();

@@ -37,7 +37,7 @@ export function ActivityPage() {
   const { data: page, error } = useActivity(search);
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
-  // An embedded standalone server has no port for the observer tap (the feed of transactions) to connect to.
+  // Hides the setup link for the observer tap (the transaction feed): an embedded standalone server has no port for it.
   const isEmbedded = useStore(live, (now) => now.ensemble?.embedded === true);
   const isFiltered = [search.path, search.session, search.client, search.who].some(
     (each) => each !== undefined,

@@ -26,7 +26,7 @@ const NOBODY = { who: null, job: null };
 
 export interface DetailsPaneProps {
   readonly entry: ActivityEntry | undefined;
-  /** The most serious entry, which is summarised while none is chosen. */
+  /** The most serious entry. The pane summarises it while no entry is selected. */
   readonly serious: Single | undefined;
   readonly onClose: () => void;
   readonly onSession: (alias: string) => void;
@@ -191,7 +191,7 @@ function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly
       return activityApi.writes({ from, to, session: client.alias, newest: 'true' }, signal);
     },
   });
-  // Znodes that were deleted together with this one have a list of their own.
+  // Leave out descendants that were deleted together with this znode; `DeletedBelow` lists them.
   const isBelow = (each: ActivityWrite): boolean =>
     write.op === 'delete' && each.op === 'delete' && each.path?.startsWith(`${write.path}/`) === true;
   const near = (data?.writes ?? []).filter((each) => atMs - each.atMs <= BEFORE_MS && !isBelow(each));

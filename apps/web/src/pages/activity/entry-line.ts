@@ -16,7 +16,7 @@ const QUOTA = /^\/zookeeper\/quota(\/.*)\/zookeeper_limits$/;
 /** An activity entry for one write, event or alert, as opposed to a collapsed group of writes. */
 export type Single = Extract<ActivityEntry, { kind: 'write' | 'event' | 'alert' }>;
 
-/** Texts and formats of the page's language. */
+/** Translation functions for the current language. */
 export interface Speech {
   readonly at: ActivityTranslate;
   readonly t: Translate;

@@ -33,7 +33,7 @@ export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTr
   const noSearch = useRef<HTMLInputElement>(null);
   useListKeys(noSearch, list);
   const { shown, fresh, release } = useHeld(entries, isLive, list);
-  /** Keys of the collapsible rows that the user toggled away from the default, `areUnfolded`. */
+  /** Keys of the rows that the user toggled. These rows are in the opposite state to the default, `areUnfolded`. */
   const [toggled, setToggled] = useState<ReadonlySet<string>>(new Set());
   const toggle = (key: string) =>
     setToggled((now) => new Set(now.has(key) ? [...now].filter((each) => each !== key) : [...now, key]));

@@ -81,7 +81,10 @@ interface FilterFieldProps {
   readonly onSet: (value: string | undefined) => void;
 }
 
-/** Applies the filter on blur or Enter, because half a path or name would match nothing. */
+/**
+ * Text field of a filter. It applies its value only on blur or Enter, because a half-typed path or name would match
+ * nothing.
+ */
 function FilterField({ label, value, type = 'text', isMono = false, onSet }: FilterFieldProps) {
   const [text, setText] = useState(value ?? '');
   useEffect(() => setText(value ?? ''), [value]);

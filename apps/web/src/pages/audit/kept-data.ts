@@ -11,7 +11,7 @@ export interface KeptData {
 /** Finds the data before and after a write in the znode's history, by SHA-256: the audit log stores only digests. */
 export async function findKept(record: AuditRecord, signal: AbortSignal): Promise<KeptData> {
   const { path, oldSha256, newSha256 } = record;
-  // Without https, `crypto.subtle` is only available on localhost.
+  // Browsers provide `crypto.subtle` only over HTTPS or on localhost.
   if (path === null || globalThis.crypto?.subtle === undefined) return { before: null, after: null };
   const history = await fetchHistory(path, signal);
   const byDigest = new Map<string | null, Uint8Array>();

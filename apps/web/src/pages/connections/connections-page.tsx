@@ -18,7 +18,7 @@ import { MeansList } from './means-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
 
-/** Shows the connection and its data sources, and tests other servers. */
+/** Page that shows the current connection and its data sources. It also has a connection test for other servers. */
 export function ConnectionsPage() {
   const t = useTranslate();
   const ct = useConnectionTexts();

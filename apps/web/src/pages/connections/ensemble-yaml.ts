@@ -1,6 +1,6 @@
 import type { ReachResult } from '@vivarium/contract';
 
-/** Returns the entry of `ensembles:` in a vivarium.yaml for servers that were tested. */
+/** Returns a YAML snippet that adds the tested servers to the `ensembles:` list in vivarium.yaml. */
 export function ensembleYaml({ hosts }: ReachResult): string {
   const isSecure = hosts.some(({ steps }) => steps.some(({ step }) => step === 'tls'));
   const lines = [

@@ -1,16 +1,16 @@
 import { createStore, useStore } from '../../shared/store.ts';
 import { changes } from '../../shared/stores/changes.ts';
 
-/** Number of answer times kept for each member: half a minute at the usual interval. */
+/** Number of response times kept for each member. They cover half a minute at the usual polling interval. */
 const KEPT = 60;
 
-/** Answer times of each member in ms, oldest first; null if it did not answer. */
+/** Response times of each member in ms, oldest first. An entry is null if the member did not respond. */
 type AnswerTimes = ReadonlyMap<number, readonly (number | null)[]>;
 
 const times = createStore<AnswerTimes>(new Map());
 const polledAt = new Map<number, number | null>();
 
-// Member updates have many causes. Add a point only after a new poll or if the member is down.
+// Not every member update comes from a poll. Add a point only after a new poll, or if the member is down.
 changes.on('member', ({ member: { id, state, answerMs, polledAtMs } }) => {
   const isDown = state === 'down';
   if (!isDown && polledAt.get(id) === polledAtMs) return;
@@ -58,7 +58,7 @@ export function sparkline(
   return { d, tip };
 }
 
-/** Returns the common scale of all sparklines, ms: the slowest visible answer, but at least 2. */
+/** Returns the top of the scale that all sparklines share: the slowest response time, but at least 2 ms. */
 export function topOf(all: AnswerTimes): number {
   return Math.max(2, ...[...all.values()].flat().map((ms) => ms ?? 0));
 }

@@ -19,7 +19,7 @@ export function EnsemblePage() {
   const t = useTranslate();
   usePageTitle(t('nav.ensemble'));
   const ensemble = useStore(live, (now) => now.ensemble);
-  // The route may have changed already while this component is still mounted.
+  // Do not throw: during a navigation, the route changes while this component is still mounted.
   const search = useSearch({ from: '/c/$conn/ensemble', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/ensemble' });
   const selected = search.member === undefined ? null : Number(search.member);

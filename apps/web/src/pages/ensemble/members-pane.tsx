@@ -38,7 +38,7 @@ export interface MembersPaneProps {
   readonly onPanel: (panel: MemberPanelName) => void;
 }
 
-/** A card for each member with the result of `zkServer.sh status`. */
+/** Shows a card for each member with its status, like running `zkServer.sh status` on every server. */
 export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
@@ -152,7 +152,7 @@ function Plate({ ensemble, member, isOpen, panel, onPanel, onToggle }: PlateProp
   );
 }
 
-/** Says whether the member can be stopped safely, or when it last answered if it is not running. */
+/** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */
 function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
   const et = useEnsembleTexts();
   const { members, standing } = ensemble;

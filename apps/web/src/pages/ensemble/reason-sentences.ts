@@ -17,7 +17,8 @@ function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
     return [et('reason.noLeader', { n: verdict.answering, needed: verdict.needed })];
   }
   if (verdict.kind === 'noQuorum') {
-    // If enough members answer, they cannot reach each other. A separate sentence about cut links says so.
+    // If enough members answer but there is no quorum, they cannot reach each other. Add nothing here, because the
+    // sentence about cut links (`reason.cuts`) explains that case.
     if (verdict.answering >= verdict.needed) return [];
     return [et('reason.minority', { n: verdict.answering, needed: verdict.needed })];
   }

@@ -136,14 +136,20 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   );
 }
 
-/** Returns the previous object while `value` is deeply equal to it. Most member updates change no label. */
+/**
+ * Returns the previous object as long as `value` is deeply equal to it. This avoids redrawing the ring, because most
+ * member updates change none of its labels.
+ */
 function useUnlessEqual<T>(value: T): T {
   const last = useRef(value);
   last.current = replaceEqualDeep(last.current, value);
   return last.current;
 }
 
-/** Returns the caption of the ring. Only embedded members report their messages. */
+/**
+ * Returns the caption of the ring. External members do not report the messages they exchange, so for them the caption
+ * says how they are polled.
+ */
 function captionOf(ensemble: EnsembleView, t: Translate, et: EnsembleTranslate): string | null {
   const { members, standing, embedded, poll } = ensemble;
   if (members.length < 2) return t('member.standaloneCaption');

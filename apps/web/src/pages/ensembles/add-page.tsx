@@ -16,7 +16,7 @@ import { AddedList } from './added-list.tsx';
 
 const TAGS = ['', 'PROD', 'STAGING', 'DEV'] as const;
 
-/** Page for adding an ensemble, after a connection test of each server, and for removing added ensembles. */
+/** Page for adding and removing ensembles. Before an ensemble is added, the connection to each server is tested. */
 export function AddPage() {
   const at = useAddTexts();
   const { data } = useEnsembles();

@@ -8,13 +8,13 @@ const IDLE_SHARE = 0.12;
 const BREAK_PX = 34;
 /** Maximum fraction of the axis width for all compressed idle periods together. */
 const BREAKS_SHARE = 0.3;
-/** Maximum margin around an event that is still drawn to scale, ms. */
+/** Maximum time that stays uncompressed at each end of an idle period, ms. */
 const AIR_MS = 20;
 /** Least distance between two labelled times, px. */
 const TICK_PX = 72;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
-/** Tick intervals of ten seconds and more, ms. Shorter intervals are based on powers of ten. */
+/** Allowed tick intervals from ten seconds upward, ms. Shorter intervals are computed from powers of ten. */
 const CLOCK_STEPS = [
   ...[10_000, 20_000, 30_000],
   ...[1, 2, 5, 10, 20, 30].map((minutes) => minutes * MINUTE_MS),
@@ -77,7 +77,7 @@ export function foldScale(
       const last = Math.floor(piece.to / step);
       return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => (first + index) * step);
     });
-    // Drop ticks that are too close together, which can happen across a shortened period.
+    // Drop ticks that are too close together. This can happen to the ticks on either side of a compressed period.
     let lastX = Number.NEGATIVE_INFINITY;
     return round.filter((tMs) => {
       const x = at(tMs);
@@ -89,7 +89,7 @@ export function foldScale(
   return Object.assign(at, { invert, breaks, ticks });
 }
 
-/** Returns the longest periods between two events, in order of time. */
+/** Returns the idle periods to compress, in chronological order. If there are more than `most`, keeps the longest. */
 function idleOf(
   times: readonly number[],
   from: number,
@@ -101,7 +101,7 @@ function idleOf(
   const idle: { from: number; to: number }[] = [];
   for (let at = 0; at + 1 < sorted.length; at += 1) {
     const [before, after] = [sorted[at] as number, sorted[at + 1] as number];
-    // Keep a short margin on both sides, so that events do not cover the marker.
+    // Leave a short margin at both ends, so that the adjacent events do not cover the break marker.
     const air = Math.min((after - before) * 0.06, AIR_MS);
     if (after - before > least) idle.push({ from: before + air, to: after - air });
   }

@@ -6,5 +6,5 @@ export interface OpenedRecording {
   readonly view: FailoverView;
 }
 
-/** The record opened from a file; kept until the page is closed. */
+/** The failover recording that the user opened from a file. It is kept until the page is closed. */
 export const openedRecording = createStore<OpenedRecording | null>(null);

@@ -163,7 +163,10 @@ function CompareWith({ others, search, onGo }: Pick<RecordPlayerProps, 'others' 
   );
 }
 
-/** Start position: from the URL, else at the selected event, else the end. */
+/**
+ * Returns the initial playback position: the one in the URL, or else the time of the selected event. Null means the end
+ * of the recording.
+ */
 function startOf(search: FailoverSearch, marked: FailoverMark | undefined): number | null {
   return search.t === undefined ? (marked?.tMs ?? null) : Number(search.t);
 }

@@ -4,7 +4,7 @@ import { readReason } from '@vivarium/timeline';
 const FORMAT = 'vivarium-failover';
 const VERSION = 1;
 
-/** Serialises a record to a file that any Vivarium can open. */
+/** Serialises a failover recording to a file that any Vivarium installation can open. */
 export function recordingText(view: FailoverView): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, record: view }, null, 1)}\n`;
 }
@@ -26,7 +26,10 @@ export class RecordingError extends Error {
   }
 }
 
-/** @throws RecordingError when the text is not a record that this page can play */
+/**
+ * Parses an exported failover recording.
+ * @throws RecordingError if the text is not a recording that this page can play
+ */
 export function readRecording(text: string): FailoverView {
   let read: unknown;
   try {
@@ -48,7 +51,7 @@ export function readRecording(text: string): FailoverView {
   return { ...record, marks: marks.map(withReason) } as unknown as FailoverView;
 }
 
-/** Derives `reason` from the English `cause` for events exported by the first release, which lack it. */
+/** Adds `reason` to an event that the first release exported. Such events have only `cause`, an English text. */
 function withReason(mark: Record<string, unknown>): Record<string, unknown> {
   return typeof mark.cause === 'string' && !isObject(mark.reason)
     ? { ...mark, reason: readReason(mark.cause) }

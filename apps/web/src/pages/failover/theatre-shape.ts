@@ -27,7 +27,10 @@ export interface ShapedMark {
   readonly y: number;
 }
 
-/** A vote, from the sender's lane at its sending time to the receiver's lane at its arrival. */
+/**
+ * Arrow for a vote. It starts on the sender's row when the vote is sent, and ends on the receiver's row when the vote
+ * arrives.
+ */
 export interface ShapedVote {
   readonly mark: Extract<FailoverMark, { kind: 'voteReceived' }>;
   readonly x1: number;
@@ -44,23 +47,25 @@ export interface TheatreShape {
   readonly ticks: readonly { readonly x: number; readonly tMs: number }[];
   /** The period in which writes were unavailable. */
   readonly gap: { readonly x: number; readonly width: number } | null;
-  /** Long periods without events, shortened. */
+  /** Long periods without events, which are compressed on the time axis. */
   readonly breaks: readonly Break[];
   readonly scale: FoldScale;
-  /** Path of the number of reconnected sessions over time; null if there is no data. */
+  /** Chart of the number of reconnected sessions over time; null if there is no data. */
   readonly sessions: ShapedSessions | null;
 }
 
 export interface ShapedSessions {
   readonly y: number;
-  /** SVG path of a step chart that rises with each reconnected session; `back` is their total. */
+  /** SVG path of a step chart that rises with each reconnected session. `back` is the number of these sessions. */
   readonly path: string;
   readonly back: number;
   readonly lastTMs: number | null;
   readonly expired: readonly ShapedMark[];
 }
 
-/** Computes the drawing: one lane for each member, time from left to right. */
+/**
+ * Computes the geometry of the failover diagram. Each member has a row (a "lane"), and time runs from left to right.
+ */
 export function theatreShape(
   view: FailoverView,
   width: number,
@@ -135,7 +140,8 @@ const ARROW_PX = 4;
 const SIGN_PX = 8;
 
 /**
- * Leaves out arrows that would merge with an earlier one, because members vote again and again during a long outage.
+ * Drops vote arrows that would overlap an earlier one. There can be many, because members repeat their votes throughout
+ * a long outage.
  */
 function thinnedVotes(votes: readonly ShapedVote[]): ShapedVote[] {
   return apart(
@@ -207,10 +213,13 @@ function sessionsOf(marks: readonly FailoverMark[], scale: FoldScale, y: number)
   };
 }
 
-/** Maximum padding of the time axis, ms. It is capped because only the end of a long outage is drawn to scale. */
+/**
+ * Maximum padding at each end of the time axis, ms. Without this cap, the padding of a long outage would dwarf the
+ * short part that is drawn to scale.
+ */
 const AIR_MS = 200;
 
-/** Returns the time range from the cause to the last event, with margins, in whole ms. */
+/** Returns the time range to draw, in whole ms: from the cause of the failover to its last event, plus padding. */
 export function extentOf(view: FailoverView): readonly [number, number] {
   const times = view.marks.map((mark) => mark.tMs);
   const from = Math.min(0, ...times);

@@ -180,7 +180,7 @@ function textPx(text: string): number {
   return [...text].reduce((sum, sign) => sum + (sign >= '\u2e80' ? 11 : 6.2), 0);
 }
 
-/** Lane of the sessions. It fills as they reconnect; crosses mark expired ones. */
+/** Row of the diagram for client sessions. A step chart rises as they reconnect, and crosses mark expired sessions. */
 function SessionLane({ sessions }: { readonly sessions: ShapedSessions }) {
   const ft = useFailoverTexts();
   const t = useTranslate();

@@ -16,7 +16,7 @@ export interface BrokersPaneProps {
   readonly registry: Registry;
   /** Brokers that joined and left since observation began; null if unknown. */
   readonly group: GroupFacts | null;
-  /** Observed epochs of the controller. */
+  /** Observed versions of the `controller_epoch` znode. */
   readonly epochs: readonly ConfigurationVersion[];
   readonly nowMs: number;
   readonly kt: KafkaTranslate;

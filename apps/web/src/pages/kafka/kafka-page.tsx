@@ -38,7 +38,7 @@ export function KafkaPage() {
   const past = usePastMoment();
   const liveMs = useNowMs() + skewMs;
   const nowMs = past === null ? liveMs : (past.atMs ?? liveMs);
-  // The registry with most brokers comes first.
+  // If the tree holds several Kafka clusters, put the one with the most brokers first.
   const candidates = (applications ?? [])
     .flatMap(({ root: at, facts }) => (facts.kind === 'kafka' ? [{ at, brokers: facts.brokers ?? 0 }] : []))
     .sort((a, b) => b.brokers - a.brokers)

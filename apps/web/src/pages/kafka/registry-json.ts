@@ -9,7 +9,7 @@ export interface Broker {
 }
 
 export interface Assignment {
-  /** Replicas by partition, preferred ones first. */
+  /** Broker ids of each partition's replicas. The preferred leader comes first. */
   readonly replicas: ReadonlyMap<number, readonly number[]>;
 }
 

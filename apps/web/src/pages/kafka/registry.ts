@@ -44,7 +44,7 @@ export interface TopicNode {
 export interface PendingNode {
   readonly what: string;
   readonly path: string;
-  /** The znode's data, or the names of its children. */
+  /** The comma-separated names of the znode's children, or the znode's data if it has no children. */
   readonly text: string;
   readonly names: readonly string[];
 }

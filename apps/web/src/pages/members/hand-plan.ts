@@ -7,15 +7,17 @@ export interface HandStep extends Margins {
 }
 
 export interface HandPlan {
-  /** The server lines that every member needs. */
+  /** The `server.N` lines that every member's zoo.cfg must contain after the change. */
   readonly servers: readonly Server[];
   readonly steps: readonly HandStep[];
 }
 
 /**
  * Plans the rolling restart that changes the members when `reconfigEnabled` is off. A replacement server reuses the old
- * server's id, so that the other members accept it before they restart. Until all have restarted, the old and the new
- * configuration are both in use, so each step reports the failure tolerance of the less tolerant one.
+ * server's id, so that the other members accept it before they restart.
+ *
+ * Until all members have restarted, the old and the new configuration are both in use. Each step therefore counts how
+ * many voters may fail in each configuration, and reports the lower number.
  */
 export function handPlanOf(
   { servers }: Configuration,

@@ -11,7 +11,7 @@ export interface MemberStates {
   readonly seesAllVoters: boolean;
   /** Server ids of the members that serve clients and either lead or follow the leader. */
   readonly inSync: ReadonlySet<number>;
-  /** Server id of the leader; null without one. */
+  /** Server id of the leader; null if there is no leader. */
   readonly leader: number | null;
 }
 

@@ -9,7 +9,7 @@ import { marginOf, votersOf } from './plan.ts';
 
 const COLUMNS = ['id', 'state', 'role', 'server', 'version'] as const;
 
-/** Each configured member with its role, version and state, and how many may fail now. */
+/** Table of the configured members with their role, version and state. Also says how many voters may fail now. */
 export function MembersTable({ configuration, views, seesAllVoters, inSync, leader }: MemberStates) {
   const t = useTranslate();
   const mt = useMembersTexts();

@@ -11,7 +11,7 @@ export interface Server {
 }
 
 export interface Configuration {
-  /** Configuration version in hexadecimal; `0` without `reconfigEnabled`. */
+  /** Configuration version in hexadecimal; `0` if `reconfigEnabled` is off. */
   readonly version: string;
   /** Whether the configuration uses groups or weights, in which case counting voters does not determine the quorum. */
   readonly isWeighted: boolean;
@@ -24,7 +24,9 @@ export interface Change {
   readonly next: Omit<Server, 'isVoter'> | null;
 }
 
-/** How many voters may fail before the quorum is lost; negative without a quorum. */
+/**
+ * Number of voters that may fail, during and after a step, without losing the quorum. Negative if there is no quorum.
+ */
 export interface Margins {
   readonly during: number;
   readonly after: number;
@@ -33,7 +35,8 @@ export interface Margins {
 }
 
 /**
- * - `start` and `stop` are done by the user, at the machine.
+ * A step of a membership change by `reconfig`. Its `kind` is one of:
+ * - `start`, `stop`: the user starts or stops a server by hand.
  * - `join`: the new server joins as an observer, which copies the data and has no vote.
  * - `vote`: the new server gets a vote; the old one leaves with the same change.
  * - `leave`: the old server leaves.
@@ -123,7 +126,9 @@ export function planOf(
   return steps;
 }
 
-/** Returns how many of these voters may fail before the quorum is lost; negative without a quorum. */
+/**
+ * Returns how many of these voters may fail without losing the quorum. The result is negative if there is no quorum.
+ */
 export function marginOf(voters: readonly number[], inSync: ReadonlySet<number>): number {
   return voters.filter((id) => inSync.has(id)).length - (Math.floor(voters.length / 2) + 1);
 }

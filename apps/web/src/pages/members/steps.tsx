@@ -22,7 +22,7 @@ export function Steps({ states, change, onDone }: StepsProps) {
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
   const steps = planOf(configuration, change, inSync);
-  // Do not wait for the `start` step: there is no way to detect that a server has started before it is a member.
+  // Skip the `start` step, because Vivarium cannot detect that a server is running until it is a member.
   const next = steps.find(({ kind, isDone }) => !isDone && kind !== 'start');
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (

@@ -44,7 +44,10 @@ interface SlowMember {
 /** A member with more outstanding requests than this is not keeping up. */
 const WAITING = 10;
 const BEHIND = 500;
-/** A member is slow if it exceeds one of these limits, ms, and is `SLOWER` times slower than the others' median. */
+/**
+ * Thresholds for a slow member, ms. To count as slow, a member must also exceed the median of the other members by the
+ * factor `SLOWER`.
+ */
 const SLOW_MS = { latencyMs: 20, fsyncMs: 30 } as const;
 const SLOWER = 3;
 /** A member is reported only if it stays slow for this many consecutive data points and for at least `SLOW_FOR_MS`. */

@@ -34,7 +34,7 @@ export interface ChartRowProps {
   readonly onZoomOut: () => void;
 }
 
-/** One chart with the values at the cursor beside it. */
+/** Draws one chart, and next to it the values at the time cursor. */
 export function ChartRow(props: ChartRowProps) {
   const { chart, members, fromMs, toMs, count, marks, hand, step, leader, onZoomOut } = props;
   const mt = useMetricsTexts();
@@ -133,7 +133,10 @@ export function ChartRow(props: ChartRowProps) {
   );
 }
 
-/** Returns the steps in which any member did not answer; for an aggregated line, those in which none answered. */
+/**
+ * Returns the time steps in which at least one member did not answer. If the chart has a single, aggregated line,
+ * returns only the steps in which no member answered.
+ */
 function silentSteps(lines: readonly Line[], members: readonly MemberSeries[]): readonly number[] {
   if (lines.length === 1) {
     const [first, ...others] = members;

@@ -1,7 +1,7 @@
 import type { Line } from './charts.ts';
 import type { Scale } from './scale.ts';
 
-/** Place of a plot within its drawing, px. */
+/** Bounds of a chart's plot area within its SVG, px. */
 export interface Area {
   readonly left: number;
   readonly right: number;

@@ -10,13 +10,16 @@ export type Mark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
   | { readonly kind: 'restart'; readonly atMs: number; readonly member: string };
 
-/** Returns the elections and restarts to mark on the time axis: recorded, or else inferred from the metrics. */
+/**
+ * Returns the elections and restarts to mark on the time axis. Elections come from the failover recordings and from
+ * leader changes in the metrics. Restarts are inferred from drops in uptime.
+ */
 export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly Mark[] {
   const { fromMs, stepMs, count, members } = page;
   const toMs = fromMs + stepMs * count;
   const recorded = failovers
     .filter(({ startedAtMs }) => startedAtMs >= fromMs && startedAtMs < toMs)
-    // Skip records without an election, in which the leader only stopped answering for a while.
+    // Skip recordings in which the leader only stopped answering for a while and no election took place.
     .filter(({ fromLeader, toLeader, toEpoch }) => toEpoch !== null || fromLeader !== toLeader)
     .map(({ startedAtMs: atMs, id }): Mark => ({ kind: 'election', atMs, failover: id }));
   const isRecorded = (atMs: number) => recorded.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);

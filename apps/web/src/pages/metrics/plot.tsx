@@ -13,14 +13,17 @@ export interface PlotProps {
   readonly scale: Scale;
   readonly area: Area;
   readonly marks: readonly Mark[];
-  /** Returns the place of a moment on the time axis, px. */
+  /** Converts a time to its x coordinate, px. */
   readonly xOfMs: (ms: number) => number;
   /** Steps in which a member of this chart did not answer. */
   readonly silent: readonly number[];
   readonly count: number;
 }
 
-/** Line colours for all charts; neutral, because blue and amber denote roles. Further lines are dashed. */
+/**
+ * Line colours for all charts. They are neutral, because blue and amber stand for member roles. From the fourth line
+ * on, the colours repeat with a dash pattern.
+ */
 const COLOURS = ['var(--line-strong)', 'var(--ink)', 'var(--edge)'];
 const DASHES = [undefined, '5 2', '1.5 2'];
 

@@ -6,14 +6,16 @@ export interface Scale {
   readonly ticks: readonly number[];
 }
 
-/** Round distances between ticks, in tenths: 15 stands for 1.5 times a power of ten. */
+/**
+ * Round values for the interval between ticks, in tenths. For example, 15 allows intervals of 1.5, 15, 150 and so on.
+ */
 const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
 /**
  * If a metric's limit exceeds the highest plotted value by more than this factor, the limit is shown only as text.
  * Extending the y-axis up to the limit would flatten the curve.
  */
 const LIMIT_IN_SIGHT = 6;
-/** Smallest distance of two ticks, as a share of the height. */
+/** Minimum distance between two ticks, as a fraction of the chart's height. */
 const TICKS_APART = 0.2;
 const KIB = 1_024;
 

@@ -28,7 +28,7 @@ interface Label {
 export interface TimeAxisProps {
   readonly window: TimeWindow;
   readonly marks: readonly Mark[];
-  /** The moment whose values are shown. */
+  /** Time at which the displayed values were measured. */
   readonly atMs: number;
 }
 

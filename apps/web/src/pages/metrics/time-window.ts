@@ -8,7 +8,7 @@ const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '7d': 168 * HOUR_MS,
   '90d': 2_160 * HOUR_MS,
 };
-/** Spans that stand in for the shortest range while less has been recorded. */
+/** Shorter windows that replace the one-hour range while the recorded data fits into one of them. */
 const YOUNG_SPANS_MS = [HOUR_MS / 12, HOUR_MS / 4, HOUR_MS / 2];
 /** Longest range that is selected by default. */
 const USUAL: MetricRange = '24h';

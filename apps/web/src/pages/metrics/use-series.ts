@@ -7,7 +7,10 @@ import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { metricsApi } from './metrics-api.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 
-/** Minimum polling intervals, ms: the server's sampling interval, and a longer one while motion is paused. */
+/**
+ * Minimum polling intervals, ms. `SAMPLE_MS` is the server's sampling interval. `PAUSED_MS` applies while the user has
+ * paused animations.
+ */
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
 const GROWTH_MS = 600_000;

@@ -15,7 +15,7 @@ export interface ApplicationsListProps {
   readonly outline: OutlineView;
   readonly describe: (application: OutlineApplication) => Description;
   readonly troubles: readonly Trouble[];
-  /** Whether the znodes or parts of each application are listed below it. */
+  /** Whether to list each application's znodes below its row. For a large tree, its subtrees are listed instead. */
   readonly hasParts: boolean;
 }
 

@@ -15,8 +15,8 @@ export interface Description {
 }
 
 /**
- * Describes an application by the known software recognized at or below its path, else by its recipe, else by its
- * number of ephemeral nodes.
+ * Describes an application. If known software, such as Kafka, was recognized at or below its path, describes that
+ * software. Otherwise falls back to the application's recipe, and then to its number of ephemeral nodes.
  */
 export function describe(
   application: OutlineApplication,
@@ -33,7 +33,7 @@ export function describe(
     const { kind } = first.facts;
     const full = at(`kind.${kind}`);
     const name = isSimulated ? ct('app.simulated', { name: full }) : full;
-    // A path that holds several kinds of applications is not named after one of them.
+    // If the path holds several kinds of software, return no kind rather than picking one of them.
     const isMixed = known.some(({ facts }) => facts.kind !== kind);
     return {
       kind: isMixed

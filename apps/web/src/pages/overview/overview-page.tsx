@@ -37,7 +37,7 @@ function useOverviewPlace() {
   return { search, go: (next: OverviewSearch) => void navigate({ search: next, replace: true }) };
 }
 
-/** The applications of an earlier moment, and who led then. */
+/** Overview of a past time: the applications and the leader at that time. */
 function PastOverview({ moment }: { readonly moment: PastMoment }) {
   const outline = usePastOutline();
   const { search, go } = useOverviewPlace();

@@ -16,7 +16,7 @@ const RARE = 6;
 const BAR = 3;
 const HEIGHT = 14;
 
-/** States how busy an application is: its writes per second, or for how long there were none. */
+/** Shows an application's write rate, or how long the application has been idle. */
 export function Pace({ application }: { readonly application: OutlineApplication }) {
   const ct = useOverviewTexts();
   const skewMs = useStore(live, (now) => now.skewMs);

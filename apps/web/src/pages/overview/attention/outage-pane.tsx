@@ -48,7 +48,7 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   );
 }
 
-/** Returns the names as a choice: `zk-1, zk-3 or zk-4`. */
+/** Joins the names with "or": `zk-1, zk-3 or zk-4`. */
 function oneOf(silent: readonly { readonly name: string }[], at: AttentionTranslate, t: Translate): string {
   const names = silent.map(({ name }) => name);
   const last = names.pop() ?? '';

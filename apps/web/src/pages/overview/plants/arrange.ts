@@ -16,14 +16,14 @@ export interface Arrangement {
   readonly columns: readonly Column[];
   readonly stems: readonly Stem[];
   readonly marks: readonly (Mark | Head)[];
-  /** Applications without a plant of their own. */
+  /** Applications that did not fit into the drawing. They are shown together as a patch of grass. */
   readonly others: { readonly count: number; readonly znodes: number | null };
 }
 
 export interface ArrangeOptions {
   readonly size: Size;
   readonly measure: MeasureText;
-  /** Largest width that each plant of a small tree has needed so far. */
+  /** Largest width that each application's plant has needed so far. Used only when the tree is small. */
   readonly widest: Map<string, Need>;
   /** Paths that need attention. If not all applications fit, those that contain these paths are picked first. */
   readonly troubled: readonly string[];
@@ -49,7 +49,7 @@ function arrangeSmall(outline: OutlineView, options: ArrangeOptions): Arrangemen
     const roots = chosen.map(({ path }) => path);
     const drawn = smallPlants(outline.nodes ?? [], roots, room, measure, widest);
     if (drawn !== null) return withGrass(drawn, others, size);
-    // Give up if not even half of the applications fit; drawing subtrees instead of znodes then shows more.
+    // Give up if not even half of the applications fit. The caller then draws subtrees, so that more of them fit.
     if (count <= outline.applications.length / 2) return null;
   }
   return null;

@@ -1,6 +1,6 @@
 import type { NameSpot } from './free-space.ts';
 
-/** A column of the drawing, with the label of its plant below. */
+/** A column of the drawing. It holds one application's plant, with the label below. */
 export interface Column {
   readonly path: string;
   readonly x: number;
@@ -41,7 +41,7 @@ export function curve(from: Pick<Mark, 'x' | 'y'>, to: Pick<Mark, 'x' | 'y'>): s
   return `M${from.x} ${from.y}C${from.x} ${middle} ${to.x} ${middle} ${to.x} ${to.y}`;
 }
 
-/** Returns columns of the given widths beside each other. */
+/** Lays out columns of the given widths from left to right. */
 export function columnsOf(paths: readonly string[], widths: readonly number[]): Column[] {
   let x = 0;
   return paths.map((path, at) => {
