@@ -130,7 +130,7 @@ describe('of the first release', () => {
       try {
         return readZooConfig(file).warnings.some((warning) => warning.includes('unknown key'));
       } catch (error) {
-        // An error about the value shows that the key is known.
+        // If the error names the key, only our test value was rejected, so the key itself is known.
         return !(error instanceof ConfigError && error.message.includes(key));
       }
     });

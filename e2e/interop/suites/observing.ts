@@ -6,8 +6,8 @@ import { Onlooker } from './observing-onlooker.ts';
 import { compareReplica, makeTree, statusModes } from './observing-tree.ts';
 
 /**
- * Connects the dashboard's election probe and observer tap to an ensemble that was started separately: three Apache
- * members, then three of ours.
+ * Connects the dashboard to an ensemble that it did not start: first three Apache members, then three of ours. Tests
+ * the election probe, which reads the members' votes, and the observer tap, which replicates their tree.
  */
 export const observingSuite: Suite = {
   name: 'observing',

@@ -27,7 +27,7 @@ const REFUSED_MS = 300;
 interface Both {
   /** Sends a line to Curator's process and resolves with the result after "NAME: ". */
   readonly theirs: (line: string) => Promise<string>;
-  /** Resolves with the whole output of Curator's process as soon as it matches. */
+  /** Waits until the output of Curator's process matches `until`, and resolves with the whole output. */
   readonly heard: (until: RegExp) => Promise<string>;
   readonly ours: () => Promise<ZooKeeper>;
 }
@@ -179,7 +179,7 @@ async function claimedQueue({ ours, theirs, heard }: Both): Promise<void> {
   const printed = await heard(/^q3: consumed from-us$/m);
   if (printed.includes('consumed from-them')) throw new Error('it was given an item that we had claimed');
   await claim.finish();
-  // Wait: Curator removes an item only after its consumer has reported it.
+  // Wait until the queue is empty: Curator's consumer prints an item first and removes it afterwards.
   const changes = await client.addWatch('/claimed-queue', 'persistentRecursive');
   const isEmpty = async () => (await queue.items()).length === 0;
   if (!(await isEmpty())) for await (const _ of changes) if (await isEmpty()) break;

@@ -77,7 +77,7 @@ function lineOf(dir: string, sid: number): string {
   return `${line}:participant`;
 }
 
-/** Returns the output of a shell for each step, connected to a member that is never removed. */
+/** Runs the steps in a shell and returns the output of each. The shell connects to member 1, which no step removes. */
 async function answers(ensemble: Ensemble, shell: string, steps: readonly Step[]): Promise<string[]> {
   const { server } = ensemble.member(1);
   const input = steps.map(({ line }) => `${line}\n${BETWEEN.line}\n`).join('');

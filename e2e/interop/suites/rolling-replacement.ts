@@ -10,7 +10,7 @@ import {
 import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
-/** Writes between two steps, so that every step happens under load. */
+/** Number of writes to wait for between two steps, so that every step happens under load. */
 const WRITES = 100;
 /** Session timeout, and thus the longest acceptable outage: in a longer one, clients would lose their sessions. */
 const SESSION_TIMEOUT_MS = 10_000;
@@ -25,8 +25,8 @@ interface Host {
 /** Apache with dynamic reconfiguration, whose leader rejects members that do not know the configuration version. */
 const DYNAMIC: Host = { version: '3.9.6', config: { reconfigEnabled: 'true', standaloneEnabled: 'false' } };
 /**
- * Apache 3.4, whose members send no configuration version when they connect to a leader. Their first log has no
- * snapshot, which later releases accept only with `snapshot.trust.empty`.
+ * Apache 3.4, whose members send no configuration version when they connect to a leader. A new 3.4 member writes a log
+ * but no snapshot. Later releases accept such a data directory only with `snapshot.trust.empty`.
  */
 const OLD: Host = { version: '3.4.14', config: { 'snapshot.trust.empty': 'true' } };
 
@@ -48,7 +48,7 @@ async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   await installApacheVersion(host.version);
   const usualMs = await replaceAndReturn(report, host, `apache-${host.version}`);
   const oursMs = await replaceAndReturn(report, host, subject);
-  // Only the run with our members must meet this limit: on a busy machine, Apache 3.4 alone can exceed it.
+  // Check the outage only in the run with our members. On a busy machine, Apache 3.4 alone can exceed the timeout.
   if (oursMs < SESSION_TIMEOUT_MS) report.pass();
   else report.fail(`${subject}: no outage ends sessions`, `no write was acknowledged for ${oursMs} ms`);
   // Report both outages without comparing them: random election waits decide which is longer. The benchmark compares
@@ -58,7 +58,10 @@ async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   );
 }
 
-/** Returns the longest time without an acknowledged write, ms. */
+/**
+ * Replaces each member with a server of the kind `guest`, and then with Apache again. Returns the longest time without
+ * an acknowledged write, in ms.
+ */
 async function replaceAndReturn(report: SuiteReport, host: Host, guest: ServerKind): Promise<number> {
   const theirs: ServerKind = `apache-${host.version}`;
   const ensemble = await startEnsemble({

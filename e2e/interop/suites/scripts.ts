@@ -8,9 +8,11 @@ import { kindOf, type Side } from '../subject.ts';
 const apacheScripts = '/usr/share/zookeeper/bin';
 
 /**
- * A zkServer.sh command to run with Apache's script and ours. The output must match; if it contains the product name,
- * only the exit code must. For an unknown command, both scripts must list the known commands. Apache's then exits with
- * 0, and ours with 2, as all our commands do on a usage error.
+ * A zkServer.sh command to run with Apache's script and ours. `prints` says what is compared:
+ * - `the same`: the output and the exit code.
+ * - `something`: the exit code, and whether there is output. The output itself contains the product name.
+ * - `the usage`: whether the script lists its commands. After an unknown command, Apache's script exits with 0. Ours
+ *   exits with 2, as all our commands do on a usage error.
  */
 interface Verb {
   readonly verb: string;
@@ -113,6 +115,6 @@ function killFrom(pidFile: string): void {
   try {
     process.kill(Number(readFileSync(pidFile, 'utf8')), 'SIGKILL');
   } catch {
-    // Without a pid file or a process, the server was already stopped.
+    // The pid file or the process is gone, so the server has already stopped.
   }
 }

@@ -77,7 +77,7 @@ export const securedEnsemblesSuite: Suite = {
 
 type Config = Readonly<Record<string, string>>;
 type Start = (config: Config, env?: Config) => Promise<RunningServer>;
-/** Keys of an entry in `ensembles:`, as YAML. */
+/** An entry of `ensembles:` in the dashboard's configuration file. Each value is YAML text. */
 type Entry = Readonly<Partial<Record<'connect' | 'chroot' | 'auth' | 'tls', string>>>;
 
 const DIGEST = '[{ scheme: digest, secret: { file: digest } }]';
@@ -111,7 +111,7 @@ async function withTls(
   return { plain: server.address, secure };
 }
 
-/** Starts a server that refuses requests without a login, by digest or by SASL. */
+/** Starts a server that requires clients to log in with digest or SASL. */
 function withLogins(folder: string, start: Start): Promise<RunningServer> {
   const jaas = join(folder, 'jaas.conf');
   const module = 'org.apache.zookeeper.server.auth.DigestLoginModule';

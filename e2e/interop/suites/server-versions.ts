@@ -18,7 +18,10 @@ export const APACHE_VERSIONS = ['3.4.14', '3.5.10', '3.6.4', '3.7.2', '3.8.6', '
 const IDLE_MS = 30_000;
 /** Most connections that an idle dashboard may open during `IDLE_MS`: twelve per minute. */
 const NEW_CONNECTIONS_MAX = (12 * IDLE_MS) / 60_000;
-/** Maximum number of idle periods to measure. Only one must pass, because a busy machine causes extra reconnects. */
+/**
+ * Maximum number of idle periods to measure. The check passes if any period stays within `NEW_CONNECTIONS_MAX`, because
+ * a busy machine can cause extra reconnects in the other periods.
+ */
 const PERIODS_MAX = 5;
 
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */

@@ -38,9 +38,10 @@ const oneShots: readonly (readonly string[])[] = [
 ];
 
 /**
- * Sections that are skipped because the shells differ on purpose. An invalid number ends Apache's shell with a stack
- * trace; ours prints an error. Apache's addWatch reuses the mode of the previous call; the section on lasting watches
- * tests addWatch with explicit modes instead.
+ * Sections of the transcript that are skipped because the shells differ on purpose:
+ * - An invalid number ends Apache's shell with a stack trace. Ours prints an error.
+ * - Apache's `addWatch` reuses the mode of the previous call. The section "lasting watches" tests `addWatch` with
+ *   explicit modes instead.
  */
 const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 
@@ -83,8 +84,8 @@ async function sessionsOf(
 }
 
 /**
- * Runs one section in a shell. It ends with `quit`, because at the end of the input Apache's shell leaves its session
- * open until it expires.
+ * Runs one section in a shell and then sends `quit`. If its input simply ended, Apache's shell would leave its session
+ * open until the session expires.
  */
 async function session(
   { shell }: Pairing,
@@ -117,8 +118,9 @@ async function oneShot({ shell }: Pairing, server: RunningServer, words: readonl
 }
 
 /**
- * Removes intended differences: the version, the line about JLine, and our `help` command. Also unifies errors of
- * addauth: our shell waits for the reply, while Apache's prints the refusal with the next command.
+ * Removes intended differences: the version, the line about JLine, and our `help` command. Also gives a refused
+ * `addauth` the same error text in both shells. Our shell waits for the reply to `addauth`, while Apache's prints the
+ * refusal with the next command.
  */
 function withoutDifferences(printed: string): string {
   return printed

@@ -82,7 +82,7 @@ async function session(server: RunningServer, { title, commands }: Section): Pro
 /** Splits the output of a shell into commands and events, and masks values that differ between two identical runs. */
 export function answersIn({ stdout, code }: Finished, port: number, title: string): Answers {
   const events: string[] = [];
-  // The events' thread prints "\n<text>\n" at any time, even in the middle of a command's line.
+  // The shell's event thread prints "\n<text>\n" at any time, even in the middle of a line of command output.
   const lines = mask(stdout, port)
     .replace(/\nWATCHER::\n/g, '')
     .replace(/\n(WatchedEvent .*)\n/g, (_, event: string) => {

@@ -1,4 +1,4 @@
-// Every export of @vivarium/shell as first released. The type checker fails where one is missing.
+// Lists every export of the first release of @vivarium/shell. Removing one from the package fails the type check.
 export type {
   CommandRight,
   CommandUsage,

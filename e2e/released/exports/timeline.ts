@@ -1,4 +1,4 @@
-// Every export of @vivarium/timeline as first released. The type checker fails where one is missing.
+// Lists every export of the first release of @vivarium/timeline. Removing one from the package fails the type check.
 export type {
   CanaryView,
   CastFacts,

@@ -9,7 +9,7 @@ export interface CallOptions {
   readonly deadlineMs?: number;
 }
 
-/** An operation: how it is encoded and how its reply is turned into a result. One constant per operation. */
+/** Describes how an operation is encoded and how its reply becomes a result. All calls of the operation share it. */
 export interface CallShape<T> extends RequestShape {
   /**
    * Creates the result from the decoded reply. It is called before the reply's buffer is reused. `strip` removes the
@@ -28,9 +28,11 @@ export interface CallShape<T> extends RequestShape {
 type Resolve<T> = (value: T | PromiseLike<T>) => void;
 
 /**
- * Settles promises in call order using only their `resolve` functions, because storing `reject` too would add 10 % to
- * the memory of each outstanding request. A call fails by resolving to a rejected promise, which takes a few microtasks
- * longer; successes during that time are wrapped in a promise too, so that they cannot overtake it.
+ * Settles promises in call order. It uses only their `resolve` functions, because storing `reject` too would add 10 %
+ * to the memory of each outstanding request.
+ *
+ * To fail a call, it resolves the call's promise with a rejected promise, which takes a few microtasks longer than a
+ * plain value. A result that follows in that time is also wrapped in a promise, so that it cannot overtake the failure.
  */
 export class Turn {
   /** Removes the chroot from a server path. */
@@ -90,7 +92,7 @@ export class Call<T = unknown> implements Request {
     this.resolve = resolve;
   }
 
-  // A getter on the prototype, because tens of thousands of calls may be outstanding and every field costs memory.
+  // This is a getter to save memory: a field would be stored in each of tens of thousands of outstanding calls.
   get type(): 'request' {
     return 'request';
   }

@@ -5,7 +5,9 @@ export type LoginRefusal = 'credentials' | 'not-offered';
 
 /** Session and server of a live connection. */
 export interface SessionFacts {
-  /** "0x…", as ZooKeeper prints it. Together with the session's password it is a credential. */
+  /**
+   * Session id as ZooKeeper prints it: "0x…". Anyone who has this id and the session's password can use the session.
+   */
   readonly sessionId: string;
   /** Session timeout that the server granted. */
   readonly timeoutMs: number;

@@ -11,7 +11,7 @@ export interface HandOverReport {
   readonly gapMs: number;
 }
 
-/** Timeout of a handover. It exceeds a typical syncLimit, the time within which the leader abandons its attempt. */
+/** Timeout of a handover. The leader abandons a handover within syncLimit, which is typically shorter than this. */
 const PATIENCE_MS = 30_000;
 /** Errors after which the client refuses every request. A closed client reports SESSIONEXPIRED too. */
 const FINAL_CODES: readonly number[] = [ErrorCode.sessionExpired, ErrorCode.authFailed];
@@ -28,8 +28,8 @@ export function handOver(zk: ZooKeeper, to: number | null): Promise<HandOverRepo
 }
 
 /**
- * Calls `ask`, then sends no-op transactions until a new epoch begins or the timeout passes, and measures the longest
- * gap between their acknowledgements. Rejects if `ask` does, or if the session ends.
+ * Calls `ask` to request a handover. Then sends no-op transactions until a new epoch begins or the timeout passes, and
+ * measures the longest gap between their acknowledgements. Rejects if `ask` rejects or the session ends.
  */
 export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>): Promise<HandOverReport> {
   await acknowledged(zk);

@@ -56,7 +56,7 @@ const RESULT: Readonly<Record<number, Codec<unknown> | null>> = {
   [OpCode.getChildren]: getChildrenResponse,
 };
 
-/** Encodes operations, each after its header, followed by an end mark. */
+/** Encodes the operations of a multi: a header and a body for each, and then a final header with `done` set. */
 export const multiRequest: Codec<readonly WireOp[]> = {
   name: 'MultiTransactionRecord',
   minBytes: 9,
@@ -72,7 +72,7 @@ export const multiRequest: Codec<readonly WireOp[]> = {
   },
 };
 
-/** Like `multiRequest`, but uses the create operation that every server supports. Its result has no stat. */
+/** Like `multiRequest`, but sends `create` in place of `create2`. Every server supports it, but returns no stat. */
 export const plainMultiRequest: Codec<readonly WireOp[]> = {
   ...multiRequest,
   write(writer, ops) {

@@ -108,8 +108,8 @@ export const CREATE: Readonly<Record<number, CallShape<Created>>> = {
 const thePath = ({ path }: { path: string }, strip: Strip): string => strip(path);
 
 /**
- * Variants of `create` that return only the path, so that persistent and ephemeral nodes can use the op code that every
- * server supports.
+ * Variants of `create` that return only the path. Because no stat is needed, persistent and ephemeral nodes are created
+ * with the plain `create` op code, which every server supports.
  */
 export const CREATE_NODE: Readonly<Record<number, CallShape<string>>> = {
   [OpCode.create2]: {

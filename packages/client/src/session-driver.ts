@@ -38,7 +38,7 @@ export interface DriverOptions {
   readonly random: () => number;
   /** Removes the chroot from a server path. */
   readonly strip: (path: string) => string;
-  /** Reads a node that a request of this client has just created, by its server path. */
+  /** Reads the stat of a node that this client has just created. `path` includes the chroot. */
   readonly statOf: (path: string) => Promise<Stat>;
   readonly onState: (state: ClientState) => void;
   /** Receives exceptions from the caller's callbacks; the client continues. */
@@ -163,7 +163,7 @@ export class SessionDriver {
     this.probing = connection;
   }
 
-  /** Schedules one socket write per tick, after all pending callbacks and promise handlers have added requests. */
+  /** Schedules one socket write with `process.nextTick`, so that all requests made until then are sent together. */
   private planFlush(): void {
     if (this.flushPlanned) return;
     this.flushPlanned = true;

@@ -66,8 +66,8 @@ export class Connection {
         socket.setNoDelay(true);
       }
     } catch (error) {
-      // The TLS options failed, for example on an unreadable file or a wrong passphrase. Report this as a failed
-      // connection, after the constructor has returned.
+      // The TLS options are unusable, for example because of an unreadable file or a wrong passphrase. Report this as a
+      // failed connection, after the constructor has returned.
       this.failure = error as Error;
       process.nextTick(() => this.end());
       return null;

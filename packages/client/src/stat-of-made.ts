@@ -17,7 +17,7 @@ export async function statOfMade(
       return (await read()) ?? { ...NO_STAT, czxid: session.lastZxidSeen };
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      // The node was created, so the error must not look like a failed create.
+      // The node was created. Set `outcomeUnknown`, so that the caller does not conclude that the create failed.
       if (error.code !== ErrorCode.connectionLoss) throw new ZooKeeperError(error.code, path, true);
     }
   }

@@ -27,7 +27,7 @@ const NAMES: Readonly<Record<number, 'created' | 'deleted' | 'dataChanged' | 'ch
   [EventType.nodeChildrenChanged]: 'childrenChanged',
 };
 
-/** Returns the event's name; null for a number that no server sends to a watch. */
+/** Returns the name for an event type of the wire protocol, or null if servers never send that type to a watch. */
 export function watchEventName(eventType: number) {
   return NAMES[eventType] ?? null;
 }

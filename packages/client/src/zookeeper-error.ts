@@ -195,7 +195,7 @@ export class MultiError extends ZooKeeperError {
   override readonly name = 'MultiError';
   /** Index of the operation that failed, counted from 0. */
   readonly failedIndex: number;
-  /** Code of every operation: 0 before the failed one, -2 after it. */
+  /** Error code of each operation: 0 (OK) before the failed operation, -2 (RUNTIMEINCONSISTENCY) after it. */
   readonly codes: readonly number[];
 
   constructor(codes: readonly number[], failedIndex: number, path: string | null) {

@@ -113,8 +113,8 @@ export class ZooKeeper {
   }
 
   /**
-   * Starts connecting and resolves once a session is established. Rejects with CONNECTIONLOSS at the deadline (the
-   * client keeps trying; `close` stops it), and when the session is refused or the client closed.
+   * Starts connecting and resolves once a session is established. At the deadline it rejects with CONNECTIONLOSS, but
+   * the client keeps trying until `close`. Also rejects if the session expires, a login fails or the client is closed.
    */
   connect({ signal, deadlineMs = this.requestDeadlineMs }: CallOptions = {}): Promise<void> {
     this.driver.start();
@@ -302,7 +302,7 @@ export class ZooKeeper {
   /** Creates a client with its own session for the same servers, with the same options and credentials. */
   sibling(): ZooKeeper {
     const other = new ZooKeeper(this.connectString, this.options);
-    // Ignore a refusal here: it ends the new client, so its own requests report it.
+    // If the server refuses the credentials, every request of the new client fails, so the error can be ignored here.
     for (const { scheme, auth } of this.credentials) other.addAuth(scheme, auth).catch(() => undefined);
     return other;
   }
@@ -354,7 +354,7 @@ export class ZooKeeper {
     return this.call(shape, path, body, options);
   }
 
-  /** Removes a watch on the server. Before 3.9, a persistent watch needs the type "any", so that is the fallback. */
+  /** Removes a watch on the server. Servers before 3.9 reject the persistent types; the fallback is the type "any". */
   private async removeAtServer(path: string, type: RemovableWatch, options: CallOptions): Promise<void> {
     const remove = (wireType: number) =>
       this.call(operations.REMOVE_WATCHES, path, { path: this.server(path), type: wireType }, options);
@@ -430,7 +430,7 @@ export class ZooKeeper {
     });
   }
 
-  /** Returns the absolute deadline in whole ms: a fraction would cost a separate heap object in every request. */
+  /** Returns the absolute deadline in whole ms. V8 would allocate a heap object per request for a fractional number. */
   private deadlineAt(deadlineMs: number): number {
     return Math.ceil(this.driver.nowMs() + deadlineMs);
   }

@@ -11,7 +11,7 @@ import {
 import { ZERO_STAT } from './machine/rig.ts';
 import { type Heard, ScriptedServer } from './scripted-server.ts';
 
-/** Operations of Apache ZooKeeper 3.4 that the tests need. */
+/** Writes the reply for each operation of Apache ZooKeeper 3.4 that the tests need. */
 const ANSWERS: Readonly<Record<number, (out: ByteWriter, heard: Heard) => void>> = {
   [OpCode.create]: (out, { body }) => createResponse.write(out, { path: createRequest.read(body).path }),
   [OpCode.exists]: (out) => statResponse.write(out, { stat: ZERO_STAT }),

@@ -25,8 +25,8 @@ export const accessStep = Type.Union([
   /** The user name or group by which an access rule matches the user; null if no rule does. */
   Type.Object({ kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) }, closed),
   /**
-   * The rule that gives the user a role on the ensemble: that role and the rule's line number; both null if no rule
-   * does.
+   * The role that the user has on the ensemble, and the line number of the access rule that grants it. Both are null if
+   * no rule grants a role.
    */
   Type.Object(
     { kind: Type.Literal('line'), isMet: Type.Boolean(), role: orNull(role), line: orNull(Type.Integer()) },
@@ -57,7 +57,7 @@ export const accessAnswer = Type.Object(
   {
     isAllowed: Type.Boolean(),
     steps: Type.Array(accessStep),
-    /** People who have the right, those who are signed in first. Empty if `isAllowed` is true. */
+    /** People who have the right, most recently online first. Empty if `isAllowed` is true. */
     helpers: Type.Array(accessHelper),
   },
   closed,
@@ -84,7 +84,8 @@ export type AccessRow = Static<typeof accessRow>;
 export const accessPage = Type.Object(
   {
     /**
-     * The user whose access is shown; null if they signed in with the URL printed at startup, to which no rule applies.
+     * The user whose access is shown. Null for a user who signed in with the URL printed at startup, because access
+     * rules do not apply to that user.
      */
     who: orNull(
       Type.Object(
@@ -119,7 +120,7 @@ export const accessPage = Type.Object(
     answer: orNull(accessAnswer),
     /** The user's latest actions in the audit log, newest first. */
     actions: Type.Array(auditRecord),
-    /** People whose access the requesting user may look up; empty except for admins. */
+    /** People whose access the requesting user may look up. Empty unless the requesting user is an admin. */
     people: Type.Array(Type.Object({ id: Type.String(), name: Type.String() }, closed)),
   },
   closed,

@@ -23,7 +23,9 @@ import type { ServerAbilities } from './server-abilities.ts';
 import { SessionTicket } from './session-ticket.ts';
 import type { WatchTable } from './watch-table.ts';
 
-/** After a connection that lasted this long, redial at once. A shorter one counts as a failed attempt. */
+/**
+ * If a connection lasted this long, reconnect at once when it ends. A shorter connection counts as a failed attempt.
+ */
 const STABLE_MS = 1_000;
 /**
  * If two ticks are further apart than this, the process was paused. That time does not count towards the connect and
@@ -194,7 +196,7 @@ export class ConnectionMachine<R extends Request> {
     this.talk.lastSentMs = this.nowMs;
   }
 
-  /** Leaves the current connection, closing it if it is still open, and schedules the next server. */
+  /** Gives up the current connection and schedules an attempt on the next server. `hangUp` closes the socket too. */
   private drop(cause: string, hangUp: boolean): void {
     if (this.phase === 'idle' || this.phase === 'waiting') return;
     if (this.phase === 'closing') {

@@ -188,7 +188,7 @@ export class Conversation<R extends Request> {
       const expected = request === undefined ? 'none' : `xid ${request.xid}`;
       throw new JuteError('malformed', `a reply with xid ${xid}, expected ${expected}`, reader.offset);
     }
-    // Decode before dequeuing: after a malformed reply, the request must still be queued to fail with the connection.
+    // Decode first. If the reply is malformed, the request stays in `inFlight` and fails when the connection closes.
     if (err === ErrorCode.ok && request.shape.replyCodec !== null && request.phase === 'sent') {
       request.body = request.shape.replyCodec.read(reader);
     }

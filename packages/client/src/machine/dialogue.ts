@@ -44,7 +44,7 @@ export type WatchNotice =
   | 'auth-failed'
   | 'closed';
 
-/** Results and events for the callers, delivered in this order. */
+/** A finished request or an event for watchers. Callers receive these in the order of the outbox's `deliveries`. */
 export type Delivery<R extends Request> =
   | R
   | {

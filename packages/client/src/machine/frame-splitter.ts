@@ -23,8 +23,9 @@ export class FrameSplitter {
   }
 
   /**
-   * Calls `onFrame(bytes, start, end)` for every complete frame; the bytes are valid only during the call. `onFrame`
-   * returns false to stop reading for good. Throws JuteError `length` for a length below 0 or above the limit.
+   * Calls `onFrame(bytes, start, end)` for every complete frame; the bytes are valid only during the call. If `onFrame`
+   * returns false, the rest of the chunk is discarded. Throws the JuteError `length` if a frame's length is negative or
+   * above the limit.
    */
   push(chunk: Uint8Array, onFrame: (bytes: Uint8Array, start: number, end: number) => boolean): void {
     let at = 0;

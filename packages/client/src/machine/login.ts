@@ -31,7 +31,10 @@ export class LoginRefused extends Error {
   }
 }
 
-/** Number of consecutive disconnects during a login after which it counts as refused; one may be a coincidence. */
+/**
+ * A SASL login counts as refused when the server has closed the connection this many times in a row after our proof of
+ * the password. A single disconnect may be a coincidence.
+ */
 const CLOSED_IS_REFUSED = 2;
 
 /** Sends the configured credentials on each new connection and waits until the server has accepted them. */

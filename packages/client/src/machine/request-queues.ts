@@ -2,7 +2,7 @@ import { ErrorCode } from '@vivarium/jute';
 import { Fifo } from './fifo.ts';
 import type { Request } from './request.ts';
 
-/** Requests without a reply: waiting for a connection, in flight, and auth requests to resend on reconnect. */
+/** Holds the requests that are waiting for a connection or in flight, and the auth requests to resend on reconnect. */
 export class RequestQueues<R extends Request> {
   /** Sent requests, in the order in which their replies must arrive. */
   readonly inFlight = new Fifo<R>();
@@ -35,7 +35,9 @@ export class RequestQueues<R extends Request> {
     if (request.deadlineAtMs < this.earliestDeadlineMs) this.earliestDeadlineMs = request.deadlineAtMs;
   }
 
-  /** Fails requests whose deadline has passed. A sent one stays in flight, because its reply will still arrive. */
+  /**
+   * Fails requests whose deadline has passed. A sent request stays in `inFlight`, because its reply will still arrive.
+   */
   expire(nowMs: number): void {
     if (nowMs < this.earliestDeadlineMs) return;
     let earliest = Infinity;

@@ -19,7 +19,10 @@ export interface RequestShape {
   readonly op: OpCode;
   readonly bodyCodec: Codec<unknown> | null;
   readonly replyCodec: Codec<unknown> | null;
-  /** For a multi: the op code of the contained operation that needs the newest server version. Default: `op`. */
+  /**
+   * Op code that the server must support to run this request. Default: `op`. A multi sets it to the contained operation
+   * that needs the newest server version.
+   */
   readonly needs?: number;
   /** Fallback form of the request for servers that are too old for it. It has the same body; its codecs may differ. */
   readonly older?: RequestShape;
@@ -42,7 +45,7 @@ export interface Request {
   /** Deadline in ms, by the clock of the state machine's `tick` inputs; Infinity for none. */
   readonly deadlineAtMs: number;
   phase: 'new' | 'queued' | 'sent' | 'settled';
-  /** 0 while the request is unsent. Once it has an xid, a lost connection leaves its outcome unknown. */
+  /** 0 until the request is sent. If the connection is lost after that, the outcome of the request is unknown. */
   xid: number;
   /**
    * Result: 0, the server's error code, or one set by the client (connectionLoss, sessionExpired, authFailed,

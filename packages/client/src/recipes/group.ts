@@ -12,7 +12,7 @@ import { TreeCache } from './tree-cache.ts';
 /** States of a membership; the last two are final. */
 export type MembershipState =
   | { readonly name: 'joining' }
-  /** Another session already has a member with this id; this one joins when that member leaves. */
+  /** Another session already has a member with this id. Our member joins when the other one leaves. */
   | { readonly name: 'waiting'; readonly owner: bigint }
   | { readonly name: 'joined'; readonly czxid: number }
   | { readonly name: 'lost'; readonly error: unknown }
@@ -103,7 +103,10 @@ export class Membership {
     }
   }
 
-  /** Creates the member's node if it is missing. Otherwise waits until the node changes, whichever session owns it. */
+  /**
+   * Creates the member's node if it is missing. If it exists, sets the state to `joined` or `waiting`, depending on
+   * which session owns the node, and waits until the node changes.
+   */
   private async stand(term: Term): Promise<void> {
     const { client, path } = this;
     const { watch, fired } = oneShotWatch();
@@ -139,7 +142,7 @@ export class Membership {
     }
   }
 
-  /** Deletes the node if it is ours. The sync comes first, so that a create that is still in progress is seen. */
+  /** Deletes the node if this session owns it. Syncs first, because our create may still be in progress. */
   private async takeAway(): Promise<void> {
     const { client, path } = this;
     const term = new Term(client);

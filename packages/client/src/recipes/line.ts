@@ -19,8 +19,8 @@ export interface Line {
   /** Name prefixes of the nodes that take part in this waiting line; other children are ignored. */
   readonly prefixes: readonly string[];
   /**
-   * Whether names start with `_c_<uuid>-`, as in Curator. This prefix identifies a node if the reply to its create was
-   * lost. Without it, a node is identified by its owner and its data.
+   * Whether names start with `_c_<uuid>-`, as in Curator. If the reply to a create is lost, the client finds its node
+   * by this prefix. If names have no such prefix, it finds the node by its owner and its data.
    */
   readonly isProtected: boolean;
   readonly acl?: readonly Acl[];
@@ -45,15 +45,18 @@ function numberIn({ prefixes }: Pick<Line, 'prefixes'>, name: string): string | 
 }
 
 /**
- * Returns the node that the node at index `mine` must wait for; null if it need not wait. `places` lists all nodes of
- * the line in order.
+ * Returns the node that the node at index `mine` must wait for, or null if it is that node's turn. `places` lists all
+ * nodes of the waiting line in order.
  */
 export type WaitsFor = (places: readonly string[], mine: number) => string | null;
 
 /** Waits for the node directly ahead, so that each deletion wakes only one client. */
 export const theOneAhead: WaitsFor = (places, mine) => places[mine - 1] ?? null;
 
-/** Paths that already belong to a `Place`, per client. After a lost create reply, `findMine` must skip these. */
+/**
+ * Paths that already belong to a `Place`, per client. `findMine` skips them when it searches for a node whose create
+ * reply was lost.
+ */
 const standing = new WeakMap<ZooKeeper, Set<string>>();
 
 /** This client's place in the waiting line of a lock or an election: one sequential ephemeral node. */
@@ -148,7 +151,7 @@ export class Place {
       const ahead = childOf(line.path, name);
       const { watch, fired } = oneShotWatch();
       try {
-        // Use `getData`: `exists` would leave a watch on a deleted node, whose name is never used again.
+        // If the node is already gone, `exists` would set a watch that never fires. `getData` sets no watch then.
         await term.repeat((call) => client.getData(ahead, { ...call, watch }));
       } catch (error) {
         if (hasCode(error, ErrorCode.noNode)) continue;

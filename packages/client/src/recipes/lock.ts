@@ -46,9 +46,9 @@ export class Lock {
  * order of arrival, so later readers cannot starve a writer.
  */
 export class ReadWriteLock {
-  /** Waits for the nearest writer ahead, so that all readers behind a writer continue together. */
+  /** The read lock. A reader waits for the nearest writer ahead, so all readers behind a writer continue together. */
   readonly read: { acquire(options?: AcquireOptions): Promise<Lease> };
-  /** Waits for the node directly ahead, whether reader or writer. */
+  /** The write lock. A writer waits for the node directly ahead, whether that is a reader or a writer. */
   readonly write: { acquire(options?: AcquireOptions): Promise<Lease> };
 
   constructor(client: ZooKeeper, path: string, { acl }: { readonly acl?: readonly Acl[] } = {}) {

@@ -117,7 +117,7 @@ export function hasCode(error: unknown, code: number): boolean {
   return error instanceof ZooKeeperError && error.code === code;
 }
 
-/** Returns true if there was no answer, but a retry may get one. */
+/** Returns true if the request failed because of the connection or a timeout, so that a retry may succeed. */
 function isOutage(error: unknown): boolean {
   return (
     hasCode(error, ErrorCode.connectionLoss) ||

@@ -49,7 +49,10 @@ export class TreeCache {
    * order.
    */
   private readonly names = new Map<string, Set<string>>();
-  /** Paths with a read in flight, each mapped to the depth of its queued re-read; null if none is queued. */
+  /**
+   * Paths that are being read. If a path must be read again afterwards, its value is the depth of that next read;
+   * otherwise the value is null.
+   */
   private readonly reading = new Map<string, Depth | null>();
   private readonly waiting: (() => void)[] = [];
   private inFlight = 0;

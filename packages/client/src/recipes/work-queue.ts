@@ -10,10 +10,12 @@ import { unwrapItems, wrapItems } from './queue-envelope.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 
 /**
- * Znode layout of a queue. `simple`: like Curator's SimpleDistributedQueue, `qn-…` nodes with the raw item.
- * `distributed`: like its DistributedQueue, `queue-…` nodes with the item in Curator's serialization format.
- * A node from Curator's `putMulti` holds several items. They are delivered one at a time, under the same name, and the
- * remaining ones are written back, which needs write permission on the node.
+ * Znode layout of a queue.
+ * - `simple`: `qn-…` nodes that hold the raw item, as in Curator's SimpleDistributedQueue.
+ * - `distributed`: `queue-…` nodes in the serialization format of Curator's DistributedQueue.
+ *
+ * A node from Curator's `putMulti` holds several items, which are delivered one at a time under the node's name. To
+ * remove one item, the consumer writes the remaining items back, so it needs write permission on the node.
  */
 export type QueueLayout = 'simple' | 'distributed';
 
@@ -58,8 +60,8 @@ export class ItemLostError extends Error {
 }
 
 /**
- * The reply to the removal was lost and the item is gone: either this client or another one has taken it. Only `take`
- * throws this; `claim` can always find out.
+ * `take` tried to remove an item, the reply was lost, and the item is gone. It is unknown whether this client or
+ * another one removed it. `claim` never throws this error, because it can always find out who has the item.
  */
 export class ItemInDoubtError extends Error {
   override readonly name = 'ItemInDoubtError';
@@ -166,7 +168,7 @@ export class WorkQueue {
             names.filter((name) => !claims.has(name)),
           );
           if (mine !== null) return mine;
-          // Also wake up when a claim disappears but its item remains: the session of its consumer has ended.
+          // Also wake up when the claims change: if a consumer's session ends, its item can be claimed again.
           await term.until(Promise.race([item.fired, claim.fired]));
         }
       } finally {
@@ -242,8 +244,8 @@ export class WorkQueue {
   }
 
   /**
-   * Creates a claim and returns its czxid; null if another session has one. If the reply was lost, the node's owner
-   * shows whether the claim is ours.
+   * Creates a claim node and returns its czxid, or null if the item is already claimed. If the reply is lost, checks
+   * the node's owner to find out whether the claim is ours.
    */
   private async enterClaim(term: Term, claimPath: string): Promise<number | null> {
     const { client } = this;
@@ -322,7 +324,7 @@ export class WorkQueue {
         // While the session lives, only we delete our claim. So if the claim is gone, the transaction succeeded.
         if (claim === null) return;
         if (claim.czxid === token) continue;
-        // If the node has more items, another consumer may already have claimed the next one.
+        // The claim is a newer one. If the node had more items, our removal succeeded and this claim is for the next.
         if (head.rest !== null) return;
         throw new ItemLostError(path);
       }
@@ -348,7 +350,10 @@ export class WorkQueue {
     return 'sessionId' in state ? BigInt(state.sessionId) : null;
   }
 
-  /** Reads the first item of a node; null if the node is gone. Deletes a node without items, and returns null too. */
+  /**
+   * Reads the first item of a node. Returns null if the node is gone. If the node holds no items, deletes it and
+   * returns null.
+   */
   private async readHead(term: Term, path: string): Promise<Head | null> {
     const { client } = this;
     const read = await term.repeat((call) => client.getData(path, call)).catch(absent);

@@ -111,7 +111,7 @@ describe('a stream of replies that is split at any byte', () => {
     rig.up();
     for (const line of requests) ask(line)(rig, []);
     for (const bytes of chunks) rig.step({ type: 'received', bytes });
-    // Ignore the `send` lines: how the stream is chunked affects only the timing of queued requests.
+    // Ignore the `send` lines, because the chunk boundaries may change when queued requests are sent.
     return rig.lines.filter((line) => !line.startsWith('send '));
   }
 

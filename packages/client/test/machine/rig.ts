@@ -92,7 +92,7 @@ export const server = {
       out.i32(err);
       if (err === 0) replyBody(out, op);
     }),
-  /** Creates a reply with a SASL token; null means that the server has none. */
+  /** Creates a SASL reply. If `token` is null, the reply carries no token. */
   sasl: (xid: number, token: string | null, err = 0) =>
     frame((out) => {
       out.i32(xid);

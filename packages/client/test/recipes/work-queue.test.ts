@@ -106,7 +106,7 @@ describe("a queue node with several items, from Curator's putMulti", () => {
   const layout = 'distributed';
   const consumer = async () => new WorkQueue(await rig.client(), '/work', { layout });
 
-  /** Creates one node for each text, with one item for each of its letters. */
+  /** Creates one queue node for each string. Each letter of the string becomes one item of that node. */
   async function filled(...nodes: string[]): Promise<WorkQueue> {
     const client = await rig.client();
     await client.create('/work');
