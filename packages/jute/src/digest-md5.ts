@@ -208,7 +208,10 @@ function quoted(text: string): string {
 
 const FIELD = /[\s,]*([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^",]*))\s*(?=,|$)/y;
 
-/** Parses `name=value,name="value"` up to the first mistake. If a name occurs twice (realm), the first value counts. */
+/**
+ * Parses `name=value,name="value"`, stopping at the first syntax error. If a name repeats, as `realm` may, its first
+ * value is used.
+ */
 function fieldsOf(text: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>();
   FIELD.lastIndex = 0;

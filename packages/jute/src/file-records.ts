@@ -21,7 +21,7 @@ export const statPersisted = record('StatPersisted', {
   version: i32,
   cversion: i32,
   aversion: i32,
-  /** A session id, or the mark of a container (top bit only) or of a TTL node (top byte 0xff). */
+  /** The owner's session id, or a special value: only the top bit set for a container, top byte 0xff for a TTL node. */
   ephemeralOwner: i64Big,
   pzxid: zxid,
 });

@@ -35,8 +35,8 @@ function shortAscii(bytes: Uint8Array, start: number, end: number): string | und
 /**
  * Reads Jute values (big-endian, two's complement) from a byte array.
  *
- * Buffers are returned as views of the underlying array: copy one to keep it after the current step. Every
- * length is checked against the remaining bytes before anything is allocated.
+ * Buffers are returned as views of the underlying array, so copy a buffer if you need it after the array is reused.
+ * Every length is checked against the remaining bytes before anything is allocated.
  */
 export class ByteReader {
   bytes: Uint8Array;

@@ -162,8 +162,8 @@ export class ByteWriter {
 
   putI32(at: number, value: number): void {
     const b = this.bytes;
-    // Convert to an int32 once: a low word arrives as a double up to 2^32, and each shift would convert it
-    // again.
+    // Convert to an int32 once. The low half of an i64 is passed in as a double of up to 2^32, which each shift below
+    // would otherwise convert again.
     const word = value | 0;
     b[at] = word >>> 24;
     b[at + 1] = word >>> 16;

@@ -11,7 +11,10 @@ function platformAdler32(bytes: Uint8Array): number {
   return stream.readUInt32BE(stream.length - 4);
 }
 
-/** Input lengths around every block size of the checksum code. `PATTERNS` includes the bytes with the largest sums. */
+/**
+ * Input lengths around every block size of the checksum code. Each length is tested with each of the `PATTERNS`; the
+ * 0xff pattern produces the largest sums.
+ */
 const LENGTHS = [0, 1, 2, 3, 7, 8, 9, 15, 16, 17, 55, 56, 63, 64, 65, 5551, 5552, 5553, 11104, 70001];
 const PATTERNS: readonly ((at: number) => number)[] = [
   () => 0xff,

@@ -56,7 +56,7 @@ describe('every record', () => {
           expect(reader.remaining()).toBe(0);
           expect(back).toEqual(value);
           expect(toHex(encode(codec, back))).toBe(toHex(wire));
-          // One assertion for all prefixes: an assertion takes much longer than a read.
+          // Check all truncated prefixes with one assertion, because an assertion is much slower than a read.
           const accepted = [...wire.keys()].filter(
             (end) => !isRefused(() => codec.read(new ByteReader(wire, 0, end))),
           );

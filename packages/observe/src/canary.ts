@@ -226,7 +226,7 @@ const openPlain = (candidate: string, options: ZooKeeperOptions): ZooKeeper =>
 
 const DATA = 'written by the Vivarium dashboard to measure how long writes take';
 
-/** Performs one acknowledged write, whether the node exists or not. */
+/** Writes the canary znode once, creating it if it is missing. Resolves when the write is acknowledged. */
 async function write(client: ZooKeeper, signal: AbortSignal): Promise<void> {
   try {
     await client.setData(CANARY_PATH, DATA, { signal });

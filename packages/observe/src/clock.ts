@@ -4,9 +4,9 @@ export interface Clock {
   nowMs(): number;
   /** Wall clock, ms since 1970. */
   wallMs(): number;
-  /** Calls immediately, and then once per interval; returns a function that stops it. */
+  /** Runs `call` immediately and then once per interval. Returns a function that stops the timer. */
   every(intervalMs: number, call: () => void): () => void;
-  /** Calls once after `ms`; returns a function that cancels it. */
+  /** Runs `call` once after `ms`. Returns a function that cancels the timer. */
   after(ms: number, call: () => void): () => void;
 }
 

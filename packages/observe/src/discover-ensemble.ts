@@ -6,7 +6,7 @@ import type { Ask, Where } from './four-letter-word.ts';
 export interface Discovery {
   /** Member addresses by server id; empty if the member list is unknown. */
   readonly members: ReadonlyMap<number, MemberAddress>;
-  /** Server id of each given server, in their order; null if unknown. */
+  /** Server id of each queried address, in the order of `targets`. An entry is null if its id is unknown. */
   readonly sids: readonly (number | null)[];
   /** English message that says what could not be discovered and how to fix that; null if everything is known. */
   readonly cause: string | null;
@@ -76,7 +76,7 @@ export async function reachableMembers(
   return reachable;
 }
 
-/** If exactly one server has no id and exactly one member is unmatched, gives that server the member's id. */
+/** If exactly one queried address has no server id and exactly one member is unmatched, pairs the two. */
 function withLast(sids: readonly (number | null)[], list: readonly MemberAddress[]): (number | null)[] {
   const left = list.filter(({ sid }) => !sids.includes(sid));
   const isLast = sids.length === list.length && left.length === 1;

@@ -32,11 +32,14 @@ export interface EnsembleObserverOptions {
   readonly tellsFaults?: boolean;
   /** Recorded elections of earlier runs, oldest first. */
   readonly failovers?: readonly FailoverRecord[];
-  /** Receives the events of the status poll, to pass them to `accept` later. Default: they are accepted at once. */
+  /**
+   * If set, receives the status poller's events and must pass them to `accept` later. By default they go to `accept`
+   * immediately.
+   */
   readonly onPolled?: (event: TimelineEvent) => void;
 }
 
-/** What a reader has missed since a given event: the later events, or the whole view if those are no longer kept. */
+/** Updates for a reader that is catching up: the events it missed, or the whole view if they are no longer kept. */
 export type Updates =
   | { readonly type: 'events'; readonly seq: number; readonly entries: readonly HistoryEntry[] }
   | { readonly type: 'reset'; readonly seq: number; readonly view: EnsembleView };

@@ -34,7 +34,10 @@ export interface AnswerLimits {
   readonly maxBytes: number;
 }
 
-/** Connects, sends the command and reads to the end: by default at most 1 MiB and 5 s. */
+/**
+ * Creates a function that connects to a server, sends a four-letter command and reads the whole answer. By default, an
+ * answer is limited to 1 MiB and 5 s.
+ */
 export function fourLetterWord(limits: Partial<AnswerLimits> = {}): Ask {
   const { timeoutMs = ANSWER_TIMEOUT_MS, maxBytes = MAX_ANSWER_BYTES } = limits;
   return (where, word) => new Promise((resolve) => converse(where, word, { timeoutMs, maxBytes }, resolve));

@@ -31,7 +31,10 @@ export interface MemberLinksOptions {
   /** Creates an unconnected client for this member only. */
   readonly open: (member: LinkedMember) => LinkClient;
   readonly clock: Clock;
-  /** Called when a member answers a read. `zxid` is its last zxid, or null if the read went only to this member. */
+  /**
+   * Called when a member answers a read. `zxid` is the member's last zxid if all members were read in this round, so
+   * that their zxids can be compared. It is null for the additional reads that only the leader gets.
+   */
   readonly onAnswer: (id: number, zxid: number | null) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
   readonly onSilent: (id: number, since: Since) => void;
@@ -202,8 +205,8 @@ export class MemberLinks {
     link.isSilent = true;
     const { askedAtMs, answeredAtMs } = link;
     const nowMs = this.options.clock.nowMs();
-    // If a read has been pending for more than LEADER_READ_MS, assume that the member stopped before it was sent. A
-    // newer read is no such evidence, because its answer may not have been due yet.
+    // If a read has been pending for more than LEADER_READ_MS, assume that the member stopped before the read was sent.
+    // A more recent read proves nothing, because even a healthy member might not have answered it yet.
     const stoodStill = askedAtMs !== null && nowMs - askedAtMs > LEADER_READ_MS;
     this.options.onSilent(link.member.id, between(answeredAtMs, stoodStill ? askedAtMs : nowMs));
   }

@@ -4,14 +4,14 @@ import { readNumber } from './parse-key-values.ts';
 export type Parsed<T> = { readonly ok: true; readonly value: T } | ({ readonly ok: false } & Caused);
 
 const MODES: readonly Mode[] = ['leader', 'follower', 'observer', 'standalone', 'read-only', 'looking'];
-/** "Zookeeper version: …" in Apache and Vivarium. Other servers put their own name before it. */
+/** Matches the first line of `srvr`: "Zookeeper version: …". Other servers print their own name, not "Zookeeper". */
 const VERSION = /^([\w ]+) version: (.+)$/;
 const MAX_LINES = 100;
 
 /**
- * Parses the answer to `srvr` of Apache 3.4 to 3.9, Vivarium and ClickHouse Keeper. Unknown lines are
- * skipped, because each version adds some. A missing line, or one without a number where one belongs, is an
- * error that names it; a default of zero would be wrong.
+ * Parses the answer to `srvr` of Apache 3.4 to 3.9, Vivarium and ClickHouse Keeper. Unknown lines are skipped, because
+ * each version adds some. If a required line is missing or its number is invalid, returns an error that names the line.
+ * Defaulting to zero would report a wrong value.
  */
 export function parseSrvr(text: string): Parsed<MemberStatus> {
   const lines = text.split(/\r?\n/, MAX_LINES);

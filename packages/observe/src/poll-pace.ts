@@ -3,8 +3,8 @@ import type { Clock } from './clock.ts';
 /** Minimum duration of fast polling after the last call of `hurry`. */
 const BUSY_FOR_MS = 500;
 /**
- * In a long outage, fast polling slows to an interval of the outage's duration so far divided by this number. The
- * duration is then still measured to within ± 1 %.
+ * Fast polling slows down during a long outage: the interval is the outage's duration so far, divided by this number.
+ * That still measures the duration to within ± 1 %.
  */
 const QUESTIONS_PER_OUTAGE = 100;
 

@@ -16,7 +16,7 @@ export interface SetUpFault {
   readonly means: 'conf' | 'config';
 }
 
-/** With weights or groups, an even number of voters is no problem. */
+/** Matches a configuration with weights or groups. In such a configuration, an even number of voters is no problem. */
 const WEIGHED = /^(?:group|weight)\.\d+=/m;
 const LISTED = /^server\.\d+=/m;
 

@@ -26,8 +26,8 @@ export interface StatusPollerOptions {
   readonly members: readonly PolledMember[];
   readonly intervalMs: number;
   /**
-   * Poll interval during an election. Setting it also limits each member to one command per poll: `srvr`, `mntr` or a
-   * command queued by `inTurn`. If it is not set, every poll sends both `srvr` and `mntr`.
+   * Poll interval during an election. Setting it also reduces the load on members: each poll sends only one command
+   * (`srvr`, `mntr`, or a command queued by `inTurn`). If it is not set, every poll sends both `srvr` and `mntr`.
    */
   readonly busyIntervalMs?: number;
   readonly clock: Clock;
@@ -47,9 +47,15 @@ const TURNS_BETWEEN_MNTR = 4;
 const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
 /** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
-/** Servers of 3.4 log three lines per command (connection, command, end); later ones log one. */
+/**
+ * Log lines that a 3.4 server writes per command (connection, command, end); later versions write one. If
+ * `busyIntervalMs` is set, 3.4 servers are polled this many times less often, except during fast polling.
+ */
 const LINES_OF_3_4 = 3;
-/** Minimum time between updates of the `mntr` metrics, because the event history retains each distinct reading. */
+/**
+ * Minimum time between updates of the `mntr` metrics. It limits memory use, because the event history retains each
+ * distinct reading.
+ */
 const FIGURES_KEPT_MS = 4_000;
 
 /** Parts of a member's status that `srvr` does not contain. */
@@ -183,7 +189,7 @@ export class StatusPoller {
     }
   }
 
-  /** Sends another command in place of `srvr` if one is due; returns whether it did. */
+  /** If a queued command or `mntr` is due, sends it in place of `srvr`. Returns true if the member answered it. */
   private async tookTurn(each: Watched): Promise<boolean> {
     if (each.last !== 'text') {
       if (each.last !== null) this.dropWaiting(each);

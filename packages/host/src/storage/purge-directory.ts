@@ -20,7 +20,8 @@ export async function purgeDirectory(folders: StorageFolders, retain: number): P
     if (isSound) verified.add(name);
   }
   const plan = planPurge(snapshots, await readdir(logDirectory), verified, wanted);
-  // Delete logs before snapshots: a snapshot may be the only evidence of a gap in a log.
+  // Delete logs before snapshots, in case of a crash in between. A SNAP sync leaves a gap in the log, and its snapshot
+  // may be the only evidence of that gap.
   for (const name of plan.logs) await rm(path.join(logDirectory, name), { force: true });
   if (plan.logs.length > 0) await syncDirectory(logDirectory);
   for (const name of plan.snapshots) await rm(path.join(snapshotDirectory, name), { force: true });

@@ -6,7 +6,7 @@ import { packingOf, SnappyUnpacker } from '@vivarium/engine';
 
 const CHUNK_BYTES = 1024 * 1024;
 
-/** Reads a file in chunks until `visit` returns false. A chunk may be overwritten after the call. */
+/** Reads a file in chunks until `visit` returns false. A chunk may be overwritten once `visit` has returned. */
 export async function readChunks(file: string, visit: (chunk: Uint8Array) => unknown): Promise<void> {
   const handle = await open(file, 'r');
   try {

@@ -87,7 +87,8 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
   const from = start.file?.zxid ?? ZERO_ZXID;
   tree.lastProcessedZxid = from;
   const replay = new Replay(tree, sessions, start.file === null ? null : from);
-  // Record each unreadable snapshot as missed, except one at zxid 0: that tree is known to be empty.
+  // Replay must reach the zxid of each unreadable snapshot, or the log has a gap (see `Replay.missed`). A snapshot at
+  // zxid 0 is exempt, because its tree is known to be empty.
   for (const { file } of unread) if (file.zxid > ZERO_ZXID) replay.missed.add(file.zxid);
   const mayBeginEmpty = options.trustEmptySnapshot || unread.some(({ file }) => file.zxid === ZERO_ZXID);
   const mayReplay = start.file !== null || mayBeginEmpty;

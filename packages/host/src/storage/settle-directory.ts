@@ -10,12 +10,12 @@ import { truncateDirectory } from './truncate-directory.ts';
 import { writeTree } from './write-tree.ts';
 
 /**
- * Prepares a recovered directory durably for writing:
+ * Prepares a recovered directory for writing, and makes the changes durable:
  *
  * 1. Delete temporary files.
  * 2. Cut the log after its last record; see planSettlement.
- * 3. Finish a cut that a power loss interrupted; see Replacement.
- * 4. If there is no snapshot, write one, because Apache and this server refuse logs without any.
+ * 3. Finish a truncation that a power loss interrupted; see Replacement.
+ * 4. If there is no snapshot, write one, because Apache and this server refuse to start from logs alone.
  *
  * Throws StorageError.
  */
@@ -24,7 +24,8 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
   const { cutAt } = recovered;
   try {
     // Delete the `Replacement` marker file before the temporary files. A temporary snapshot file is the only proof that
-    // the leader's snapshot never got its final name.
+    // the leader's snapshot was never renamed. A marker that outlived this file could make the next start truncate the
+    // log.
     if (cutAt === null) await forgetReplacement(snapshotDirectory);
     for (const directory of new Set([snapshotDirectory, logDirectory])) {
       for (const name of await readdir(directory)) {
@@ -49,7 +50,7 @@ async function cutTail(directory: string, { logs }: Recovered): Promise<void> {
   if (last === null) return;
   const handle = await open(path.join(directory, last.name), 'r+');
   if (last.validBytes < last.sizeBytes) await handle.truncate(last.validBytes);
-  // The recovered data may only be in the page cache. Make them durable before serving them and writing more.
+  // The recovered log may exist only in the page cache. Fsync it before serving its data or appending to it.
   await handle.sync();
   await handle.close();
 }

@@ -48,8 +48,8 @@ export class SnapshotStore {
   }
 
   /**
-   * Resolves when nothing is being written any more. Deletes an unfinished snapshot and ignores the rest of
-   * it.
+   * Waits for the queued chunks to be written. If the snapshot is still unfinished, deletes it and ignores its
+   * remaining chunks.
    */
   async close(): Promise<void> {
     await this.tail;

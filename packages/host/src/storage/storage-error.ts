@@ -16,7 +16,7 @@ export function codeOf(error: unknown): string {
   return (error as NodeJS.ErrnoException | null)?.code ?? '';
 }
 
-/** Describes a failed system call: the operation, the file, the cause and what helps. */
+/** Error for a failed system call. Its message names the operation, the file, the cause and how to fix it. */
 export class DiskError extends StorageError {
   readonly reason: Reason;
 

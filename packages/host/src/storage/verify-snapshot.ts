@@ -1,7 +1,9 @@
 import { adler32 } from '@vivarium/jute';
 import { readUnpacked } from './read-file.ts';
 
-/** Size of a snapshot's last seal: the Adler-32 of everything before it, and the string "/". */
+/**
+ * Size of the checksum record ("seal") that ends a snapshot: the Adler-32 of all earlier bytes, then the string "/".
+ */
 const SEAL_BYTES = 13;
 
 /**
@@ -10,7 +12,7 @@ const SEAL_BYTES = 13;
  */
 export async function isSealed(file: string): Promise<boolean> {
   let sum = 1;
-  // The last bytes so far, which may be the seal.
+  // The last `SEAL_BYTES` bytes read so far. They are not added to the sum yet, because they may be the seal itself.
   let end = new Uint8Array(0);
   await readUnpacked(file, (chunk) => {
     const bytes = new Uint8Array(end.length + chunk.length);

@@ -7,12 +7,12 @@ const NS_PER_MS = 1e6;
  */
 const OFFSET_MS = Number(process.hrtime.bigint()) / NS_PER_MS - performance.now();
 
-/** Converts a time of this thread to the machine's clock, ms. */
+/** Converts a `performance.now()` time of this thread to the machine's monotonic clock. Both are in ms. */
 export function toMachineMs(threadMs: number): number {
   return threadMs + OFFSET_MS;
 }
 
-/** Converts a time of the machine's clock to this thread, ms. */
+/** Converts a time on the machine's monotonic clock to this thread's `performance.now()` time. Both are in ms. */
 export function fromMachineMs(machineMs: number): number {
   return machineMs - OFFSET_MS;
 }

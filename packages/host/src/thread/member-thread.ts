@@ -20,7 +20,7 @@ export class MemberThread {
   readonly clientPort: number | null;
   readonly secureClientPort: number | null;
   readonly metricsPort: number | null;
-  /** Resolves with the reason if the server ends by itself; never after `stop` or `kill`. */
+  /** Resolves with the error if the server stops unexpectedly. Never resolves after `stop` or `kill`. */
   readonly failed: Promise<Error>;
   private readonly worker: Worker;
   private readonly logger: Logger;
@@ -117,8 +117,8 @@ export class MemberThread {
   }
 
   /**
-   * Suspends the thread; its sockets stay open. Resolves when it is suspended. `over` resolves when it
-   * continues: after `forMs`, or at `resume`.
+   * Suspends the thread, leaving its sockets open. Resolves once the thread is suspended. The returned `over` promise
+   * resolves when the thread continues, which happens after `forMs` or when `resume` is called.
    */
   async pause(forMs: number | null): Promise<{ readonly over: Promise<void> }> {
     const over = new Promise<void>((resolve) => {

@@ -9,9 +9,9 @@ import type { ThreadMessage, ThreadStart } from './messages.ts';
 const WORKER_FILE = new URL('../../dist/thread/member-worker.js', import.meta.url);
 
 /**
- * Starts a server in its own thread. Resolves when it serves.
+ * Starts a server in its own thread. Resolves when the server is serving.
  *
- * @throws StartError with a message for the operator if it cannot start; Error for a fault of the program
+ * @throws StartError with a message for the operator if the server cannot start; a plain Error indicates a bug
  */
 export function startMemberThread(config: ZooConfig, options: ServerOptions): Promise<MemberThread> {
   const { logger, events } = options;

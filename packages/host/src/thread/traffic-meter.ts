@@ -13,7 +13,7 @@ const NONE: Omit<LearnerTraffic, 'sid'> = {
 export class TrafficMeter {
   private last = new Map<number, LearnerTraffic>();
 
-  /** Returns the learners that have exchanged messages since the last call. */
+  /** Returns each learner's message counts since the last call. Omits learners that exchanged no messages. */
   since(now: readonly LearnerTraffic[]): LearnerTraffic[] {
     const moved: LearnerTraffic[] = [];
     for (const each of now) {

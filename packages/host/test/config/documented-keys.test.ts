@@ -29,7 +29,7 @@ const complete: Readonly<Record<string, string>> = {
   'server.3': 'zk3:2888:3888',
 };
 
-/** Records which keys the code reads, which it only recognises, and the defaults of missing ones. */
+/** Records the keys that the code reads, the keys that it recognises but does not read, and the default values. */
 class RecordingSettings extends Settings {
   readonly read = new Set<string>();
   readonly known = new Set<string>();

@@ -12,7 +12,7 @@ export interface Authority {
   /** Path of a PEM file with the authority's own certificate. */
   readonly trustStore: string;
   readonly pem: Buffer;
-  /** `names` are the certificate's alternative names; localhost if missing. */
+  /** Issues a certificate. `names` lists its subject alternative names; the default is localhost and 127.0.0.1. */
   issue(name: string, subject: string, names?: string): Certificate;
 }
 

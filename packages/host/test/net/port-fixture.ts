@@ -30,7 +30,7 @@ export const newCounters = () => ({
   plainRemote: 0,
 });
 
-/** Opens a client port on any free number, with a `WordMember` behind it. */
+/** Opens a client port on any free port number. A `WordMember` (a minimal fake member) handles its connections. */
 export async function openFixture(
   options: { maxClientCnxns?: number; maxCnxns?: number; tls?: TlsConfig; isUnified?: boolean } = {},
 ): Promise<PortFixture> {

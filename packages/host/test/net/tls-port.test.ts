@@ -152,7 +152,7 @@ describe('the TLS client port', () => {
     const idle = await dial(opened.port);
     const good = dialTls(opened.port, withCertificate);
     good.write('x');
-    // The idle connection was opened first, so its handshake has started when the other one's is complete.
+    // `idle` connected before `good`. So once `good` gets a reply, the server has begun the handshake with `idle` too.
     await readSome(good);
     const cut = readToEnd(idle);
     await opened.stop();

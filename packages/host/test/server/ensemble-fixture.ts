@@ -19,7 +19,7 @@ export class EnsembleFixture {
   private readonly lines: Record<string, string> = {};
   private heard: (() => void)[] = [];
 
-  /** Creates an ensemble with these roles, for the server ids from 1 on. */
+  /** Creates an ensemble with one member per role. The members get the server ids 1, 2, 3, and so on. */
   static async of(...roles: ('participant' | 'observer')[]): Promise<EnsembleFixture> {
     const fixture = new EnsembleFixture();
     for (const [index, role] of roles.entries()) {

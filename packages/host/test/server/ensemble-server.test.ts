@@ -25,7 +25,7 @@ async function write(sid: number, ...paths: string[]): Promise<void> {
 
 async function read(sid: number, path: string): Promise<string | null> {
   const client = await ensemble.client(sid);
-  // This member may not have applied writes that another one acknowledged; after a sync it has.
+  // Sync first, because this member may not yet have applied a write that another member acknowledged.
   await client.sync('/');
   const data = await client.get(path);
   client.close();

@@ -84,7 +84,7 @@ describe('an ensemble whose leader has a full disk', () => {
     const events: string[] = [];
     fixture.running.get(full)!.subscribe((some) => events.push(...some.map(({ type }) => type)));
     const disk = fillDisk(fixture.dataDir(full));
-    // The followers can commit the write before the leader's disk fails; it is then acknowledged.
+    // Both outcomes are valid: if the followers commit the write before the leader's disk fails, it is acknowledged.
     const outcome = await client.create('/unknown', '');
     expect([null, 0]).toContain(outcome);
     // `diskFailed` must be the last event: a later `modeChanged` would hide the reason on the dashboard.

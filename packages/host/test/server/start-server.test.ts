@@ -254,7 +254,7 @@ describe('a client that requests much data but reads nothing', () => {
     greedy.socket.write(Buffer.concat(Array.from({ length: count }, () => greedy.getRequest('/large'))));
     const before = process.memoryUsage.rss();
     for (let round = 0; round < 50; round += 1) expect(await calm.create(`/calm${round}`, '')).toBe(0);
-    // The requests ask for 300 MB, but the server must not create the replies before the client reads.
+    // The replies total 300 MB. The server must not build them in memory while the client is not reading.
     expect(process.memoryUsage.rss() - before).toBeLessThan(64 * 1024 * 1024);
     greedy.socket.resume();
     for (let reply = 0; reply < count; reply += 1)

@@ -85,7 +85,10 @@ async function statesIn(copies: readonly string[]): Promise<string[]> {
   return states;
 }
 
-/** Creates the tree of a leader whose history differs from ours after (1, 3) and ends at (2, 1). */
+/**
+ * Creates a leader's tree. The leader's history diverges from ours after zxid (epoch 1, counter 3) and ends at zxid
+ * (epoch 2, counter 1).
+ */
 function sentTree(): DataTree {
   const tree = new DataTree();
   tree.create('/sent', null, [], 0n, 1, makeZxid(2, 1), 0);

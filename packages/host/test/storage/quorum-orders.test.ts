@@ -93,7 +93,7 @@ describe('truncating the log', () => {
     );
     const { recovered } = await truncate(session, 8);
     expect(recovered.lastZxid).toBe(8);
-    // The five nodes of every new tree and one for each of eight transactions.
+    // A new tree has five nodes, and each of the eight transactions creates one more.
     expect(recovered.tree.nodeCount).toBe(5 + 8);
     expect(dataFiles(directory)).toEqual(['log.1', 'log.6', 'snapshot.0']);
     expect(zxidsIn(path.join(folderOf(directory), 'log.6'))).toEqual([6, 7, 8]);
@@ -237,7 +237,7 @@ describe('reading the log', () => {
     session.zxid = makeZxid(2, 0);
     session.append(2).execute();
     expect(await history(session, makeZxid(1, 8))).toHaveLength(4);
-    // Add a snapshot, as if received from a leader, whose zxid in epoch 1 is after the log's last entry of that epoch.
+    // Simulate a snapshot received from a leader. Its zxid is in epoch 1, after the last logged entry of that epoch.
     const name = `snapshot.${makeZxid(1, 20).toString(16)}`;
     fs.copyFileSync(path.join(folderOf(directory), 'snapshot.0'), path.join(folderOf(directory), name));
     expect(await history(session, makeZxid(1, 8))).toEqual([]);

@@ -56,7 +56,8 @@ export async function stateAt(directory: string, zxid: Zxid, hashSeed: number): 
     if (isOver) break;
   }
   tree.lastProcessedZxid = replay.lastZxid;
-  // A snapshot whose zxid is in no log comes from a full sync: the transactions before it were missed.
+  // Check whether a snapshot lies between the last replayed transaction and the next logged one. Such a snapshot comes
+  // from a full sync (SNAP), so the transactions just before it were never logged.
   const isCopyNext = snapshots.some((each) => each.zxid > replay.lastZxid && each.zxid < nextLogged);
   const isInGap = zxid > replay.lastZxid && isCopyNext;
   return isInGap ? null : { tree, sessions, zxid: replay.lastZxid };

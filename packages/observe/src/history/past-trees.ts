@@ -106,7 +106,10 @@ export class PastTrees implements TxnListener {
     }
   }
 
-  /** Sets a deny-all ACL on a znode of a cached tree, and evicts the tree because callers may have cached its data. */
+  /**
+   * Hides a znode in a cached tree by setting a deny-all ACL on it. Also evicts the tree, because callers may have
+   * cached data from it.
+   */
   async #close(zxid: number, opening: Kept['tree'], path: string): Promise<void> {
     const past = await opening.catch(() => null);
     if (past?.reader.isReadableNow(path)) {

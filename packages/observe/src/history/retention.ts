@@ -22,9 +22,9 @@ const SNAPSHOTS_NEEDED = 2;
 const SNAPSHOT_SHARE = 0.5;
 
 /**
- * Returns the files to delete, oldest first, so that the history stays within its limits. Each log has a snapshot from
- * which its past states are rebuilt. Never deletes what recovery needs: the two newest snapshots and the logs after the
- * older of them.
+ * Returns the files to delete, oldest first, so that the history stays within its limits. Rebuilding a past state needs
+ * a log and a snapshot before that log. The files that recovery needs are never returned: the two newest snapshots, and
+ * the logs after the older of the two.
  */
 export function planRetention(
   files: readonly HistoryFile[],
@@ -52,13 +52,14 @@ export function planRetention(
   const logs = logFiles(names);
   for (const [at, log] of logs.entries()) {
     const next = logs[at + 1];
-    // Delete a log only if the next log's first zxid proves that the oldest needed snapshot covers all of it.
+    // Stop at the first log that may hold transactions newer than the oldest needed snapshot. A log ends before the
+    // next log's first zxid.
     if (next === undefined || next.zxid > oldest.zxid + 1) break;
     const file = sizes.get(log.name);
     if (file === undefined || (bytes <= bytesMax && nowMs - file.writtenMs <= ageMaxMs)) break;
     gone.push(log.name);
     bytes -= file.bytes;
-    // Nothing can be replayed from a snapshot whose log is gone.
+    // Also delete the snapshots that needed this log, because nothing can be replayed from them any more.
     while (optional[0] !== undefined && optional[0].zxid + 1 < next.zxid) dropSnapshot();
   }
   return gone;

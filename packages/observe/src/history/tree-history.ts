@@ -301,7 +301,7 @@ export class TreeHistory {
     await file?.handle.close();
   }
 
-  /** Writes the empty tree from which the logs begin. */
+  /** Writes a snapshot of the empty tree at zxid 0, as the starting point for replaying the first log. */
   private async writeFirst(): Promise<void> {
     await this.writeSnapshot({ tree: new DataTree(this.options.hashSeed), sessions: new Map() }, ZERO_ZXID);
   }

@@ -4,7 +4,7 @@ import type { TreeHistory } from './tree-history.ts';
 import { factsOf, mentions, operationsOf, type TxnFacts } from './txn-facts.ts';
 
 export interface TxnsWanted {
-  /** First zxid; null for the newest transactions. */
+  /** Zxid to start at. If null, the query returns the newest matching transactions. */
   readonly from: number | null;
   /** Last zxid; null for no end. */
   readonly to: number | null;

@@ -39,8 +39,9 @@ export class ChildLists {
     const kept = this.lists.get(key);
     const pzxid = tree.pzxid(node);
     if (kept !== undefined && kept.tree === tree) {
-      // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable. When
-      // sorting by name, the cursor also works in a fresh list.
+      // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable.
+      // Sorting by name does not need this, because the position of the cursor `after` can be found in a fresh list
+      // too.
       const isGoneThrough = after !== null && order !== 'name';
       if (isGoneThrough || (kept.pzxid === pzxid && order !== 'mtime')) return kept.names;
     }

@@ -201,7 +201,7 @@ export class ReplicaReader {
     return { kind: kind === 'none' ? 'persistent' : 'ephemeral', ttlMs: null, owner };
   }
 
-  /** Returns a node, with its data if they may be read. @throws NONODE */
+  /** Returns a node, including its data if the ACL allows reading. Throws NONODE if the node does not exist. */
   node(path: string): WalkedNode {
     const node = look(this.tree, path, this.ids(), true);
     if (node === null) throw new ZooKeeperError(ErrorCode.noNode, path);

@@ -6,7 +6,7 @@ import type { TreeReplica } from './tree-replica.ts';
 /** A session, as known from transactions. */
 export interface ReplicaSession {
   readonly timeoutMs: number;
-  /** Ephemeral nodes that the reader could find by listing. */
+  /** Paths of the session's ephemerals, except those below a node that the reader may not list. */
   readonly ephemerals: readonly string[];
   /** Number of the session's ephemerals that are hidden because the reader may not list one of their ancestors. */
   readonly hidden: number;

@@ -23,8 +23,8 @@ export interface WalkOptions {
 }
 
 /**
- * Returns a subtree in chunks, level by level, siblings by name. It follows paths instead of nodes, so nodes
- * that are created or deleted in between, or a replaced tree, cannot confuse it.
+ * Returns a subtree in chunks, level by level, with siblings sorted by name. The walk remembers paths, not node ids. So
+ * it stays valid if nodes are created or deleted between chunks, or if the whole tree is replaced.
  */
 export async function* walkTree(
   tree: () => DataTree,

@@ -35,7 +35,7 @@ class Columns {
   nodes = new Uint32Array(0);
   ephemerals = new Uint32Array(0);
   dataBytes = new Float64Array(0);
-  /** Bytes of a reply that lists the children. */
+  /** Size in bytes of the node's child list in a getChildren reply. */
   listBytes = new Float64Array(0);
   /** 1 if the node itself is included in the counts. */
   isCounted = new Uint8Array(0);
@@ -66,7 +66,7 @@ export class SubtreeCounts implements TxnListener {
   /** Threshold for `large()`: bytes of a znode's data or of its child list. */
   readonly #largeBytes: number;
   #columns = new Columns();
-  /** The counted copy of the tree, and the identities that it was counted for. */
+  /** The tree and auth ids that the last full count used, and the time of that count. */
   #counted: {
     readonly tree: DataTree;
     readonly ids: string;

@@ -18,7 +18,7 @@ export interface DifferenceCounts {
 export interface Difference {
   readonly path: string;
   readonly what: NodeChangeKind;
-  /** Number of znodes that are removed or added with it, itself included; 1 for a changed one. */
+  /** Number of znodes in the removed or added subtree, including its top. Always 1 for a changed znode. */
   readonly nodes: number;
 }
 
@@ -67,7 +67,7 @@ export class TreeDifference {
     let node = root;
     while (node !== NO_NODE && !this.isCut) {
       const isAdded = this.#visit(node);
-      // An added subtree is counted as a whole, and the children of an unreadable node may not be listed.
+      // Skip the descendants of an added node, which `#visit` has already counted, and those of an unreadable node.
       const isSkipped = isAdded || !isReadable(now, node, this.#ids);
       node = isSkipped ? behind(now, node, root) : now.nextBelow(node, root);
     }
@@ -120,7 +120,10 @@ export class TreeDifference {
   }
 }
 
-/** Returns the sorted union of the child names in both trees, ignoring a tree whose ACLs deny `ids` the listing. */
+/**
+ * Returns the sorted union of a znode's child names in both trees. If `ids` may not list the znode in one tree, that
+ * tree contributes no names.
+ */
 export function childNames(then: DataTree, now: DataTree, path: string, ids: readonly AuthId[]): string[] {
   return [...new Set([...listed(then, path, ids), ...listed(now, path, ids)])].sort();
 }
@@ -155,8 +158,11 @@ function statOf(tree: DataTree, node: NodeId, ids: readonly AuthId[]): Stat | 'h
 }
 
 /**
- * Whether data, ACL and kind are the same. Versions may differ: a restored node starts again at 0. ACLs are compared
- * only if the aversion or czxid differs, because a past tree hides nodes by giving them a deny-all ACL.
+ * Whether two nodes have the same data, ACL and kind. Their versions may differ, because a restored node starts again
+ * at version 0.
+ *
+ * ACLs are compared only if the aversion or czxid differs. A past tree hides nodes by giving them a deny-all ACL, which
+ * must not count as a change.
  */
 function isSameNode(then: DataTree, before: NodeId, now: DataTree, after: NodeId): boolean {
   const isSameIncarnation = then.stat(before).czxid === now.stat(after).czxid;
