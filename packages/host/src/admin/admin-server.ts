@@ -66,7 +66,10 @@ interface Protected {
 
 type WebServer = HttpServer | HttpsServer;
 
-/** Creates the HTTPS and HTTP servers; null for a disabled one. They never listen: the caller hands them sockets. */
+/**
+ * Creates the HTTPS and HTTP servers. A server that is disabled is returned as null. The servers never listen: the
+ * caller hands them sockets.
+ */
 async function webServers(
   { idleTimeoutMs, tls }: AdminConfig,
   handle: RequestListener,

@@ -89,8 +89,8 @@ function isVoter({ role }: MemberAddress): boolean {
 }
 
 /**
- * Returns the client address in a member's `server.N` line. If the line has none, returns the address that we listen on
- * for this member, and "" for any other member.
+ * Returns the client address in a member's `server.N` line. If the line has no client address, returns the listen
+ * address for the local member and "" for a remote member.
  */
 function clientAddress({ sid, client }: MemberAddress, { config, clientPort }: WordContext): string {
   if (client !== null) return at(client.host, client.port);

@@ -16,8 +16,8 @@ export interface JsonObject {
 }
 
 /**
- * Formats a value as Apache's AdminServer does: indented, with 64-bit numbers in full and decimals where Java has a
- * double.
+ * Formats a value as indented JSON, as Apache's AdminServer does. 64-bit integers keep all their digits. A `JavaDouble`
+ * always has a decimal point.
  */
 export function jsonText(value: Json, indent = ''): string {
   if (value === null || typeof value === 'string') return JSON.stringify(value);

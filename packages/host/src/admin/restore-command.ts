@@ -79,7 +79,10 @@ function newestIn(tree: DataTree): Zxid {
 async function replaceTree(restored: RecoveredState, context: AdminContext): Promise<void> {
   const { config, logger, member, replaceMember } = context;
   const folders = storageFolders(config.dataDir, config.dataLogDir);
-  /** Returns the zxid for the restored tree. It must exceed `zxid`, because clients remember the last zxid seen. */
+  /**
+   * Returns the zxid for the restored tree. It must exceed the server's last `zxid`, because a client cannot connect to
+   * a server that is behind the last zxid that the client has seen.
+   */
   const after = (zxid: Zxid): Zxid => (restored.lastZxid > zxid ? restored.lastZxid : nextZxid(zxid));
   const known = new Set(member.sessionViews().map(({ id }) => id));
   try {

@@ -12,13 +12,16 @@ import type { AdminContext } from './admin-commands.ts';
 import { RateLimit } from './rate-limit.ts';
 import { sentSize, snapshotBytes } from './snapshot-file.ts';
 
-/** A response without data. As in Apache, the HTTP status says what failed; `error` is an optional explanation. */
+/** An error response to a command. As in Apache, the HTTP status says what failed; `error` may add an explanation. */
 export interface Refusal {
   readonly status: number;
   readonly error: string | null;
 }
 
-/** Authorizes a `snapshot` or `restore` request. Returns null if the caller has every permission on the root. */
+/**
+ * Authorizes a `snapshot` or `restore` request. Returns null if the caller has every permission on the root node;
+ * otherwise returns the error response.
+ */
 export function refuseLogin(request: IncomingMessage, { member }: AdminContext): Refusal | null {
   const header = request.headers.authorization;
   if (header === undefined) return { status: 401, error: 'Auth info is missing for the command' };

@@ -14,7 +14,7 @@ export interface AdminConfig {
   readonly restoreEnabled: boolean;
   /** Shortest time between two snapshots, and between two restores. */
   readonly limitIntervalMs: number;
-  /** Null for HTTP only. */
+  /** TLS settings for HTTPS; null if the AdminServer serves only HTTP. */
   readonly tls: AdminTls | null;
 }
 
@@ -47,7 +47,7 @@ export function readAdminConfig(settings: Settings, byDefault: boolean): AdminCo
   if (!forced && !unified) return { ...config, tls: null };
   const key = forced ? 'admin.forceHttps' : 'admin.portUnification';
   if (settings.text('ssl.quorum.keyStore.location') === null) {
-    // As in Apache: without a key store, disable the AdminServer instead of falling back to HTTP.
+    // If HTTPS is requested but no key store is set, disable the AdminServer. Like Apache, never fall back to HTTP.
     settings.warnIfSet(key, 'it needs ssl.quorum.keyStore.location, so there is no AdminServer');
     return null;
   }

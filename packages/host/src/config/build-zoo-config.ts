@@ -55,7 +55,8 @@ export function buildZooConfig(
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
     metrics: readMetrics(settings),
-    // Without a zoo.cfg the AdminServer is off by default: embedders often run several members and query them directly.
+    // If a program built the configuration, the AdminServer is off by default. Such programs often run several members
+    // and query them directly.
     admin: readAdminConfig(settings, file !== null),
     storage: readStorage(settings),
     member: { ...readMemberConfig(settings), ...(ensemble === null ? {} : { sid: ensemble.sid }) },
@@ -138,7 +139,9 @@ function specificAddress(address: string | null): string | null {
   return address === null || canonical(address) === '0.0.0.0' || canonical(address) === '::' ? null : address;
 }
 
-/** Whether two hosts may be the same. False only for two different IP addresses, as names are not resolved. */
+/**
+ * Returns false if the hosts are two different IP addresses. Host names are not resolved, so a name may match any host.
+ */
 function mayBeSame(one: string, other: string): boolean {
   return isIP(one) === 0 || isIP(other) === 0 || canonical(one) === canonical(other);
 }

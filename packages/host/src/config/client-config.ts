@@ -28,7 +28,7 @@ export interface ClientConfig {
  * Reads the supported keys of Apache's ZKClientConfig from `file` and from `-Dzookeeper.x=y` flags in CLIENT_JVMFLAGS
  * and JVMFLAGS. The file has priority over the flags. Ignores unknown keys, like Apache.
  *
- * @throws ConfigError with the key and its allowed values in one sentence
+ * @throws ConfigError that names the invalid key and its allowed values
  */
 export function readClientConfig(env: Environment, file: string | null = null): ClientConfig {
   return configOf(settingsOf(env, file), pemStore);

@@ -11,7 +11,7 @@ export interface DeclaredDestination {
   readonly place: string;
 }
 
-/** An alert rule. Null in `forMs` or `limit` selects the rule's default. */
+/** An alert rule. If `forMs` or `limit` is null, the rule's default value applies. */
 export interface DeclaredRule {
   readonly when: string;
   readonly forMs: number | null;

@@ -36,7 +36,7 @@ export interface DeclaredEnsemble {
     readonly probe: boolean | null;
     readonly tap: boolean | null;
     readonly maxReadsPerSecond: number | null;
-    /** Paths of the servers' own audit logs. */
+    /** Paths of the audit log files that the ZooKeeper servers write. */
     readonly zookeeperAudit: readonly string[];
   };
   readonly writes: {

@@ -15,7 +15,7 @@ export interface DeclaredServer {
   readonly listen: { readonly host: string; readonly port: number };
   /** URL at which browsers reach the server. Default: the listen address. */
   readonly publicUrl: URL;
-  /** PEM files; null without TLS. */
+  /** Paths of the certificate and key as PEM files; null if TLS is off. */
   readonly tls: { readonly cert: string; readonly key: string } | null;
   /** Addresses or networks of proxies whose headers are trusted. */
   readonly trustedProxies: readonly string[];

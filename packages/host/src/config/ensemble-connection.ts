@@ -18,10 +18,11 @@ export interface EnsembleConnection {
 }
 
 /**
- * Returns how a client connects to a declared ensemble. Reads all secrets and files once now, so that
- * mistakes show at startup, and again for each connection, so that renewed ones take effect.
+ * Returns the client parameters for an ensemble that is declared in a YAML file. All secrets and files are read once
+ * now, so that mistakes show at startup. They are read again for each connection, so that renewed secrets and
+ * certificates take effect.
  *
- * @throws ConfigError with the unusable file or variable
+ * @throws ConfigError that names the unusable file or environment variable
  */
 export async function connectionOf(
   { name, connect, auth, tls }: DeclaredEnsemble,

@@ -13,7 +13,10 @@ export interface EnsembleConfig {
   /** Members ordered by id, as Apache prints them. */
   readonly membership: Membership;
   readonly times: QuorumTimes;
-  /** quorumListenOnAllIPs: bind the quorum and election ports to all addresses, not only that of the server line. */
+  /**
+   * quorumListenOnAllIPs: bind the quorum and election ports to all addresses, instead of only the address in this
+   * member's `server.N` line.
+   */
   readonly listenOnAllAddresses: boolean;
   /** standaloneEnabled: if true (the default), a reconfiguration must leave at least two voters. */
   readonly standaloneEnabled?: boolean;
@@ -24,8 +27,8 @@ export interface EnsembleConfig {
 }
 
 /**
- * Returns the ensemble's configuration. Returns null for a standalone server: no server lines, or one voter
- * with standaloneEnabled. Source of the rule: Apache's QuorumPeerConfig.
+ * Returns the ensemble's configuration, or null for a standalone server. A server is standalone if no voter is listed,
+ * or if one voter is listed and `standaloneEnabled` is true. Source of the rule: Apache's QuorumPeerConfig.
  *
  * @throws ConfigError
  */

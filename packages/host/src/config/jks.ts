@@ -20,10 +20,11 @@ export class JksPasswordError extends Error {}
 export const isJks = (bytes: Buffer): boolean => bytes.length >= 4 && bytes.readUInt32BE(0) === MAGIC;
 
 /**
- * Reads a Java key store, format JKS 1 or 2. Without a password the checksum is not verified, as in Java, and a
- * private key cannot be read.
+ * Reads a Java key store in JKS format, version 1 or 2. If `password` is null, the checksum is not verified, as in
+ * Java.
  *
- * @throws JksPasswordError, or another error if the file is damaged
+ * @throws JksPasswordError if the password is wrong, or if it is null and the store holds a private key
+ * @throws another error if the file is damaged
  */
 export function readJks(file: Buffer, password: string | null): JksContents {
   const secret = password === null ? null : Buffer.from(password, 'utf16le').swap16();
@@ -71,7 +72,7 @@ function decrypted(info: Buffer, secret: Buffer): KeyObject {
   return createPrivateKey({ key, format: 'der', type: 'pkcs8' });
 }
 
-/** Returns the contents of the DER values that follow each other in these bytes. */
+/** Splits a series of DER-encoded values. Returns the content of each value, without its tag and length. */
 function partsOf(der: Buffer): Buffer[] {
   const parts: Buffer[] = [];
   for (let at = 0; at < der.length; ) {

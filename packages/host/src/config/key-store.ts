@@ -15,8 +15,8 @@ interface Parsed {
 }
 
 /**
- * Reads PEM, PKCS#12 and JKS files; their content decides which format it is. Parses a file again only after it has
- * changed.
+ * Reads PEM, PKCS#12 and JKS files. The format is detected from the content. The result is cached until the file
+ * changes.
  */
 export class KeyStores {
   /**

@@ -10,7 +10,7 @@ const MARK = '\u00ef\u00bb\u00bf';
 export const SAVE_PLAIN = 'save the file as UTF-8 without BOM';
 
 export interface PlainText {
-  /** One character per byte, without the byte-order mark. */
+  /** The file's content with one character per byte. A leading byte-order mark is removed. */
   readonly text: string;
   readonly hasByteOrderMark: boolean;
 }

@@ -10,7 +10,7 @@ const DEFAULT_DATA_DIR = '.vivarium';
 const PORT_MAX = 65_535;
 const ADDRESS = /^(?:\[([^\]]+)\]|([^:\s]+)):(\d{1,5})$/;
 
-/** Whether sign-in and access rules are configured, which a server reachable from other machines needs. */
+/** Says whether sign-in and access rules are configured. A server that other machines can reach must have both. */
 export interface Protection {
   readonly isSignInDeclared: boolean;
   readonly hasAccess: boolean;

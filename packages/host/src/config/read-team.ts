@@ -13,8 +13,8 @@ const VERSION = '1';
 /** Valid ensemble name. Lower case only, because it is also used as a folder name. */
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 /**
- * No ensemble may use this name. In API URLs it stands for the first ensemble, and in the data folder it is used for
- * the embedded members.
+ * No ensemble may use this name. In API URLs it is an alias for the first ensemble. In the data folder it is reserved
+ * for the embedded members.
  */
 const RESERVED_NAME = 'local';
 const ROLES: readonly Role[] = ['viewer', 'editor', 'operator', 'admin'];

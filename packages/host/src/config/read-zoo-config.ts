@@ -24,10 +24,10 @@ const FLAG_WINS = new Set([
 const BARE_KNOBS = new Set([...FLAG_WINS, 'fsync.warningthresholdms']);
 
 /**
- * Reads a zoo.cfg like Apache, and `-Dzookeeper.x=y` in SERVER_JVMFLAGS and JVMFLAGS. If both set a key, the
- * file has priority except for the keys in FLAG_WINS. Writes nothing to disk.
+ * Reads a zoo.cfg as Apache does. Also reads `-Dzookeeper.x=y` flags from SERVER_JVMFLAGS and JVMFLAGS. If the file and
+ * a flag set the same key, the file has priority, except for the keys in `FLAG_WINS`. Writes nothing to disk.
  *
- * @throws ConfigError with file, line, key and value in one sentence
+ * @throws ConfigError that names the file, line, key and value
  */
 export function readZooConfig(
   path: string,
@@ -66,8 +66,8 @@ export function zooConfigFrom(keys: Readonly<Record<string, string>>): ZooConfig
 }
 
 /**
- * Returns the settings of a properties file by key. The last of repeated keys counts, as in Java. A key that
- * follows a byte-order mark gets the prefix HIDDEN.
+ * Returns the settings of a properties file by key. If a key is repeated, its last value counts, as in Java. Java does
+ * not recognise a key that directly follows a byte-order mark, so that key gets the prefix `HIDDEN`.
  */
 export function readPropertiesFile(path: string, warnings: string[]): Map<string, Setting> {
   let file: PlainText;

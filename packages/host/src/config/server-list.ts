@@ -24,7 +24,7 @@ export interface ServerList {
   readonly servers: readonly ServerLine[];
   readonly voters: readonly ServerLine[];
   readonly observers: readonly ServerLine[];
-  /** Weight of each member of each group, from group.G and weight.N; null for a plain majority. */
+  /** Member weights by group id and server id, from `group.G` and `weight.N`; null if quorums are plain majorities. */
   readonly groups: ReadonlyMap<number, ReadonlyMap<number, number>> | null;
   /** Configuration version from the file name of dynamicConfigFile; absent if the server lines are in zoo.cfg. */
   readonly version?: number;

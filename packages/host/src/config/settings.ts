@@ -59,8 +59,8 @@ export class Settings {
   }
 
   /**
-   * Returns the error for a missing required key. If the key seems to be misspelled, the message says where; otherwise
-   * it gives the key's `purpose`.
+   * Returns the error for a missing required key. If a line seems to misspell the key, the message points to that line.
+   * Otherwise the message explains the key's `purpose`.
    */
   missing(key: string, purpose: string): ConfigError {
     return new ConfigError(`${key} is not set: ${this.misspelling(key) ?? purpose}`);
@@ -142,7 +142,7 @@ export class Settings {
     for (const key of keys) this.asked.add(key);
   }
 
-  /** Warns the operator if a key of Apache's server is set that has no effect here. */
+  /** Warns the operator if `key` is set. Use it for keys that Apache's server supports but that have no effect here. */
   warnIfSet(key: string, consequence: string): void {
     this.asked.add(key);
     const setting = this.byKey.get(key);

@@ -31,7 +31,7 @@ export function readTlsConfig(settings: Settings): TlsConfig {
   };
 }
 
-/** Reads the keys that the client port (`ssl.*`) and the members (`ssl.quorum.*`) have in common. */
+/** Reads the TLS settings under `prefix`: `ssl` for the client port, `ssl.quorum` for members and the AdminServer. */
 export function readTlsKeys(
   settings: Settings,
   prefix: TlsKeys['prefix'],
@@ -97,7 +97,8 @@ export function passwordIn(file: string, store: string): string {
 }
 
 /**
- * Returns the allowed TLS versions: those in `enabledProtocols` or, if that key is not set, TLS 1.2 up to `protocol`.
+ * Returns the range of allowed TLS versions, from the key `enabledProtocols`. If that key is not set, the range is from
+ * TLS 1.2 to the version in the key `protocol`.
  */
 export function readVersions(
   settings: Settings,

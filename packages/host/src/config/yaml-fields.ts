@@ -178,7 +178,11 @@ export class YamlFields {
     );
   }
 
-  /** @throws ConfigError for an unknown key, with the most similar known key or a list of all */
+  /**
+   * Rejects keys that were never read.
+   *
+   * @throws ConfigError that suggests a similar known key or, if no key is similar, lists all known keys
+   */
   end(): void {
     const name = this.names().find((each) => !this.known.has(each));
     if (name === undefined) return;

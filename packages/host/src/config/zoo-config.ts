@@ -10,14 +10,14 @@ export interface ListenAddress {
   readonly port: number;
 }
 
-/** The settings that the client port (`ssl.*`) and the members (`ssl.quorum.*`) have in common. */
+/** The TLS settings that exist both for the client port (`ssl.*`) and for links between members (`ssl.quorum.*`). */
 export interface TlsKeys {
   /** Prefix of the keys, for error messages. */
   readonly prefix: 'ssl' | 'ssl.quorum';
   /** Path of the key store. Key and trust stores may be PEM, PKCS#12 or JKS files. */
   readonly keyStorePath: string;
   readonly keyStorePassword: string | null;
-  /** File from which the key store's password was read. It may change when the key store is replaced. */
+  /** File that holds the key store's password. The password may change when the key store is replaced. */
   readonly keyStorePasswordPath?: string | null;
   readonly trustStorePath: string | null;
   readonly trustStorePassword: string | null;

@@ -4,7 +4,10 @@ import { readMemberConfig } from '../config/member-settings.ts';
 import { withoutPrefix } from '../config/read-zoo-config.ts';
 import { type Setting, Settings } from '../config/settings.ts';
 
-/** zoo.cfg keys that Vivarium sets itself, each with a hint such as the `vivarium up` flag to use instead. */
+/**
+ * zoo.cfg keys that users may not set, because Vivarium sets them itself. `remedy` is the hint in the error message,
+ * for example the `vivarium up` flag to use instead.
+ */
 const DECIDED: readonly (readonly [key: RegExp, remedy: string])[] = [
   [/^(dataDir|dataLogDir)$/, 'each member has its own folder; use --data'],
   [/^clientPort$/, 'each member has its own port; use --client-port'],
@@ -56,8 +59,8 @@ export function maxBufferBytesOf(chosen: Readonly<Record<string, string>>): numb
 }
 
 /**
- * Optional ports that each member needs for itself. `port`, `host` and `needs` are the zoo.cfg keys that set the port,
- * set its address and enable it; `usual` is the default port.
+ * Optional ports whose numbers must differ between members. `port` and `host` are the zoo.cfg keys for the number and
+ * the address. The port is enabled if the key `needs` is set. `usual` is the default port number.
  */
 const OWN_PORTS = [
   { port: 'secureClientPort', host: 'secureClientPortAddress', needs: 'secureClientPort', usual: '' },
@@ -72,10 +75,10 @@ const OWN_PORTS = [
 ] as const;
 
 /**
- * Adapts the user's settings to one member. Adds the member's index to each port number, because all members run on one
- * machine. These ports listen on loopback unless an address is chosen.
+ * Adapts the user's settings to one member. Adds the member's index to each port in `OWN_PORTS`, because all members
+ * run on one machine. These ports listen on `host` unless the user has set an address.
  *
- * @param at index of the member, from 0 on
+ * @param at index of the member, starting at 0
  */
 export function settingsOfMember(
   chosen: Readonly<Record<string, string>>,

@@ -94,7 +94,7 @@ export class EmbeddedEnsemble {
     const blocks = new PortBlocks();
     try {
       const members = await layOut(dataDir, size, anyPorts, options, await blocks.reserveAny());
-      // Ports from an earlier start may lie in other blocks.
+      // Ports stored by an earlier start may lie outside the block just reserved, so reserve their blocks too.
       for (const { quorumPort } of members) await blocks.reserve(quorumPort);
       return new EmbeddedEnsemble(options, members, blocks);
     } catch (error) {
@@ -218,8 +218,8 @@ export class EmbeddedEnsemble {
   }
 
   /**
-   * Replaces the set of cut links between members: resets their connections and refuses new ones, in both directions.
-   * For a member that is paused or stopped, this takes effect when it continues.
+   * Replaces the set of cut (partitioned) links between members. On a cut link, existing connections are reset and new
+   * connections are refused, in both directions. A paused or stopped member applies the cuts when it runs again.
    *
    * @param about server id of the member that is isolated or rejoins; 0 if the change concerns a single link
    */

@@ -1,8 +1,8 @@
 import type { MemberEvent } from '../server/event-feed.ts';
 
 /**
- * Reordering window, ms: how long an event is held in case another member sends an earlier one. Longer than the
- * batching delay in the member threads.
+ * How long an event is held back in case another member sends an earlier event, ms. This is longer than the delay with
+ * which the member threads batch their events.
  */
 const WAIT_MS = 30;
 const LOOK_MS = 10;

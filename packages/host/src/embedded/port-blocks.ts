@@ -6,7 +6,7 @@ import { createServer, type Server } from 'node:net';
  * port range; otherwise a socket that dials a stopped member's port could connect to itself (TCP simultaneous open).
  */
 const PORTS = { from: 21_000, to: 31_000 };
-/** Enough for five members with three ports each. Larger ensembles continue in the next block. */
+/** Ports per block: enough for five members with three ports each. Larger ensembles continue in the next block. */
 const BLOCK_PORTS = 16;
 const BLOCKS = (PORTS.to - PORTS.from) / BLOCK_PORTS;
 const TRIES = 20;
@@ -17,9 +17,11 @@ export function anyBlock(): number {
 }
 
 /**
- * Reserves blocks of ports, so that other embedded ensembles on this machine choose different ones. Checking that a port
- * is free is not enough: members open their ports later, and only a leader opens its quorum port. A reservation is an
- * abstract socket, which ends with its process. Only Linux has those; elsewhere nothing is reserved.
+ * Reserves blocks of ports, so that other embedded ensembles on this machine choose different ports. Checking that a
+ * port is free is not enough: members open their ports later, and only a leader opens its quorum port.
+ *
+ * A block is reserved by listening on an abstract Unix socket, which disappears when the process ends. Only Linux has
+ * abstract sockets; on other systems nothing is reserved.
  */
 export class PortBlocks {
   readonly #held: Server[] = [];

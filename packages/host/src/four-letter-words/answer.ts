@@ -88,8 +88,8 @@ export class FourLetterWords {
     if (word === 'gtmk') return String(this.traceMask);
     if (word === 'stmk') return this.setTraceMask(asker.chunk);
     const { member } = context;
-    // `srvr`, which zkServer.sh uses, reports faults whether or not the member serves. `mntr` reports only a full disk,
-    // for monitoring. All other answers match Apache's.
+    // Unlike Apache, append fault lines to two answers, even if the member is not serving. `srvr`, which zkServer.sh
+    // uses, reports all faults. `mntr` reports only a full disk, for monitoring.
     const full = word === 'mntr' ? diskLine(context.diskFull()) : '';
     const faults = word === 'srvr' ? faultLines(context.diskFull(), context.quorum()?.faults ?? []) : full;
     if (member === null || !member.view().serving)

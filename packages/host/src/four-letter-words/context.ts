@@ -16,7 +16,7 @@ export interface WordContext {
   /** Returns the total size of the snapshot files (`data`) and of the log files (`log`). */
   readonly directorySizes: () => { readonly data: number; readonly log: number };
   readonly metrics: () => readonly Metric[];
-  /** Why the member stopped serving because of a full disk; null otherwise. */
+  /** Returns the reason if the member stopped serving because its disk is full; otherwise null. */
   readonly diskFull: () => Reason | null;
   readonly now: () => { readonly monotonicMs: number; readonly wallMs: number };
 }

@@ -13,7 +13,8 @@ interface Clocks {
 }
 
 /**
- * Lists sessions by expiry time, ephemerals by session, and connections by the time when they count as idle.
+ * Answers `dump`. Lists sessions by expiry time, ephemeral nodes by session, and connections by the time at which their
+ * idle timeout expires.
  */
 export function dump(member: MemberPort, now: Clocks, quorum: QuorumView | null): string {
   const owners = member.ephemerals();

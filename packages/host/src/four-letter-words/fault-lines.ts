@@ -2,8 +2,9 @@ import { because, englishReason, faultSentence, type QuorumView, type Reason } f
 import { printable } from '../server/logger.ts';
 
 /**
- * Formats the last lines of `srvr`: each fault as JSON for the dashboard, then as a sentence for people and for older
- * versions of the dashboard. Empty without faults. Apache has no such lines; tools skip lines that they do not know.
+ * Formats the fault lines at the end of the `srvr` answer; "" if there are no faults. Each fault appears twice: as JSON
+ * for the dashboard, and as a sentence for people and for older versions of the dashboard. Apache has no such lines,
+ * but tools skip lines that they do not know.
  */
 export function faultLines(diskFull: Reason | null, faults: QuorumView['faults']): string {
   return [

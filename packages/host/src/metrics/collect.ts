@@ -59,8 +59,8 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     counter('tls_handshake_exceeded', connections.handshakesExceeded),
     counter('digest_mismatches_count', 0),
     counter('unrecoverable_error_count', 0),
-    // Apache has no such metric. It is left out of `mntr`, which lists no metrics while the member is not serving and
-    // reports a full disk in a text line instead.
+    // Apache has no `disk_full` metric. `mntr` reports a full disk in a text line instead, because it lists no metrics
+    // while the member is not serving.
     { ...gauge('disk_full', host.isDiskFull ? 1 : 0), forMonitor: false },
     summary('readlatency', view.readLatency),
     summary('updatelatency', view.updateLatency),

@@ -2,7 +2,7 @@ import type { LatencySummary } from '@vivarium/engine';
 
 /** Summarises durations, ms. */
 export class LatencyMeter {
-  /** Number of durations above the limit. */
+  /** Number of durations longer than `limitMs`. */
   exceeded = 0;
   private readonly limitMs: number;
   private count = 0;

@@ -10,7 +10,10 @@ export class AcceptLimits {
     this.maxInAll = maxInAll;
   }
 
-  /** Counts the connection and returns null, or returns why it is rejected. */
+  /**
+   * Checks the limits for a new connection. If it is allowed, counts it and returns null; otherwise returns the reason
+   * for rejecting it.
+   */
   admit(address: string): string | null {
     const count = this.byAddress.get(address) ?? 0;
     if (this.maxPerAddress > 0 && count >= this.maxPerAddress)

@@ -5,7 +5,7 @@ import type { AcceptedClient } from './client-port.ts';
 
 /** Backpressure: above this many unsent bytes, stop reading from the connection until they are sent. */
 const UNSENT_PAUSE_BYTES = 256 * 1024;
-/** With this many unsent bytes, the client has stopped reading and is disconnected. */
+/** Disconnect a client that has more unsent bytes than this: it has stopped reading its replies. */
 const UNSENT_MAX_BYTES = 64 * 1024 * 1024;
 
 export const NOTHING = new Uint8Array(0);
@@ -17,7 +17,7 @@ export class ClientConnection {
   readonly address: string;
   readonly port: number;
   readonly secure: boolean;
-  /** Once true, input is ignored and the socket ends after its last byte. */
+  /** Once true, input is ignored, and the socket is ended after the pending output has been sent. */
   closing = false;
   /** When `closing` was set, monotonic ms. */
   closingSinceMs = 0;

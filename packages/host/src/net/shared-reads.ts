@@ -10,10 +10,10 @@ interface HandleOwner {
 
 /**
  * Replaces a newly accepted socket with one that reads into a shared buffer. By default Node.js allocates 64 KiB for
- * each read, which takes a third of the time of a small request.
+ * each read. That allocation takes a third of the time needed to handle a small request.
  *
- * `net.Server` has no `onread` option, so the connection moves to a new socket. If a version of Node.js has other
- * internals, the accepted socket is returned as it is. Do not start TLS on the result.
+ * `net.Server` has no `onread` option, so the native handle is moved to a new socket that has this option. This relies
+ * on Node.js internals; if they differ, the accepted socket is returned unchanged. Do not start TLS on the result.
  */
 export function withSharedReads(accepted: Socket): Socket {
   const owner = accepted as HandleOwner;

@@ -6,7 +6,7 @@ import type { MemberEnd } from './member-socket.ts';
 /** Clear the set of logged faults at this size, because any host that connects can add entries. */
 const FAULTS_MAX = 1000;
 
-/** Called with the reason when a connection with a member fails, and with null when one succeeds again. */
+/** Called with the reason when a connection with a member fails. Called with null when a later connection succeeds. */
 export type MemberChecked = (remote: string, reason: Reason | null) => void;
 
 /**

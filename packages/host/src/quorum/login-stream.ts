@@ -33,8 +33,8 @@ export class LoginStream extends Duplex {
       if (this.isPassing) this.push(null);
       this.wake();
     });
-    // Forward the error only if this stream has an error listener. During the login, the code that sets up the
-    // connection has already received the error from the socket.
+    // Forward the error only if this stream has an error listener. There is no listener while the connection is still
+    // being set up, but the setup code receives the error directly from the socket.
     inner.on('error', (error) => this.destroy(this.listenerCount('error') > 0 ? error : undefined));
     inner.on('close', () => {
       // After a clean end, do not destroy the stream, because buffered bytes may still be unread.
@@ -71,7 +71,10 @@ export class LoginStream extends Duplex {
     this.inner.write(bytes);
   }
 
-  /** Ends the login and switches to pass-through. Emits `before` and the buffered bytes first. */
+  /**
+   * Ends the login and switches to pass-through. The reader receives the bytes in `before` first, then the input that
+   * was buffered during the login.
+   */
   pass(before: Uint8Array = Buffer.alloc(0)): this {
     this.isPassing = true;
     const kept = Buffer.concat([before, this.kept]);

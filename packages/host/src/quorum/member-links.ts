@@ -60,7 +60,7 @@ export class MemberLinks {
   private readonly links = new Map<LinkId, Link>();
   private electionServer: Server | null = null;
   private quorumServer: Server | null = null;
-  /** "host:port" of members from which this one is cut off. */
+  /** Addresses (`host:port`) of the members that this member must not dial; see `cutFrom`. */
   private cut: ReadonlySet<string> = new Set();
   private nextId = 1;
   private closed = false;

@@ -23,7 +23,7 @@ const TOKEN_BYTES_MAX = 4096;
 const GREETING_HEAD_BYTES = 20;
 const SID_BYTES = 8;
 const ADDRESS_BYTES_MAX = 2048;
-/** Time for a member that connected to the election port to begin its login after its greeting. */
+/** On the election port, how long to wait after a member's greeting for that member to begin its login. */
 const LOGIN_BEGINS_MS = 1000;
 const NOTHING = new Uint8Array();
 

@@ -3,7 +3,7 @@ import { now } from './clock.ts';
 
 type EventBody = Outbox['events'][number];
 
-/** A timeline event of a member, with its time and sequence number. */
+/** An event that a member reports for the dashboard's timeline, with its time and sequence number. */
 export type MemberEvent = EventBody & {
   readonly seq: number;
   readonly atMs: number;
@@ -11,10 +11,13 @@ export type MemberEvent = EventBody & {
   readonly member: number;
 };
 
-/** Receives the events of one step. */
+/** Receives the events that a member produced while it handled one input. */
 export type EventListener = (events: readonly MemberEvent[]) => void;
 
-/** Stamps events and passes them to the listeners. Without listeners the member creates no events. */
+/**
+ * Adds the time, a sequence number and the server id to a member's events, and passes them to the listeners. While
+ * there are no listeners, the member creates no events.
+ */
 export class EventFeed {
   private readonly outbox: Outbox;
   private readonly sid: number;

@@ -4,11 +4,14 @@ import { now } from './clock.ts';
 import type { MemberPort } from './member-port.ts';
 
 /**
- * Tick interval during an election, ms. Also, if an input arrives more than this long after the last tick, the member
- * gets a tick first.
+ * Tick interval during an election, ms. Also the longest allowed gap between the last tick and an input: after a longer
+ * gap, the member gets an extra tick before the input.
  */
 const TICK_MS = 10;
-/** Tick interval while the member serves, ms. Longer, because each tick wakes the CPU and all deadlines are long. */
+/**
+ * Tick interval while the member serves, ms. It is longer than `TICK_MS`, because each tick wakes the CPU and a serving
+ * member has no short deadlines.
+ */
 const SERVING_TICK_MS = 50;
 /**
  * Flush as soon as this many clients have unsent replies, instead of waiting for the end of the event loop turn;
@@ -37,7 +40,7 @@ export interface OutboxSinks {
  */
 export class MemberDriver {
   readonly outbox = new Outbox();
-  /** How late the ticks are, because something else kept the thread busy. */
+  /** Measures how late the tick timer fires. A tick is late if other work kept the thread busy. */
   readonly lag = new LatencyMeter();
   private readonly member: MemberPort;
   private readonly sinks: OutboxSinks;

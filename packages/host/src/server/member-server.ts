@@ -152,7 +152,8 @@ export abstract class MemberServer {
   /** Passes the result of a disk operation to the member. */
   readonly report = (done: DiskReport): void => {
     const { logger } = this.parts;
-    // A snapshot that fails before the member serves came from the leader. Without it the member has no usable data.
+    // If the member is not serving yet, a snapshot that could not be stored is the one that the leader sent. Treat this
+    // as a disk failure, because the member has no usable data without that snapshot.
     const isLost = done.type === 'snapshotFailed' && !this.member.view().serving;
     const report: DiskReport = isLost ? { ...done, type: 'diskFailed' } : done;
     if (report.type === 'snapshotStored') {
@@ -243,8 +244,8 @@ export abstract class MemberServer {
     this.requests.end(new Error('the server stops'));
     this.stopPurging();
     this.clients.pauseAll();
-    // Flush the log first, then send the replies for the writes that became durable. Any later write has not been
-    // acknowledged to its client.
+    // Flush the log first, then send the replies for the writes that became durable. Writes that are not durable by
+    // then are never acknowledged.
     await this.closeStorage();
     this.driver.send();
     await this.clients.closeAll();

@@ -3,7 +3,7 @@ import { SaslError } from '@vivarium/jute';
 import { DiskError } from '../storage/storage-error.ts';
 import { StartError } from './start-error.ts';
 
-/** An error whose message is the English text of a reason. */
+/** An error that carries a structured `Reason`. Its message is the English text of that reason. */
 export class ReasonedError extends Error {
   override readonly name = 'ReasonedError';
   readonly reason: Reason;
@@ -15,8 +15,8 @@ export class ReasonedError extends Error {
 }
 
 /**
- * Returns the `Reason` of an error. For an error that has none, builds one from the error's message, with the given
- * `code` or, by default, the code `quoted`.
+ * Returns the `Reason` of an error. If the error has no `Reason`, wraps its message in a new one. The new reason has
+ * the given `code`, or `'quoted'` if `code` is omitted.
  */
 export function reasonOfError(error: unknown, code?: 'startFailed' | 'memberFailed'): Reason {
   if (error instanceof ReasonedError || error instanceof DiskError) return error.reason;

@@ -15,7 +15,10 @@ export class SnapshotRequests {
   private readonly order: () => void;
   private run: Run | null = null;
 
-  /** `order` asks the member for a snapshot. Unless the member is busy, `started` is called before `order` returns. */
+  /**
+   * @param order asks the member for a snapshot. Unless the member is busy, this must lead to a synchronous call of
+   * `started`.
+   */
   constructor(order: () => void) {
     this.order = order;
   }
@@ -52,7 +55,7 @@ export class SnapshotRequests {
     this.run = null;
   }
 
-  /** Reports that the running snapshot will not be finished. */
+  /** Rejects the request that waits for the running snapshot. Call it when that snapshot will not be finished. */
   end(cause: Error): void {
     this.run?.reject(cause);
     this.run = null;

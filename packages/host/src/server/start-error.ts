@@ -36,7 +36,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   ENOTFOUND: 'its address is not known: correct it',
 };
 
-/** Describes a port that could not be opened. `key` is the setting that requires it. */
+/** Returns the error for a port that could not be opened. `key` is the setting that configures the port. */
 export function portError(key: string | null, host: string | null, port: number, error: unknown): StartError {
   const code = (error as NodeJS.ErrnoException).code ?? '';
   const meaning = MEANINGS[code] ?? String(error);

@@ -49,7 +49,8 @@ export class ConfigurationFiles {
   ): Promise<ConfigurationFiles> {
     const { file, member } = config;
     const { sid, membership } = ensemble;
-    // Version 0 means that zoo.cfg lists the servers itself, so ignore a `.next` file left by an earlier ensemble.
+    // Version 0 means that the server lines are in zoo.cfg itself. In that case, any `.next` file was left by an
+    // earlier ensemble, so ignore it.
     const next = file === null || membership.version === 0 ? null : await readIfThere(`${file}.dynamic.next`);
     const known = { membership, proposed: next === null ? null : readMembership(next) };
     return new ConfigurationFiles(member.reconfigEnabled ? file : null, sid, known, logger);

@@ -7,7 +7,7 @@ import { DiskError, StorageError } from './storage-error.ts';
 
 /** Folder inside dataDir and dataLogDir, named after Apache's file format. */
 const VERSION_FOLDER = 'version-2';
-/** With less free space the server does not start. */
+/** The server refuses to start if the disk has less free space than this. */
 const FREE_BYTES_MIN = 1024 * 1024;
 
 /** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */

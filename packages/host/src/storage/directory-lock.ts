@@ -51,9 +51,9 @@ function isAlive(address: string): Promise<boolean> {
 }
 
 /**
- * Locks a directory for one member by listening on a Unix socket named `LOCK_NAME`. A PID file would not work: if a
- * member's thread is terminated, its process lives on. A socket accepts connections exactly as long as its owner lives,
- * because the kernel closes it.
+ * Locks a directory for one member by listening on a Unix socket named `LOCK_NAME`. The socket is closed when its owner
+ * ends, so it accepts connections exactly as long as the owner lives. A PID file would not work: if a member's thread
+ * is terminated, its process lives on.
  */
 export class DirectoryLock {
   private readonly server: Server;

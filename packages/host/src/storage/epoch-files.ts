@@ -12,11 +12,13 @@ type EpochName = keyof Epochs;
  * Writes the acceptedEpoch and currentEpoch files: decimal text, replaced atomically.
  *
  * A new epoch is recorded on disk before its first transaction:
- * 1. While a member syncs, it logs transactions of later epochs, and updates currentEpoch only when it has them all.
- * 2. A crash in between leaves a last zxid whose epoch is above currentEpoch. Mixed-up data files look the same.
- * 3. So the later epoch is first written durably to currentEpoch's temporary file, as in Apache. At the next start,
- *    that file shows that the cause was a crash.
- * 4. After such a crash, the member uses the epoch of its last zxid, even if the temporary file has a later one. The
+ * 1. While a member syncs with the leader, it logs transactions of later epochs. It updates currentEpoch only after it
+ *    has logged them all.
+ * 2. If the member crashes during the sync, the epoch of its last zxid is above currentEpoch. The same mismatch occurs
+ *    if the files of two members were mixed up.
+ * 3. To distinguish the two cases, the later epoch is first written durably to currentEpoch's temporary file, as in
+ *    Apache. At the next start, that file shows that the cause was a crash.
+ * 4. After such a crash, the member uses the epoch of its last zxid, even if the temporary file has a later epoch. The
  *    sync did not finish, so the member may lack transactions that the later epoch would imply.
  */
 export class EpochFiles {

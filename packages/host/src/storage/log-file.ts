@@ -196,7 +196,8 @@ export class LogFile {
   }
 
   /**
-   * A full disk only stops preallocation. Writing the next records will show whether there is space for them.
+   * Stops preallocating after an error. Any error except a full disk also fails the next append. After a full disk, the
+   * append is still attempted, because there may be enough space for the records.
    */
   private failZeroing(error: NodeJS.ErrnoException): void {
     this.isZeroingOver = true;

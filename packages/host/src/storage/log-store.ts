@@ -340,8 +340,8 @@ export class LogStore {
 }
 
 /**
- * True if a buffer is worth reusing. Replacing a large buffer costs time for zeroing and growing, but a
- * rarely filled one wastes memory.
+ * True if a write buffer is worth reusing. Allocating and growing a new large buffer takes time, but keeping a large
+ * buffer that stays mostly empty wastes memory.
  */
 function isWorthKeeping({ bytes, length }: ByteWriter): boolean {
   return bytes.length <= FIRST_BUFFER_BYTES || length >= bytes.length * FILLED_SHARE_MIN;
