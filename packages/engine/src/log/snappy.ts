@@ -6,15 +6,16 @@ const MAGIC = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 const HEADER_BYTES = 16;
 const LENGTH_BYTES = 4;
 /**
- * Maximum size of an unpacked block. snappy-java packs 32 KiB at a time by default, and ZooKeeper uses that default.
+ * Largest unpacked block that is accepted. Real blocks are far smaller: ZooKeeper uses snappy-java's default of 32 KiB.
  */
 const BLOCK_BYTES_MAX = 8 * 1024 * 1024;
 /** Largest size that Snappy can produce for a block. */
 const PACKED_BYTES_MAX = 32 + BLOCK_BYTES_MAX + Math.ceil(BLOCK_BYTES_MAX / 6);
 
 /**
- * Unpacks the output of snappy-java's SnappyOutputStream in pieces: a header, then blocks preceded by their
- * length. Allocates memory for one block at a time, after checking its lengths.
+ * Unpacks the output of snappy-java's SnappyOutputStream as its chunks arrive. The format is a header followed by
+ * blocks, each preceded by its length. Memory is allocated for one block at a time, after the block's packed and
+ * unpacked lengths are checked.
  */
 export class SnappyUnpacker {
   private readonly visit: (unpacked: Uint8Array) => void;
@@ -45,7 +46,7 @@ export class SnappyUnpacker {
     throw new SnapshotError('truncated', 'the snappy stream ends inside a block', this.start);
   }
 
-  /** Reads the header or block at `at` if all of it has arrived; returns the offset of the next one. */
+  /** Reads the header or block at `at` and returns the offset after it. Returns `at` if more bytes are needed. */
   private readPart(bytes: Uint8Array, at: number): number {
     const left = bytes.length - at;
     // Streams may be concatenated, so a header can follow a block. No valid block length starts with the magic byte.
@@ -109,7 +110,7 @@ function unpackBlock(bytes: Uint8Array, from: number, end: number): Uint8Array |
     const count = kind === 1 ? 4 + (high & 7) : high + 1;
     const distance = kind === 1 ? ((tag >>> 5) << 8) + number : number;
     if (distance === 0 || distance > size || count > length - size) return null;
-    // A copy may overlap its own output, which repeats the bytes.
+    // Copy byte by byte: if `distance` is less than `count`, the copy repeats bytes that it has just written.
     for (let i = 0; i < count; i++, size++) out[size] = out[size - distance] as number;
   }
   return size === length ? out : null;

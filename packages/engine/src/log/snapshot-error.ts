@@ -1,7 +1,11 @@
 /**
- * Kind of damage in a snapshot. `truncated`: the file ends inside a value; `magic`: the file is not a snapshot; `seal`:
- * a checksum is wrong; `orphan`: a node precedes its parent; `duplicate`: a path occurs twice; `malformed`: anything
- * else.
+ * Kind of damage in a snapshot:
+ * - `truncated`: the file ends inside a value
+ * - `magic`: the file is not a snapshot
+ * - `seal`: a checksum is wrong
+ * - `orphan`: a node precedes its parent
+ * - `duplicate`: a path occurs twice
+ * - `malformed`: anything else
  */
 export type SnapshotErrorCode = 'truncated' | 'magic' | 'seal' | 'orphan' | 'duplicate' | 'malformed';
 

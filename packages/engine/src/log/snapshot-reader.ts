@@ -39,7 +39,7 @@ const SEAL_BYTES = 13;
 const SLASH = 0x2f;
 /** ACL id and StatPersisted, which follow a node's data. */
 const NODE_END_BYTES = 8 + STAT_PERSISTED_BYTES;
-/** Largest path or data that is accepted. jute.maxbuffer keeps real values far below. */
+/** Largest accepted size of a znode's path or data. jute.maxbuffer keeps real values far smaller. */
 const VALUE_BYTES_MAX = 512 * 1024 * 1024;
 /** Maximum size of the trailer after the first checksum: digest (hex text before 3.7), last zxid, two checksums. */
 const TAIL_BYTES_MAX = 256;
@@ -125,7 +125,7 @@ export class SnapshotReader {
     if (this.stage === 'tail') {
       this.reader.reset(this.carry, 0, this.carried);
       this.summed = 0;
-      // Without a digest, the trailer of Apache 3.9 has only the last zxid and a checksum (seal).
+      // Apache 3.9 may omit the digest. The trailer then holds only the last zxid (8 bytes) and a checksum.
       if (this.carried > 0 && this.carried !== 8 + SEAL_BYTES) digest = this.readDigest();
       if (this.reader.remaining() > 0) lastProcessedZxid = this.readLastZxid();
       if (this.reader.remaining() > 0)

@@ -14,7 +14,10 @@ const KEPT_CAPACITY_BYTES = 1024 * 1024;
 export interface SnapshotOptions {
   /** `stream` omits the file header and the checksums; leaders send this form to learners. */
   readonly framing?: 'file' | 'stream';
-  /** Appends the tree's digest and a second checksum, which Apache's readers verify. Costs a CRC over all bytes. */
+  /**
+   * If true, appends the tree's digest and a second checksum, which Apache verifies when it loads the file. Computing
+   * the digest costs a CRC of every node.
+   */
   readonly digest?: boolean;
 }
 
@@ -48,8 +51,8 @@ export class SnapshotWriter implements TreeHook {
   private state: 'nodes' | 'complete' | 'released' = 'nodes';
 
   /**
-   * Starts the snapshot. `zxid` is the last transaction in the tree. Observes the tree until the last chunk
-   * or `cancel`.
+   * Starts the snapshot. `zxid` is the last transaction in the tree. The writer observes changes of the tree until all
+   * nodes are written or `cancel` is called.
    */
   constructor(
     tree: DataTree,
@@ -138,8 +141,8 @@ export class SnapshotWriter implements TreeHook {
   }
 
   /**
-   * Writes a node's unwritten ancestors, then the node. The ancestors still exist: deleting one requires deleting this
-   * node first, which would already have written them all.
+   * Writes a node's unwritten ancestors, then the node. The ancestors still exist: an ancestor can only be deleted
+   * after this node, and all of them are written before this node is deleted.
    */
   private writeNode(node: NodeId): void {
     const { tree, ancestors } = this;
@@ -162,7 +165,9 @@ export class SnapshotWriter implements TreeHook {
     this.summed = end;
   }
 
-  /** Drops the bytes that `next` has returned from the buffer `out`, once they make up at least half of its content. */
+  /**
+   * Removes the bytes that `next` has already returned from `out`, once they are at least half of the buffered bytes.
+   */
   private compact(): void {
     const left = this.bufferedBytes;
     if (left > this.taken) return;

@@ -95,7 +95,7 @@ export class TxnLogReader {
     return { records: this.records, validBytes: this.start, sizeBytes: this.sizeBytes, lostWrite };
   }
 
-  /** Handles a header that was never completely written: it is zeros, or the file ends inside it. */
+  /** Handles a file whose header was never completely written: the header is all zeros, or the file ends inside it. */
   private finishWithoutHeader(): LogFileEnd {
     if (!this.ended && this.rest.length > 0 && this.rest[0] !== 0) this.checkMagic(this.rest);
     if (lastNonZero(this.rest) !== -1 && (this.ended || this.rest[0] === 0)) {
@@ -157,8 +157,8 @@ export class TxnLogReader {
   }
 
   /**
-   * Buffers the unparsable end of the file for `judgeTail`, without trailing zeros. Stops buffering beyond twice
-   * `UNSYNCED_LIMIT_BYTES`.
+   * Buffers the unparsable end of the file for `judgeTail`. Trailing zeros are only counted. Buffering stops once the
+   * buffer exceeds twice `UNSYNCED_LIMIT_BYTES`.
    */
   private keepTail(chunk: Uint8Array): void {
     const last = lastNonZero(chunk);

@@ -25,7 +25,10 @@ import { readOnlyAfterMs } from './read-only.ts';
 import { ServedMember } from './served-member.ts';
 import { Service } from './service.ts';
 
-/** The leader steps down at this zxid counter, before it can overflow into the epoch. The next leader starts at 1. */
+/**
+ * The leader steps down when the counter (the low 32 bits of the zxid) reaches this value, so that it cannot overflow
+ * into the epoch. The next leader counts from 1 again.
+ */
 const COUNTER_LIMIT = 0xffff_ff00;
 const SEED_LIMIT = 2 ** 31;
 /** Retry delay after a received snapshot could not be written to disk, ms. */
@@ -165,8 +168,8 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   touch(id: SessionId, timeoutMs: number, { at }: Turn): boolean {
     const session = this.service.sessions.find(id);
     if (session === undefined || session.closing) return false;
-    // Clamp the timeout: a session in a past expiry bucket would never expire, and arbitrary values from a learner
-    // would each create a bucket.
+    // Clamp the timeout that a learner reported. A negative one would put the session in a past expiry bucket, where it
+    // would never expire. Without an upper limit, a learner could create any number of buckets.
     const longestMs = Math.max(this.config.maxSessionTimeoutMs, session.timeoutMs);
     const lifeMs = Math.min(Math.max(timeoutMs, 0), longestMs);
     this.service.sessions.touch(session, at.monotonicMs, lifeMs);

@@ -24,7 +24,7 @@ export const FOUR_LETTER_COMMANDS = [
   'hash',
 ] as const;
 
-/** Sent by an interrupted telnet client; neither a command nor a length. */
+/** The four bytes that a telnet client sends when it is interrupted. They are neither a command nor a frame length. */
 export const TELNET_CLOSE = 0xfff4fffd | 0;
 
 const byValue = new Map<number, string>(FOUR_LETTER_COMMANDS.map((word) => [asNumber(word), word]));

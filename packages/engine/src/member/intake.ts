@@ -97,8 +97,8 @@ export class Intake {
   }
 
   /**
-   * Back-pressure: true if the queued replies are so large that the host must send them before the next frame is
-   * handled.
+   * Back-pressure: true if the connection has so many unsent reply bytes that its next frame must wait until they are
+   * sent.
    */
   private isCongested(connection: Connection, outbox: Outbox): boolean {
     if (connection.congested) return true;
@@ -293,8 +293,8 @@ export class Intake {
       this.owner.revalidate(connection, id);
     } else {
       const session = this.state.sessions.find(id);
-      // Without a leader a member cannot declare a session expired: it may live on in the rest of the
-      // ensemble.
+      // A member that has no leader must not report an unknown session as expired, because the session may still be
+      // alive in the rest of the ensemble.
       if (session === undefined && this.owner.isReadOnly)
         this.owner.close(connection, { code: 'noLeaderForSession', session: hex64(id) });
       else this.reattached(connection, id, session, at, outbox);

@@ -20,7 +20,7 @@ export class Member extends ServedMember {
   }
 
   step(input: MemberInput, outbox: Outbox): void {
-    // Without other members, a durable transaction is committed.
+    // A standalone server needs no quorum, so a transaction is committed as soon as it is on disk.
     if (input.type === 'flushed') this.service.commit(input.zxid, input.at, outbox);
     else this.service.step(input, outbox);
   }

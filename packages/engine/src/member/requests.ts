@@ -16,7 +16,7 @@ import { type AuthId, authenticate } from '../tree/acl.ts';
 
 const NOTHING = new Uint8Array();
 
-/** Why to close the connection after the reply; null to keep it. */
+/** Reason for closing the connection after the reply; null if the connection stays open. */
 export type Ending = Reason | null;
 
 /**

@@ -313,7 +313,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     for (const path of this.sweep.due(at)) this.pipeline.deleteContainer(path, at, outbox);
   }
 
-  /** Disconnects all clients and drops everything that waits for the lost leader. */
+  /** Disconnects all clients. Drops the pending syncs, session revalidations, and uncommitted changes and sessions. */
   private dismissClients(reason: Reason): void {
     for (const connection of [...this.connections.values()]) {
       if (connection.state !== 'probed') this.close(connection, reason);
@@ -362,7 +362,10 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.tell({ type: 'connectionClosed', address: addressOf(connection), ...because(reason) });
   }
 
-  /** Resumes reading from paused connections. Above globalOutstandingLimit, only from those with no pending request. */
+  /**
+   * Resumes reading from paused connections. While more than globalOutstandingLimit requests are outstanding, it
+   * resumes only the connections that have no pending request.
+   */
   private resumeReading(outbox: Outbox): void {
     if (this.paused.size === 0) return;
     const room = this.pipeline.outstanding <= this.config.globalOutstandingLimit;

@@ -6,7 +6,7 @@ const NAMES: ReadonlyMap<number, string> = new Map(
   Object.entries(OpCode).map(([name, type]): [number, string] => [type, name]),
 );
 
-/** Returns the timeline event of a transaction. A failed one is an `error` without paths. */
+/** Returns the timeline event of a transaction. The event of a failed write has the `op` "error" and no paths. */
 export function committedEvent(header: TxnHeader, body: TxnBody, bytes: number): EventBody {
   return {
     type: 'committed',

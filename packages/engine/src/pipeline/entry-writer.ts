@@ -25,8 +25,8 @@ export function errorBody(err: number): TxnBody {
 
 /** Returns a short replacement for a transaction that is too large for other members to read. */
 export function shortened(body: TxnBody): TxnBody {
-  // Omit the paths: closeSession then deletes all ephemerals of the session, which at this point in the log are the
-  // same znodes.
+  // Omit the list of paths. A closeSession without that list deletes all ephemerals of the session, and at this point
+  // in the log those are exactly the listed znodes.
   if (body.type === OpCode.closeSession) return { type: body.type, paths2Delete: null };
   return errorBody(ErrorCode.marshallingError);
 }

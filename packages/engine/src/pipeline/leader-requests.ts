@@ -21,9 +21,9 @@ interface Callbacks {
   propose(request: ForwardedRequest, at: Instant, outbox: Outbox): void;
 }
 
-/** Requests that only the leader can answer: writes that reach a learner, and syncs. */
+/** Handles the requests that need the leader: writes that a learner receives, and syncs. */
 export class LeaderRequests {
-  /** True while leadership is handed over. Requests then wait for `release`. */
+  /** True during a leader hand-over. Requests are queued until `release` is called. */
   isHolding = false;
   private readonly syncs = new ClientSyncs();
   private readonly sessions: SessionTable;

@@ -35,8 +35,8 @@ export function readMultiHeader(reader: ByteReader): number | null {
 }
 
 /**
- * Answers getData and getChildren operations one by one, each with its own error. Ignores the watch flag,
- * like Apache. Fails the whole request for any other type, or if the reply exceeds
+ * Answers the getData and getChildren operations of a multiRead. Each operation succeeds or fails separately. The watch
+ * flag is ignored, as in Apache. The whole request fails if it contains any other operation, or if the reply exceeds
  * `MULTI_READ_REPLY_BYTES_MAX`.
  */
 export function answerMultiRead(

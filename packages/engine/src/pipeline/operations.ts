@@ -40,8 +40,8 @@ kinds[OpCode.setWatches] = Kind.setWatches;
 kinds[OpCode.setWatches2] = Kind.setWatches;
 
 /**
- * Returns how to handle an operation. Refuses unknown codes and three that only members may use: check
- * outside a multi, createSession, and deleteContainer (for which Apache checks no ACL).
+ * Returns the `Kind` of an operation. Unknown opcodes are `refused`. So are three operations that clients must not
+ * send: check outside a multi, createSession, and deleteContainer (for which Apache checks no ACL).
  */
 export function kindOf(op: number): number {
   if (op === OpCode.closeSession) return Kind.write;

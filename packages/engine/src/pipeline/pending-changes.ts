@@ -58,16 +58,14 @@ export class Change {
 }
 
 /**
- * The effect of all proposed transactions that are not applied yet. Writes are checked against it, so they
- * need not wait for earlier ones. Source: Apache's outstandingChanges.
+ * The effect of all proposed transactions that are not applied yet. A new write is checked against this state, so it
+ * need not wait until earlier writes are committed. Source: Apache's outstandingChanges.
  */
 export class PendingChanges {
   private readonly tree: DataTree;
   private readonly latest = new Map<string, Change>();
   private readonly queue = new Fifo<Change>();
-  /**
-   * For each change since the last `keep`, the entry of `latest` that it replaced, so that `rollback` can restore it.
-   */
+  /** Undo log for `rollback`: the entries of `latest` that were replaced since the last call of `keep`. */
   private readonly hidden: (Change | undefined)[] = [];
   /** Number of valid entries in `hidden`, which is reused for the next transaction. */
   private hiddenCount = 0;
@@ -81,15 +79,15 @@ export class PendingChanges {
   }
 
   /**
-   * Returns the state of a path for the next transaction; undefined if there is no such znode. Do not modify
-   * it.
+   * Returns the state of a path as the next transaction will see it; undefined if the znode will not exist. The caller
+   * must not modify the result.
    */
   find(path: string): Change | undefined {
     const pending = this.latest.get(path);
     if (pending !== undefined) return pending.exists ? pending : undefined;
     const { tree } = this;
     const node = tree.find(path);
-    // The empty path also finds the root, but it is not a valid path.
+    // `tree.find('')` returns the root, but the empty path is not valid in a request.
     if (node === NO_NODE || path.length === 0) return undefined;
     const change = new Change(path, node, tree.ephemeralOwner(node), tree.acl(node), DATA_AS_IN_TREE);
     change.version = tree.version(node);

@@ -39,9 +39,9 @@ import { readWrite } from './write-request.ts';
 import { writeResult } from './write-results.ts';
 
 /**
- * Takes requests and sends replies. Reads are answered from the tree, after earlier writes of the same
- * connection. A write is checked against the tree and the pending changes, appended to the log and, once
- * committed, applied; then watches fire and the client gets its reply. Writes are handled in zxid order.
+ * Processes client requests and sends the replies. A read is answered from the tree, after earlier writes of the same
+ * connection. A write is checked against the tree and the pending changes, then appended to the log. Once it is
+ * committed, it is applied, watches fire and the client gets its reply. Writes are handled in zxid order.
  */
 export class Pipeline {
   readonly state: ServerState;
@@ -77,9 +77,7 @@ export class Pipeline {
     this.contexts = new WriteContexts(state.config);
   }
 
-  /**
-   * Handles the request whose body follows in the reader. Returns false if clients may not use the operation.
-   */
+  /** Handles one request. `reader` is positioned at its body. Returns false if clients may not use the operation. */
   request(
     connection: Connection,
     op: number,
@@ -109,7 +107,7 @@ export class Pipeline {
     return true;
   }
 
-  /** Proposes a new session for this connection, or asks the leader to. */
+  /** Proposes a new session for this connection. A learner forwards the request to the leader instead. */
   openSession(connection: Connection, session: Session, at: Instant, outbox: Outbox): void {
     const { ensemble } = this;
     if (ensemble !== null && (!ensemble.leads || this.toLeader.isHolding)) {
@@ -147,7 +145,7 @@ export class Pipeline {
     }
   }
 
-  /** Turns a learner's request into a proposal. Throws JuteError if it asks for an invalid session. */
+  /** Turns a learner's request into a proposal. Throws JuteError for a createSession with an invalid id or timeout. */
   proposeFor(request: ForwardedRequest, at: Instant, outbox: Outbox): void {
     const { sessions } = this.state;
     const { sessionId, cxid, op } = request;
@@ -217,7 +215,7 @@ export class Pipeline {
     if (connection !== null && connection.state !== 'closed') this.answerWaiting(connection, at, outbox);
   }
 
-  /** Drops pending syncs and uncommitted changes, because the leader is lost. */
+  /** Drops pending syncs and uncommitted changes. Called when the leader is lost or replaced. */
   disband(): void {
     this.toLeader.clear();
     this.state.pending.clear();
@@ -394,9 +392,9 @@ export class Pipeline {
   }
 
   /**
-   * Answers the requests that the connection sent before the write that is applied next. A sync among them
-   * needs no confirmation: the leader proposed the write after it had received the sync, and a quorum has
-   * committed it.
+   * Answers the requests that the connection sent before the write that is applied next. A sync among these requests
+   * counts as confirmed: the leader received the sync before it proposed the write, and a quorum has committed the
+   * write.
    */
   private answerBefore(connection: Connection, at: Instant, outbox: Outbox): void {
     for (const waiting of connection.waiting) {

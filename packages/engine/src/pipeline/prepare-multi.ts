@@ -6,10 +6,12 @@ import type { ServerState } from './server-state.ts';
 import type { OneWrite } from './write-request.ts';
 
 /**
- * Prepares a multi, which succeeds or fails as a whole. Each operation is checked against the effects of the
- * previous ones. If one fails, their changes are undone and the transaction contains only errors: 0 for
- * operations before it, -2 for those after it. Throws JuteError where Apache cannot build a transaction at
- * all; the caller then undoes the changes.
+ * Prepares a multi, which succeeds or fails as a whole. Each operation is checked against the effects of the previous
+ * ones. If an operation fails, all changes are undone and the transaction contains only error codes: Ok (0) for the
+ * operations before the failed one, RuntimeInconsistency (-2) for those after it.
+ *
+ * Throws JuteError if a create has a TTL mode but no TTL, because Apache cannot build a transaction for it. The caller
+ * must then undo the changes.
  */
 export function prepareMulti(state: ServerState, context: WriteContext, ops: readonly OneWrite[]): Prepared {
   const done: SubBody[] = [];

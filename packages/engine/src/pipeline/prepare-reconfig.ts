@@ -23,9 +23,9 @@ function successorIn({ newMembers }: ReconfigRequest): number | null | undefined
 }
 
 /**
- * Prepares a leader hand-over. It needs the same permission as a reconfig, but not `reconfigEnabled`, because the
- * membership stays the same. It rewrites the configuration unchanged, because an Apache follower needs a transaction
- * to answer its client.
+ * Prepares a leader hand-over. The request needs the same permission as a reconfig. It does not need `reconfigEnabled`,
+ * because the membership stays the same. An Apache follower can only answer its client with a transaction, so the
+ * result is a setData that writes the unchanged configuration.
  */
 function prepareHandOver(
   state: ServerState,
@@ -59,7 +59,7 @@ export function prepareReconfig(
   const found = state.pending.find(CONFIG_PATH);
   if (found === undefined) return ErrorCode.noNode;
   if (!mayChange(state, found, Perms.write, context)) return ErrorCode.noAuth;
-  // Store the configuration first, so that a crash cannot leave the logged transaction without it.
+  // Store the configuration before logging the transaction, so that a crash cannot leave only the latter on disk.
   ensemble.proposeConfiguration(next);
   return rewritten(state, context, found, new TextEncoder().encode(membershipText(next)), OpCode.reconfig);
 }

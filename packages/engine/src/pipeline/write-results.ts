@@ -32,7 +32,7 @@ export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWrite
       break;
     case OpCode.setData:
     case OpCode.setACL:
-      // A hand-over is a reconfig request logged as setData, so its reply includes the active configuration.
+      // A leader hand-over is logged as setData but requested as a reconfig, whose reply includes the configuration.
       if (op === OpCode.reconfig) writer.buffer(tree.data(result.node));
       tree.writeStat(result.node, writer);
       break;

@@ -22,7 +22,7 @@ export interface MemberConfig {
    * otherwise with RECONFIGDISABLED.
    */
   readonly reconfigEnabled: boolean;
-  /** readonlymode.enabled: without a leader, clients that accept read-only mode may read. */
+  /** readonlymode.enabled: while this member has no leader, it serves reads to clients that accept read-only mode. */
   readonly readOnlyEnabled: boolean;
   readonly containerCheckIntervalMs: number;
   readonly containerMaxPerMinute: number;

@@ -4,8 +4,8 @@ const FIRST_SLOTS = 4;
 const KEPT_SLOTS = 4096;
 
 /**
- * A queue with constant-time `shift`. It is a ring that keeps its capacity when empty, because a busy queue
- * would otherwise allocate a new array many times a second.
+ * A queue with constant-time `shift`, stored in a ring buffer. The ring is kept when the queue becomes empty (up to
+ * `KEPT_SLOTS`), because a busy queue would otherwise allocate a new array many times a second.
  */
 export class Fifo<T> {
   private ring: (T | undefined)[] | null = null;

@@ -25,7 +25,7 @@ export interface ClientOrigin {
 }
 
 /**
- * Id of a connection to another member. Negative if this member dialled, positive if the host accepted it;
+ * Id of a connection to another member: negative for an outgoing connection, positive for an incoming one. Ids are
  * never reused.
  */
 export type LinkId = number;
@@ -85,7 +85,7 @@ export type QuorumInput =
 /** Everything that can happen to a member. A finished disk write is an input like any other. */
 export type MemberInput =
   | QuorumInput
-  /** Timer tick. Sent every 10 ms; if the timer is late, a tick is also sent before the next other input. */
+  /** Timer tick, sent every 10 ms. If another input arrives while a tick is overdue, the tick is sent first. */
   | { readonly type: 'tick'; readonly at: Instant }
   | {
       readonly type: 'clientConnected';
@@ -108,7 +108,7 @@ export type MemberInput =
       readonly reason?: Reason;
     }
   /**
-   * All replies to this connection were sent, as requested by `tellDrained`. Its next requests can be
+   * Answer to the command `tellDrained`: all queued replies of this connection were sent, so its next requests can be
    * handled.
    */
   | { readonly type: 'clientDrained'; readonly at: Instant; readonly connection: ConnectionId }

@@ -1,4 +1,4 @@
-/** Limits without a configuration key. Those with a key are in `MemberConfig`. */
+/** Limits that cannot be configured. The configurable ones are in `MemberConfig`. */
 
 /** Timeout for a new connection to send its ConnectRequest, ms (Apache: nio.sessionlessCnxnTimeout). */
 export const SESSIONLESS_TIMEOUT_MS = 10_000;
@@ -7,7 +7,7 @@ export const SESSIONLESS_TIMEOUT_MS = 10_000;
  * bytes are sent. Otherwise one chunk of small requests could produce gigabytes of replies.
  */
 export const STEP_REPLY_BYTES = 256 * 1024;
-/** Largest reply to a multiRead. One request can contain thirty thousand reads of up to a megabyte each. */
+/** Largest reply to a multiRead. Without a limit, one request could read thirty thousand znodes of a megabyte each. */
 export const MULTI_READ_REPLY_BYTES_MAX = 32 * 1024 * 1024;
 /** Bytes of a snapshot that are serialised in one step. */
 export const SNAPSHOT_CHUNK_BYTES = 256 * 1024;

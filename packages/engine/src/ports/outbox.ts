@@ -47,8 +47,8 @@ export type DiskOrder =
       readonly first: boolean;
       readonly last: boolean;
       /**
-       * Set if this is a leader's snapshot that replaces a longer local history: the last zxid of that history (see
-       * `Replacement`). A `truncate` follows once the snapshot is stored.
+       * Set only for a leader's snapshot that replaces a longer local history (see `Replacement`). The value is the
+       * last zxid of the local history. A `truncate` command follows once the snapshot is stored.
        */
       readonly inPlaceOf?: Zxid;
     };
@@ -80,13 +80,14 @@ export type QuorumDiskOrder =
   /** Remove all transactions after `zxid` from disk; answered by `logTruncated`. */
   | { readonly type: 'truncate'; readonly ticket: Ticket; readonly zxid: Zxid }
   /**
-   * Return the entries after `zxid`, oldest first, or none if they exceed `bytesMax`; answered by `logRead`.
+   * Read the log entries after `zxid`, oldest first; answered by `logRead`. The answer has no entries if their total
+   * size exceeds `bytesMax`.
    */
   | { readonly type: 'readLog'; readonly ticket: Ticket; readonly zxid: Zxid; readonly bytesMax: number };
 
 const REPLY_CAPACITY = 512;
 const RECORDS_CAPACITY = 64 * 1024;
-/** Larger buffers are not pooled. The pool holds at most POOL_BYTES_MAX in total. */
+/** Largest buffer that is kept for reuse, bytes. The pool holds at most POOL_BYTES_MAX in total. */
 const POOLED_CAPACITY_MAX = 256 * 1024;
 const POOL_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -165,8 +166,9 @@ export class Outbox {
   }
 
   /**
-   * Returns the buffer for the log record of `zxid`. The record joins the last queued append unless it belongs to a
-   * different epoch, because the host may have to store something before the first record of a new epoch.
+   * Returns the buffer for the log record of `zxid`. The record is added to the last queued append if both belong to
+   * the same epoch. A new epoch starts a new append, because the host may have to store the epoch before its first
+   * record.
    */
   recordsFor(zxid: Zxid): ByteWriter {
     const last = this.diskOrders.at(-1);

@@ -1,4 +1,7 @@
-/** One SASL login of a client. The host provides it, because it needs hashes and random numbers. */
+/**
+ * One SASL login of a client. The host (the code that does a member's I/O) implements this interface, because a login
+ * needs hashes and random numbers.
+ */
 export interface SaslLogin {
   /** The user, once logged in; null before. */
   readonly user: string | null;
@@ -10,7 +13,7 @@ export interface SaslLogin {
   answer(token: Uint8Array): Uint8Array;
 }
 
-/** How clients log in with SASL. */
+/** SASL settings of the server. `begin` starts the login of one client. */
 export interface SaslLogins {
   /** Users who bypass all ACL checks. */
   readonly superUsers: ReadonlySet<string>;

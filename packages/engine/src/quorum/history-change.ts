@@ -8,7 +8,10 @@ import type { QuorumDisk } from './quorum-disk.ts';
  * must not report its history to others.
  */
 export class HistoryChange {
-  /** Epoch in which we could not carry out the leader's TRUNC, and so ask for a SNAP; null if that never happened. */
+  /**
+   * Epoch of the leader whose TRUNC we could not carry out; null if that never happened. We ask that leader for a SNAP
+   * instead.
+   */
   treeWantedIn: number | null = null;
   private readonly disk: QuorumDisk;
   /** Reason for the election that is deferred until this change ends; null if there is none. */
@@ -41,9 +44,9 @@ export class HistoryChange {
   }
 
   /**
-   * Called when the snapshot is on disk; returns true if the change is complete. If the log has transactions after the
-   * snapshot's zxid, starts truncating them, because a restart would replay them. They cannot be truncated earlier:
-   * until now, the old history was the only durable copy of our data.
+   * Called when the snapshot is on disk; returns true if the installation is complete. If the log has transactions
+   * after the snapshot's zxid, starts truncating them, because a restart would replay them. They cannot be truncated
+   * earlier: until now, the old history was the only durable copy of our data.
    */
   installed(): boolean {
     const { excessAfter } = this;

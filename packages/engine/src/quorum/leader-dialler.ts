@@ -16,7 +16,7 @@ export class LeaderDialler {
   private readonly dial: (host: string, port: number) => LinkId;
   private leader: MemberAddress | null = null;
   private tries = 0;
-  /** Deadline for retries (end of initLimit), monotonic ms. By then there is probably another leader. */
+  /** Deadline for retries (end of initLimit), monotonic ms. After it, another leader has probably been elected. */
   private untilMs = 0;
   private againAtMs: number | null = null;
 

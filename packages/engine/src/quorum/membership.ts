@@ -18,7 +18,7 @@ export interface Membership {
   readonly members: ReadonlyMap<number, MemberAddress>;
   /** Zxid of the reconfig that created this membership; 0 for a static configuration. */
   readonly version: number;
-  /** group.G and weight.N lines; null for a plain majority. */
+  /** Weight of each member, by group and server id (the group.G and weight.N lines); null for majority quorums. */
   readonly groups: ReadonlyMap<number, ReadonlyMap<number, number>> | null;
 }
 

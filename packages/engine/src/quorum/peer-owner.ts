@@ -14,9 +14,9 @@ export interface PeerConfig {
   readonly membership: Membership;
   /** Configuration that was proposed but not yet committed when this member last stopped. */
   readonly proposed?: Membership | null;
-  /** reconfigEnabled: a new ensemble gives its configuration a version, and clients may change it. */
+  /** If true, clients may change the membership, and the leader assigns a version to a configuration that has none. */
   readonly reconfigEnabled?: boolean;
-  /** Unless this is false, a configuration needs at least two voters. */
+  /** If true (the default), a reconfig must leave at least two voters. If false, one voter is enough. */
   readonly standaloneEnabled?: boolean;
   readonly times: QuorumTimes;
   /** Maximum payload of a quorum packet: jute.maxbuffer plus an extra allowance. */
@@ -73,7 +73,7 @@ export interface PeerOwner {
   stopServing(reason: Reason, turn: Turn): void;
   /** Keeps the clients connected until the next leader serves, then sends their requests to that leader. */
   awaitLeader(reason: Reason, turn: Turn): void;
-  /** Queues the writes of our clients while `isHeld`; otherwise releases them. */
+  /** With `isHeld` true, starts queuing our clients' writes. With `isHeld` false, sends the queued writes. */
   holdWrites(isHeld: boolean, turn: Turn): void;
   streamSnapshot(): SnapshotStream;
   receiveSnapshot(zxid: Zxid): SnapshotSink;

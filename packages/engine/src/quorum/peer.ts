@@ -28,7 +28,7 @@ import { Learner, type LearnerPorts } from './zab/learner.ts';
 import type { LearnerTraffic } from './zab/learner-handler.ts';
 import type { Epochs, QuorumIdentity } from './zab/role-ports.ts';
 
-/** Connect timeout of the election port. Short, because after a partition a redial is faster than TCP's retries. */
+/** Connect timeout of the election port. Kept short: after a partition, redialling is faster than TCP's retries. */
 const ELECTION_DIAL_TIMEOUT_MS = 1500;
 
 /** A member's role in its ensemble: it elects a leader, then leads or follows, and starts over. */
@@ -284,7 +284,7 @@ export class Peer {
 
   /**
    * Redials a voter whose link closed, at most once a round, because a vote may have been lost. If the voter refuses
-   * the connection, we can stop waiting for its vote or, if it is our elected leader, for its quorum port.
+   * the new connection, we know that it is down and stop waiting for it (see `refusedBy`).
    */
   private lostVoter(sid: number): void {
     const { state, round } = this.election;
@@ -292,7 +292,7 @@ export class Peer {
     if (matters && this.identity.verifier.voters.has(sid)) this.links.redial(sid, round);
   }
 
-  /** After a refused connection: stops waiting for that member's vote or, if it is our leader, starts an election. */
+  /** Stops waiting for a member that refused a connection. Starts an election if it is the leader that we dial. */
   private refusedBy(at: Instant): void {
     const { following } = this;
     if (following === null || this.learner !== null) this.elected(this.election.tick(at.monotonicMs));

@@ -56,7 +56,7 @@ export interface ObserverView {
 }
 
 export interface LeadingView {
-  /** When a quorum started to follow, monotonic ms. */
+  /** When this leader had a quorum in sync and started serving, monotonic ms. */
   readonly sinceMs: number;
   /** Number of connected learners, in sync or not. */
   readonly learners: number;
@@ -64,7 +64,7 @@ export interface LeadingView {
   readonly syncedObservers: number;
   readonly observers: readonly ObserverView[];
   readonly pendingSyncs: number;
-  /** Sizes of proposals in this term, in bytes; -1 before the first. */
+  /** Sizes of this leader's proposals since it was elected, in bytes; -1 before the first proposal. */
   readonly proposalBytes: { readonly last: number; readonly min: number; readonly max: number };
 }
 
@@ -78,7 +78,7 @@ export interface QuorumCounts {
   /** Numbers of proposals and commits that this member received from a leader. */
   readonly learnerProposals: number;
   readonly learnerCommits: number;
-  /** Learners synchronized by DIFF or TRUNC, and by SNAP. */
+  /** Number of learner synchronizations: `diffs` counts DIFF and TRUNC, `snaps` counts SNAP. */
   readonly diffs: number;
   readonly snaps: number;
 }
@@ -131,7 +131,7 @@ function phaseOf(
     : 'synchronization';
 }
 
-/** Returns a reason with its English text, or null for both. */
+/** Returns `reason` together with its English text (`cause`). If `reason` is null, both fields are null. */
 function causeAnd(reason: Reason | null): Caused | { readonly cause: null; readonly reason: null } {
   return reason === null ? { cause: null, reason } : because(reason);
 }

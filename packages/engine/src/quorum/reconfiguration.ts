@@ -48,9 +48,9 @@ export class Reconfiguration implements ReconfigurationPorts {
   }
 
   /**
-   * Returns the configuration to send in NEWLEADER. While the epoch is being established, this is the latest known one.
-   * Afterwards it is the committed one, because Apache's learners activate whatever NEWLEADER contains, committed or
-   * not.
+   * Returns the configuration to send in NEWLEADER. While the epoch is being established, this is the latest known
+   * configuration, even if it is only proposed. Afterwards it is the committed configuration, because Apache's learners
+   * activate whatever NEWLEADER contains.
    */
   newLeaderText(): string {
     const { configuration } = this;

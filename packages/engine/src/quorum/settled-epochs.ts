@@ -14,13 +14,13 @@ const EPOCH_MAX = 0x7fff_ffff;
 export interface EpochTexts {
   readonly current: string | null;
   readonly accepted: string | null;
-  /** Content of currentEpoch's temporary file: an epoch whose transactions were about to be written. */
+  /** Content of currentEpoch's temporary file. An epoch is stored there before its first transactions are written. */
   readonly claimed: string | null;
 }
 
 export interface SettledEpochs {
   readonly epochs: Epochs;
-  /** Epochs to make durable, in this order. Delete the temporary files afterwards. */
+  /** Epoch files that the caller must write, in this order. The caller then deletes the temporary files. */
   readonly store: readonly (keyof Epochs)[];
 }
 
@@ -41,8 +41,8 @@ export class EpochError extends Error {
 }
 
 /**
- * Returns the epochs of a member at startup. In a new directory the files have yet to be created. Throws EpochError if
- * the files contradict each other. Source of the rules: Apache's QuorumPeer.loadDataBase.
+ * Returns the epochs of a member at startup, and the epoch files that must be written (both, in a new directory).
+ * Throws EpochError if the files contradict each other. Source of the rules: Apache's QuorumPeer.loadDataBase.
  *
  * `lastZxid` is null if there is neither a snapshot nor a transaction. Such a member gets current epoch 0, whatever the
  * currentEpoch file says. Otherwise it could win an election against a member that still has data.

@@ -10,10 +10,12 @@ export interface CastVote extends Vote {
 }
 
 /**
- * True if two votes support the same leader. If one of the members is LOOKING, every field must match. Members that
- * have finished electing may report different zxids and rounds for the same leader, so for them only leader and epoch
- * are compared (and only the leader if one member is too old to send a message version). Source: Apache's Vote.equals
- * (ZOOKEEPER-1805, ZOOKEEPER-1732).
+ * True if two votes support the same leader. Which other fields must match depends on the members that cast them:
+ * - If either member is LOOKING: zxid, round and epoch.
+ * - If both have finished electing: only the epoch, because their zxids and rounds may differ for the same leader.
+ * - If both have finished and just one of them is too old to send a message version: no other field.
+ *
+ * Source: Apache's Vote.equals (ZOOKEEPER-1805, ZOOKEEPER-1732).
  */
 function supportsSame(one: CastVote, other: CastVote): boolean {
   if (one.leader !== other.leader) return false;

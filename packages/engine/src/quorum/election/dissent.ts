@@ -27,15 +27,17 @@ interface Ended {
 }
 
 /**
- * Tracks which leader the other members support. An elected leader can lose its quorum to a better vote that arrives
- * a moment later; without this class it would wait for the whole initLimit.
+ * Tracks which leader the other members support, so that an elected leader notices when it cannot get a quorum. That
+ * happens if a better vote arrives just after the election. Without this class, the leader would wait for the whole
+ * initLimit.
  *
- * Example with five voters: 1 to 4 elect 4, then 5 appears with a better vote and 1 to 3 follow it. 4 detects that
- * here and gives up.
+ * Example with five voters: servers 1 to 4 elect server 4. Then server 5 appears with a better vote, and servers 1 to 3
+ * follow it. Server 4 detects that here and gives up.
  *
- * A vote can be lost when a link breaks, and a member that has a leader names it only when asked. So until a quorum
- * has connected, we resend our winning vote to the missing voters: a member with a leader replies with that leader, a
- * member in an older round adopts ours (FastLeaderElection does both), and a partitioned member hears from us again.
+ * A vote can be lost when a link breaks, and a member that has a leader names that leader only when asked. So until a
+ * quorum has connected, we resend our winning vote to the missing voters. A voter that has a leader replies with that
+ * leader, and a voter in an older round adopts our round (both as in FastLeaderElection). A voter that was partitioned
+ * hears from us again.
  *
  * Giving up is safe: a leader without a quorum in its epoch has not promised anything to anyone.
  */

@@ -19,16 +19,17 @@ export interface ElectionTimes {
  */
 const ELECTION_TIMES: ElectionTimes = { resendMinMs: 200, resendMaxMs: 1600, finalizeMs: 200 };
 
-/** The data of a member that takes part in an election. */
+/** This member's id, configuration and history, as the election needs them. */
 export interface Candidate {
   readonly sid: number;
   readonly verifier: QuorumVerifier;
   /**
-   * Verifier of the committed configuration alone. Only its voters can lead, and joining an established leader needs a
-   * quorum of them. Default: `verifier`.
+   * Quorum verifier of the committed configuration, ignoring any proposed one. Only a voter of the committed
+   * configuration can lead, and we join an established leader only if a quorum of those voters follows it. Defaults to
+   * `verifier`.
    */
   readonly inForce?: QuorumVerifier;
-  /** True for an observer. False for a server outside the configuration, which becomes a non-voting follower. */
+  /** True only for a configured observer. A server outside the configuration becomes a non-voting follower instead. */
   readonly isObserver?: boolean;
   /** The configuration text of the member, sent with each notification. */
   readonly config: string;
@@ -62,7 +63,7 @@ export interface ElectionOutcome extends Vote {
  * selects a leader; discovery then verifies that this leader has a quorum.
  */
 export class Election {
-  /** Election rounds that this member started or adopted (Apache's logical clock). */
+  /** Number of the current election round (Apache's logical clock). */
   round = 0;
   /** Our state; `looking` from `start` until there is an outcome. */
   state: PeerState = 'looking';
@@ -140,8 +141,8 @@ export class Election {
       this.answer(sid, this.cast(this.proposal, 'looking'));
       return null;
     }
-    // A member that is a voter only in a proposed configuration nominates nobody, and ignores votes of earlier rounds.
-    // Adopt that member's round; otherwise it would never support a candidate.
+    // A member that is a voter only in a proposed configuration nominates no candidate (`NEVER`). It ignores votes
+    // of earlier rounds, so we must adopt its round; otherwise it would never support our candidate.
     if (notification.state === 'looking' && notification.leader === NEVER && notification.round > this.round)
       return this.receiveLooking(sid, notification, nowMs);
     if (!this.candidate.verifier.voters.has(notification.leader)) return null;
@@ -192,9 +193,9 @@ export class Election {
   }
 
   /**
-   * Handles a notification from a member that has a leader. We join that leader if a quorum follows it and it confirms
-   * that it leads. Only the committed configuration counts: the leader may not know our proposed configuration, and
-   * would then never have a quorum in that one.
+   * Handles a notification from a member that has a leader. We join that leader if a quorum follows it and the leader
+   * itself reports LEADING. A quorum of the committed configuration is enough: the leader may not know the proposed
+   * configuration that we hold, so it might never have a quorum there.
    */
   private receiveSettled(sid: number, notification: Notification): ElectionOutcome | null {
     const vote: CastVote = { ...notification };
@@ -239,11 +240,13 @@ export class Election {
 
   /**
    * True if no better vote can arrive, because every voter either supports our vote in this round or refuses
-   * connections. The final wait can then be skipped.
+   * connections. The wait for a better vote (`finalizeMs`) can then be skipped.
    *
-   * This is safe: 1. The wait only improves the choice; discovery still asks a quorum for its epochs and
-   * rejects a leader whose log is behind. 2. A voter that refused a moment ago and starts now finds a leader,
-   * just as if it started after the wait.
+   * Skipping is safe for two reasons:
+   * 1. The wait only improves the choice. Discovery still asks a quorum for its epochs, and rejects a leader whose log
+   *    is behind.
+   * 2. If a voter starts right after it refused our connection, it finds an elected leader. The same would happen if it
+   *    started after the wait.
    */
   private allHeardAgree(): boolean {
     const own = this.cast(this.proposal, 'looking');

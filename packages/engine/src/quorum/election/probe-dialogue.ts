@@ -14,9 +14,7 @@ import {
  */
 const ONE_ADDRESS = -65536;
 const LENGTH_BYTES = 4;
-/**
- * Value for sid, zxid and epoch that marks the sender as no candidate. Source: Apache's FastLeaderElection.
- */
+/** Value of sid, zxid and epoch in a vote for no candidate. Source: Apache's FastLeaderElection. */
 const NOBODY = -(2 ** 63);
 const PLAIN_VERSION = 1;
 /**
@@ -26,8 +24,8 @@ const PLAIN_VERSION = 1;
 const FILLER_BYTES = 4;
 
 /**
- * Asks one member for its vote through its election port. A sender outside the configuration that claims to be LOOKING
- * gets the current vote at once; no member counts that sender's vote or changes its own.
+ * Asks one member for its vote through its election port. We pose as a LOOKING server outside the configuration. A
+ * member answers such a server at once with its current vote. It neither counts our vote nor changes its own.
  *
  * The first notification that we send (`question`) contains no configuration. Apache logs a line for each such
  * notification, so later ones repeat the configuration from the member's reply. That configuration is never newer than
@@ -41,8 +39,8 @@ export class ProbeDialogue {
   private readonly carry = new Carry();
 
   /**
-   * @param sid higher than all configured ones, so that the member keeps the connection instead of dialling
-   * back
+   * @param sid our server id. It must be higher than all configured ids; otherwise the member closes the connection and
+   *   dials back.
    * @param address `host:port` of our end; only its format matters
    */
   constructor(sid: number, address: string) {

@@ -7,7 +7,7 @@ import { firstDifference } from './server-lines.ts';
 const LISTS_MAX = 64;
 /** Maximum length of a server list; no real list is longer. */
 const LIST_CHARS_MAX = 64 * 1024;
-/** Report a duplicate server id once this many links have claimed it while another link with that id was open. */
+/** Number of duplicate links (a new link with the server id of an open link) after which a fault is reported. */
 const CLAIMS = 3;
 /** Window for counting duplicate uses of a server id. The fault clears this long after the last duplicate. */
 const CLAIM_SPAN_MS = 30_000;
@@ -71,7 +71,7 @@ export class StandingFaults {
     if (!this.membership.members.has(sid)) return;
     // Two servers with the same id connect alternately. Keep the address reported first, so that the fault is stable.
     const fault = this.twice.get(sid) ?? ({ kind: 'sidTwice', sid, address } as const);
-    // One connection that presents our own server id proves a duplicate; other ids must be reported several times.
+    // If the id is our own, one connection proves the duplicate. For any other id, the fault needs `CLAIMS` reports.
     this.twice.report(sid, fault, nowMs, sid === this.self);
     this.settle();
   }

@@ -23,7 +23,7 @@ const LENGTH_BYTES = 4;
 const NAMELESS_LINKS_MAX = 64;
 /** A connection that was idle this long may be dead, so a new handshake from the same member replaces it. */
 const STALE_MS = 500;
-/** Redial a link that was silent this long during an election; TCP may take much longer to retransmit. */
+/** During an election, redial a link that was silent this long, because TCP may take much longer to retransmit. */
 const SILENT_MS = 3000;
 /**
  * How long to wait for a member with a larger sid to connect back. After this time we repeat our handshake, because the
@@ -354,7 +354,7 @@ function framed(message: Uint8Array): Uint8Array {
   return writer.copy();
 }
 
-/** Parses `host:port`, the first of several joined by `|`; IPv6 is in brackets. */
+/** Parses `host:port`. Of several addresses joined by `|`, only the first is used. An IPv6 host is in brackets. */
 function parseAddress(text: string): Address {
   const match = /^(?:\[([^\]]+)\]|([^:|]+)):(\d{1,5})/.exec(text);
   if (match === null)

@@ -20,7 +20,7 @@ export class PacketStream {
   private end = 0;
   private readonly dataBytesMax: number;
 
-  /** `dataBytesMax`: largest accepted data of a packet. A larger length closes the link. */
+  /** `dataBytesMax` limits the data field of a packet. A packet that exceeds it closes the link. */
   constructor(dataBytesMax: number) {
     this.dataBytesMax = dataBytesMax;
   }
