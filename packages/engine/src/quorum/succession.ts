@@ -7,7 +7,7 @@ import type { QuorumTimes } from './zab/role-ports.ts';
 export class Succession {
   private readonly owner: Pick<PeerOwner, 'awaitLeader' | 'stopServing'>;
   private readonly patienceMs: number;
-  /** The successor that the previous leader designated; it is followed without an election. */
+  /** The successor that the previous leader designated. This member accepts it as leader without an election. */
   private appointed: number | null = null;
   /** The member that the next election should choose if possible. */
   private favourite: number | null = null;
@@ -21,15 +21,18 @@ export class Succession {
     this.patienceMs = syncLimitTicks * tickTimeMs;
   }
 
-  /** Records the next leader as designated by a reconfig (null: hold an election). Returns `reason` unchanged. */
+  /**
+   * Records the next leader that a reconfig designated. If `leader` is null, an election chooses the leader. Returns
+   * `reason` unchanged.
+   */
   appoint(leader: number | null, reason: Reason): Reason {
     this.appointed = leader;
     return reason;
   }
 
   /**
-   * Records the successor in a leader hand-over. `isTold` is false if the successor was not notified; an election then
-   * has to confirm it.
+   * Records the successor in a leader hand-over. `isTold` is false if the successor was not notified. In that case it
+   * becomes leader only by winning an election.
    */
   handOver(leader: number, isTold: boolean): Reason {
     if (isTold) this.appointed = leader;
@@ -38,7 +41,10 @@ export class Succession {
     return this.reason;
   }
 
-  /** Returns and clears the planned next leader: `appointed` needs no election, `favourite` gets our first vote. */
+  /**
+   * Returns and clears the planned next leader. An `appointed` server leads without an election. A `favourite` server
+   * only gets our first vote in the election.
+   */
   take(): { readonly appointed: number | null; readonly favourite: number | null } {
     const { appointed, favourite } = this;
     this.appointed = null;

@@ -10,8 +10,10 @@ import type { Waiting } from './request.ts';
 import type { Session } from './session.ts';
 
 /**
- * State of a connection: `fresh` before the ConnectRequest; `opening` until the session's transaction is
- * committed; `probed` after a four-letter command, when no more input is read.
+ * State of a connection:
+ * - `fresh`: no ConnectRequest has arrived yet.
+ * - `opening`: the session's transaction is not committed yet.
+ * - `probed`: the client sent a four-letter command, so no more input is read.
  */
 export type ConnectionState = 'fresh' | 'opening' | 'established' | 'probed' | 'closed';
 
@@ -36,7 +38,7 @@ export class Connection {
   ids: readonly AuthId[];
   /** The SASL login in progress; null before the client's first token. */
   sasl: SaslLogin | null = null;
-  /** True while large replies are being sent; further requests wait. */
+  /** True while a large backlog of replies is being sent. Further requests wait until the backlog has drained. */
   congested = false;
 
   received = 0;

@@ -22,7 +22,7 @@ export class FrameBuffer {
     this.length = needed;
   }
 
-  /** Returns the buffered bytes in an array that is not reused. */
+  /** Returns the buffered bytes and empties this buffer. The caller may keep the array, because it is not reused. */
   take(): Uint8Array {
     const taken = this.bytes.subarray(0, this.length);
     this.clear();

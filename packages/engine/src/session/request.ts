@@ -7,7 +7,10 @@ import type { Session } from './session.ts';
 /** A proposed write that is applied once it is committed. */
 export interface Proposal {
   readonly kind: 'proposal';
-  /** Connection to reply to; null for forwarded writes and the server's own (session expiry, container deletion). */
+  /**
+   * Connection to reply to. Null for forwarded writes, and for writes that the server starts itself (session expiry,
+   * container deletion).
+   */
   readonly connection: Connection | null;
   /** Session of the write; null for a container deletion and for proposals received from the leader. */
   readonly session: Session | null;
@@ -24,10 +27,10 @@ export interface Proposal {
   readonly entry: Uint8Array | null;
 }
 
-/** A write that was forwarded to the leader. Its transaction is matched by session and cxid. */
+/** A write that was forwarded to the leader. Session id and cxid identify the transaction that results from it. */
 export interface WaitingForward extends Omit<WaitingRead, 'kind'> {
   readonly kind: 'forwarded';
-  /** False while the request is held back for the next leader during a hand-over. */
+  /** False while a leader hand-over delays the request until the next leader is ready. */
   isSent: boolean;
 }
 
@@ -35,7 +38,7 @@ export interface WaitingForward extends Omit<WaitingRead, 'kind'> {
 export interface WaitingSync extends Omit<WaitingRead, 'kind'> {
   readonly kind: 'sync';
   confirmed: boolean;
-  /** False while the request is held back for the next leader during a hand-over. */
+  /** False while a leader hand-over delays the request until the next leader is ready. */
   isSent: boolean;
 }
 
@@ -52,7 +55,7 @@ export interface WaitingRead {
 
 export type Waiting = Proposal | WaitingRead | WaitingForward | WaitingSync;
 
-/** True if a request can be answered now: a read always, a sync once it is confirmed. */
+/** True if a request can be answered now, that is, if it is a read or a confirmed sync. */
 export function isAnswerable(waiting: Waiting): waiting is WaitingRead | WaitingSync {
   return waiting.kind === 'read' || (waiting.kind === 'sync' && waiting.confirmed);
 }
@@ -68,7 +71,7 @@ export function sessionOf({ session }: Connection): Session {
   return session;
 }
 
-/** Returns the connection's oldest request that becomes a transaction. */
+/** Returns the connection's oldest unanswered write, whether proposed or forwarded; null if there is no such write. */
 export function firstWrite(connection: Connection): Proposal | WaitingForward | null {
   for (const waiting of connection.waiting) {
     if (waiting.kind === 'proposal' || waiting.kind === 'forwarded') return waiting;

@@ -26,9 +26,11 @@ const EPOCH_STRIDE = 1_000_003;
 const LOW_BITS = 2 ** 32;
 
 /**
- * Returns the next session id after a restart with a clock that was set back; `id` was assigned before the restart.
- * Keeps the server id, advances the time bits to the next 65 s boundary, and adds an offset derived from `lastZxid`.
- * Every new session advances the zxid, so repeated restarts with a wrong clock do not repeat ids.
+ * Returns the next session id to use if the clock was set back across a restart. `id` was assigned before the restart.
+ *
+ * The result has the same server id as `id`. Its time bits are advanced to the next 65 s boundary, and an offset
+ * derived from `lastZxid` is added. Every new session advances the zxid, so repeated restarts with a wrong clock do not
+ * repeat ids.
  */
 export function idBehindLife(id: SessionId, lastZxid: Zxid): SessionId {
   const low = (epochOf(lastZxid) * EPOCH_STRIDE + counterOf(lastZxid)) % LOW_BITS;

@@ -29,8 +29,8 @@ export class SessionTable {
     this.nextId = firstSessionId(this.sid, wallMs);
     for (const session of this.sessions.values()) {
       this.buckets.touch(session, nowMs, session.timeoutMs);
-      // If the clock was set back, skip this id and those assigned after it before the restart. They must not be
-      // reused, because the clients of expired sessions still know their passwords.
+      // If the clock was set back, skip this session's id and all ids that may have been assigned after it. Ids must
+      // not be reused, because the clients of expired sessions still know their passwords.
       const { id } = session;
       if (id >> 56n === this.nextId >> 56n && id >= this.nextId) this.nextId = idBehindLife(id, lastZxid);
     }
@@ -48,7 +48,7 @@ export class SessionTable {
     return this.sessions.values();
   }
 
-  /** Creates a session with a new id. `committed` is set when its createSession transaction commits. */
+  /** Creates a session with a new id. `Session.committed` stays false until the createSession transaction commits. */
   create(timeoutMs: number, nowMs: number): Session {
     const id = this.nextId;
     this.nextId = nextSessionId(id);

@@ -4,7 +4,10 @@ import type { Connection } from './connection.ts';
 /** A client's session. */
 export class Session {
   readonly id: SessionId;
-  /** Timeout negotiated when the session was created. Logs and snapshots store this value, not that of a reconnect. */
+  /**
+   * Timeout negotiated when the session was created. Logs and snapshots store this value, even if the client negotiates
+   * another timeout when it reconnects.
+   */
   readonly timeoutMs: number;
   /** The session id, pre-encoded for a TxnHeader, so that writes need not convert a bigint. */
   readonly idBytes: Uint8Array;

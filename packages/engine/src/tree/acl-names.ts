@@ -16,8 +16,9 @@ const KEYWORDS = new Set(
   ).split(' '),
 );
 
-// One attribute and its end: a type, "=", then a quoted, hexadecimal or plain value with escaped special
-// characters. No two adjacent parts can both match a blank, so the match never backtracks.
+// Matches one attribute and the separator after it. An attribute is a type, "=", and a value. The value is quoted,
+// hexadecimal, or plain text with escaped special characters. No two adjacent parts of the pattern can both match
+// whitespace, so the match never backtracks.
 const ATTRIBUTE =
   /\s*([A-Za-z][A-Za-z0-9-]*|(?:OID\.)?[0-9]+(?:\.[0-9]+)+)\s*=\s*("(?:[^"\\]|\\.)*"\s*|#(?:[0-9a-fA-F]{2})+\s*|(?:[^\s,;+"\\<>#=]|\\.)(?:[^,;+"\\<>]|\\.)*|)([,;+]|$)/suy;
 

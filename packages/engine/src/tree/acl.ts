@@ -138,7 +138,8 @@ export function maskAcl(acl: readonly Acl[]): Acl[] {
 }
 
 /**
- * Returns the user that whoAmI shows for an id, without the digest; empty for `super`, which has no provider.
+ * Returns the user name that whoAmI shows for an id, without any password digest. Returns "" for the scheme `super`,
+ * which has no authentication provider.
  */
 export function userOf(held: AuthId): string {
   if (held.scheme === 'digest') return held.id.split(':')[0] as string;

@@ -7,7 +7,7 @@ import type { CloseSessionBody, ErrorBody, MultiBody, SubBody, TxnBody } from '.
 
 /** Result of one operation, with the data for its reply. */
 export interface OpResult {
-  /** Type of the operation; -1 for one that a failed multi turned into an error. */
+  /** Opcode of the operation. In a failed multi, each operation has the type -1 (error). */
   readonly type: number;
   readonly err: number;
   readonly path: string | null;
@@ -26,9 +26,9 @@ export interface TxnResult extends OpResult {
 }
 
 /**
- * Applies a committed transaction; nothing else changes the tree. When logs are replayed over a snapshot that
- * already includes the transaction, the result can be NodeExists or NoNode; ignore that. Source: Apache's
- * DataTree.processTxn.
+ * Applies a committed transaction. All client writes reach the tree through this function. When a log is replayed over
+ * a snapshot that already includes the transaction, the result can be NodeExists or NoNode. The caller should ignore
+ * those errors. Source: Apache's DataTree.processTxn.
  */
 export function applyTxn(
   tree: DataTree,
@@ -125,7 +125,10 @@ function applyMulti(tree: DataTree, header: TxnHeader, body: MultiBody, listener
   return { type: body.type, err, path: null, node: NO_NODE, ops, stats: stats.bytes };
 }
 
-/** Returns the error of an operation in a failed multi: 0 before the failing one, -2 after it. */
+/**
+ * Returns the result of one operation of a failed multi. The operation that failed keeps its error. Earlier operations
+ * get 0 (OK), and later ones get -2 (RuntimeInconsistency).
+ */
 function failedOp(op: SubBody, afterError: boolean): ErrorBody {
   if (op.type === OpCode.error) return op;
   return { type: OpCode.error, err: afterError ? ErrorCode.runtimeInconsistency : ErrorCode.ok };

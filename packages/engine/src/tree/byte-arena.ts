@@ -39,7 +39,7 @@ interface Page {
   free: number;
   /** Start of the page's never-allocated space, in 8-byte granules. */
   fresh: number;
-  /** Neighbours in the list of pages of this class with free blocks. */
+  /** Links in the doubly linked list of pages that have this size class and still have free blocks. */
   next: number;
   previous: number;
 }
@@ -71,7 +71,7 @@ export class ByteArena {
     return ref;
   }
 
-  /** Returns the array that contains the value, which starts at `offsetAt`. */
+  /** Returns the array that contains the value. The value starts at index `offsetAt(ref)`. */
   bytesAt(ref: ArenaRef): Uint8Array {
     if (ref >= 0) return this.bytesOfPage[ref >>> GRANULE_BITS] as Uint8Array;
     if (ref > FIRST_LARGE_REF) return NO_BYTES;

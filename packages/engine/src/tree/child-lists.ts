@@ -25,7 +25,10 @@ export class ChildLists {
     return true;
   }
 
-  /** Records a read, and caches the list on the second one. `writer` holds the encoded list from `start` on. */
+  /**
+   * Records a read of a child list, and caches the list if this is its second read. The encoded list is in `writer`,
+   * from offset `start` to the end.
+   */
   noteRead(node: NodeId, count: number, writer: ByteWriter, start: number): void {
     const length = writer.length - start;
     if (count < CHILDREN_MIN || length > BYTES_MAX) return;
@@ -38,7 +41,7 @@ export class ChildLists {
     this.bytes += length;
   }
 
-  /** Invalidates the cached list. Call before or after the children of a node change. */
+  /** Invalidates a node's cached list. Call on every change of its children; before or after makes no difference. */
   changed(node: NodeId): void {
     if (this.lists.size === 0) return;
     this.bytes -= this.lists.get(node)?.length ?? 0;

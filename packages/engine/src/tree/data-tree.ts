@@ -130,9 +130,9 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Adds a znode. A `parentCversion` of -1 increments the parent's cversion. The parent's cversion and pzxid
-   * never decrease. If the node exists, which only happens in a replay, its ACL and the parent's cversion and
-   * pzxid are still updated.
+   * Adds a znode. A `parentCversion` of -1 increments the parent's cversion. The parent's cversion and pzxid never
+   * decrease. During a log replay the node may already exist. The result is then NodeExists, but the node's ACL and the
+   * parent's cversion and pzxid are still updated.
    */
   create(
     path: string,
@@ -176,8 +176,8 @@ export class DataTree extends NodeStore {
 
   /**
    * Deletes a znode, and calls the listener while the znode can still be read. Updates the parent's pzxid even if the
-   * znode is missing, because Apache's fuzzy snapshots may already include the delete. Any children are deleted
-   * silently; with a valid log there are none.
+   * znode is missing, because Apache's fuzzy snapshots may already include the delete. A valid log never deletes a
+   * znode that has children. If it happens anyway, the children are deleted without calling the listener.
    */
   delete(path: string, zxid: Zxid, listener: TreeListener): ErrorCode {
     const bytes = this.scratchBytesOf(path);
@@ -203,7 +203,10 @@ export class DataTree extends NodeStore {
     return ErrorCode.ok;
   }
 
-  /** Sets a znode's data. `found` is the result of an earlier lookup of `path`; if still valid, it saves a lookup. */
+  /**
+   * Sets a znode's data. To save a lookup, pass the node from an earlier lookup of `path` as `found`. It is ignored if
+   * it no longer has that path.
+   */
   setData(
     path: string,
     data: Uint8Array | null,

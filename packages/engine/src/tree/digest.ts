@@ -13,8 +13,8 @@ const EXCLUDED_PREFIX = '/zookeeper/';
  */
 export function treeDigest(tree: DataTree): bigint {
   const writer = new ByteWriter();
-  // Sum in a plain number, and flush it to the bigint every million nodes: a number holds the sum of at most two
-  // million 32-bit digests exactly.
+  // Sum in a plain number, and flush it to the bigint every million nodes. Beyond about two million 32-bit digests, a
+  // plain number would lose precision.
   let sum = 0n;
   let part = 0;
   let parts = 0;

@@ -45,7 +45,7 @@ export class NodeNames {
     return lengthAt(this.arena.bytesAt(ref), this.arena.offsetAt(ref));
   }
 
-  /** Returns the array that contains the name, which starts at `offset`. */
+  /** Returns the array that contains the node's name. The name starts at index `offset(node)`. */
   bytes(node: NodeId): Uint8Array {
     return this.arena.bytesAt(this.table.get(node, Column.name));
   }
@@ -127,7 +127,7 @@ export class NodeNames {
     }
   }
 
-  /** Returns the length of a node's path in bytes; 0 for the root, whose path is empty here. */
+  /** Returns the length of a node's path in bytes. Returns 0 for the root, because its path is stored as "". */
   pathLength(node: NodeId): number {
     let length = 0;
     for (let at = node; this.table.get(at, Column.parent) >= 0; at = this.table.get(at, Column.parent)) {

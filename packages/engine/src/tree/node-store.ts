@@ -148,8 +148,8 @@ export class NodeStore {
   }
 
   /**
-   * Appends the input of a node's digest: path ("" for the root), data, and the Stat fields in the digest's
-   * order.
+   * Appends the bytes from which a node's digest is computed: the path ("" for the root), the data, and the Stat fields
+   * in the order that the digest requires. Returns the writer's new length.
    */
   writeDigestInput(node: NodeId, writer: ByteWriter): number {
     const pathLength = this.names.pathLength(node);
@@ -291,7 +291,7 @@ export class NodeStore {
     return ownerKind(owner) === 'session' ? owner : 0n;
   }
 
-  /** Returns the child with the name bytes[start, end) and the path bytes[0, end). */
+  /** Looks up a child of `parent`. bytes[0, end) is the child's full path, and its name begins at `start`. */
   protected childOf(parent: NodeId, bytes: Uint8Array, start: number, end: number): NodeId {
     return this.index.find(hashChild(this.table.get(parent, Column.hash), bytes, start, end), bytes, 0, end);
   }

@@ -91,8 +91,8 @@ export class NodeTable {
   }
 
   /**
-   * Returns the array with the node's columns, which start at `rowOffset`. For loops that read several
-   * columns.
+   * Returns the array that contains the node's columns. They start at index `rowOffset(node)`. Use this in loops that
+   * read several columns.
    */
   row(node: NodeId): Int32Array {
     return this.words[node >>> CHUNK_BITS] as Int32Array;
@@ -110,7 +110,7 @@ export class NodeTable {
     this.row(node)[this.rowOffset(node) + column] = value;
   }
 
-  /** Returns the array with the node's Stat, which starts at `statOffset`. */
+  /** Returns the array that contains the node's Stat. The Stat starts at index `statOffset(node)`. */
   statBytes(node: NodeId): Uint8Array {
     return this.bytes[node >>> CHUNK_BITS] as Uint8Array;
   }

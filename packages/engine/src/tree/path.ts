@@ -24,8 +24,8 @@ function checkComponent(path: string, start: number, end: number): string | null
 }
 
 /**
- * Returns why `path` is invalid, or null. A path that gets a sequence number may end in "/"; the number is
- * then the whole name.
+ * Returns why `path` is invalid, or null if it is valid. The path of a sequential node may end in "/". The sequence
+ * number is then the node's whole name.
  */
 export function checkPath(path: string, sequential = false): string | null {
   const length = path.length;

@@ -131,9 +131,11 @@ export interface QuotaViolation {
 }
 
 /**
- * Returns the hard limit that a change below `path` would exceed, or null. A create adds its bytes and 1 node; setData
- * adds the difference in bytes and 0 nodes. Soft limits never reject a write. If quotas are nested, only the one
- * nearest to `path` applies.
+ * Returns the hard limit that a change below `path` would exceed, or null if the change is allowed. Soft limits never
+ * reject a write. If quotas are nested, only the one nearest to `path` applies.
+ *
+ * For a create, `bytesDiff` is the data size and `countDiff` is 1. For a setData, `bytesDiff` is the change in size and
+ * `countDiff` is 0.
  */
 export function quotaViolation(
   tree: DataTree,

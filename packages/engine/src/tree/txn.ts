@@ -54,7 +54,7 @@ type CreateSessionBody = TypeOf<typeof createSessionTxn> & {
 };
 export interface CloseSessionBody {
   readonly type: typeof OpCode.closeSession;
-  /** Ephemerals to delete. Null in logs before 3.6, which means all that the session owns. */
+  /** Ephemerals to delete. Null in logs written before 3.6; all of the session's ephemerals are then deleted. */
   readonly paths2Delete: readonly string[] | null;
 }
 export interface MultiBody {
@@ -148,8 +148,10 @@ function readCreate(reader: ByteReader, type: CreateBody['type']): CreateBody {
 }
 
 /**
- * Reads the paths of a closeSession; null if it has no list. If exactly 12 bytes remain and their first i32 is 2, they
- * are a digest of version 2. They cannot be a vector with the count 2, because two paths need more than 8 bytes.
+ * Reads the paths of a closeSession transaction. Returns null if the transaction has no list of paths.
+ *
+ * If exactly 12 bytes remain and their first i32 is 2, they are a version 2 digest. They cannot be a list of two paths,
+ * because two paths need more than the 8 bytes after the count.
  */
 function readClosedPaths(reader: ByteReader): string[] | null {
   const left = reader.remaining();

@@ -15,7 +15,7 @@ export interface WatchSummary {
   readonly total: number;
 }
 
-/** The events that one watcher gets for a path; several flags are set if it set several watches. */
+/** The kinds of event that one watcher receives for a path. The flags combine all of its watches on that path. */
 export interface WatchHolding {
   readonly path: string;
   /** Fires when the node is created, changed or deleted. */
@@ -283,7 +283,7 @@ export class WatchTable<W extends object> {
 
   /** Collects the watchers on `path` that have a mode in the bit mask `wanted`, and clears their `oneShot` mode. */
   private collect(path: string, wanted: number, oneShot: number): void {
-    // Without any watch, avoid hashing the path.
+    // If there are no watches at all, skip the map lookup, which would hash the path.
     if (this.sites.size === 0) return;
     const site = this.sites.get(path);
     if (site === undefined) return;

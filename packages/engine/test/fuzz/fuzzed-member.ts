@@ -28,14 +28,14 @@ import { Random } from './random.ts';
 const CONNECTIONS = 24;
 const NEIGHBOUR: ConnectionId = 1;
 /**
- * Parent of the well-behaved client's znode. That client also owns the parent, because a delete checks the parent's
- * ACL.
+ * Parent of the well-behaved client's znode. A delete is checked against the parent's ACL, so that ACL also allows only
+ * this client.
  */
 const NEIGHBOUR_PARENT = '/neighbour';
 const NEIGHBOUR_PATH = '/neighbour/own';
 const NEIGHBOUR_EVERY = 500;
 const FRAMES_MAX = 12;
-/** `storm` checks the number of processed frames only once per this many chunks. */
+/** `storm` sends this many chunks between two checks of how many frames the member has processed. */
 const TAKEN_EVERY = 32;
 type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
 
@@ -45,7 +45,7 @@ type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 
  * wrong answer.
  */
 export class FuzzedMember {
-  /** Frames sent. The member does not process those that follow a frame which closed the connection. */
+  /** Number of frames sent. Not all are processed: once a frame closes a connection, its later frames are ignored. */
   sent = 0;
   /** Number of connections that the member closed. It shows that the frames were hostile enough to be refused. */
   closed = 0;

@@ -264,7 +264,7 @@ export function notificationFrame(random: Random, epoch: number, last: number): 
   return writer.copy();
 }
 
-/** Creates the notification that a member with a known leader sends. */
+/** Creates a valid election notification, as sent by a member that is already leading or following. */
 export function soundNotification(
   state: 'leading' | 'following',
   leader: number,

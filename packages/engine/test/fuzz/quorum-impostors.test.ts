@@ -92,7 +92,7 @@ class Impostors {
     const { net, random, victim } = this;
     const link = this.election.get(sid);
     if (link === undefined || !net.isOpen(victim, link)) {
-      // Like any member with a smaller sid, introduce ourselves and wait to be dialled back.
+      // Act like a member with a lower sid: send the greeting, then wait for the victim to connect back.
       net.bytes(victim, net.accept(victim, 'election'), soundGreeting(sid));
       return;
     }

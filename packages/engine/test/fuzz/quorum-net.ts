@@ -208,8 +208,8 @@ export class QuorumNet {
   }
 
   /**
-   * Removes a member. Its links on the port `first` close one tick before the others; later connections to it are
-   * refused.
+   * Simulates the crash of a member. Its links on the port `first` close one tick before its other links. Later
+   * connections to the member are refused.
    */
   crash(seat: Seat, first: Port): void {
     this.seats.delete(seat.sid);

@@ -35,8 +35,8 @@ describe('the history for a learner', () => {
   });
 
   test('is empty if a whole tree was received and nothing was logged since', () => {
-    // The last entries of the log may never have been committed, but a snapshot received from a leader contains only
-    // committed changes.
+    // The log cannot be used here. Its last entries may never have been committed, whereas the snapshot received from
+    // the leader contains only committed changes.
     expect(stretchOf(log, last, last, [makeZxid(2, 7)])).toEqual([]);
   });
 });

@@ -155,7 +155,7 @@ describe('SE11 SASL', () => {
     expect(saslToken.read(reply.body).token).toBeNull();
   });
 
-  /** Fake SASL: answers an empty token with a challenge, and accepts any other token but "nobody" as the user name. */
+  /** Fake SASL. An empty token gets a challenge, "nobody" is rejected, and any other token becomes the user name. */
   const logins = (keepsFailed = false): SaslLogins => ({
     superUsers: new Set(['boss']),
     keepsFailed,

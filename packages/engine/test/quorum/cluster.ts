@@ -104,7 +104,7 @@ interface Seat {
   received: LoggedEntry[] | null;
 }
 
-/** Peers with FIFO links that lose data only when they close, and disks that lose unflushed data in a crash. */
+/** Simulated ensemble. Links are FIFO and lose data only when they close. Disks lose unflushed data in a crash. */
 export class Cluster {
   readonly seats = new Map<number, Seat>();
   readonly events: { readonly sid: number; readonly event: EnsembleEventBody }[] = [];

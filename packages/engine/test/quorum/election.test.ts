@@ -32,7 +32,7 @@ class Floor {
     this.delayMs = delayMs;
   }
 
-  /** Adds members that start together, so that no first message is lost. */
+  /** Adds members and starts their elections. All are added before any starts, so that no first vote is lost. */
   join(...candidates: Candidate[]): void {
     for (const each of candidates) this.seat(each);
     for (const each of candidates) {

@@ -28,7 +28,10 @@ it(`EL7 another leader is elected within ${MEDIAN_MAX_MS} ms after a crash, in t
   expect(all[SEEDS / 2], all.join(' ')).toBeLessThanOrEqual(MEDIAN_MAX_MS);
 });
 
-/** Shorter than the finalize wait of an election, in which a member waits for better votes. */
+/**
+ * Time limit for a failover. It is shorter than the election's finalize wait, in which a member waits for better votes,
+ * so meeting the limit proves that this wait was skipped.
+ */
 const WITHOUT_WAIT_MS = 100;
 
 for (const first of ['quorum', 'election'] as const) {

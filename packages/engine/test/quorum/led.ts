@@ -24,7 +24,7 @@ const epoch = 1;
 export class Led {
   readonly leader: Leader;
   readonly said: string[] = [];
-  /** Trace of the startup: packets sent to learner 2 until it serves, mixed with the leader's disk completions. */
+  /** Startup trace: packets sent to learner 2 before it serves, and the leader's completed disk writes, in order. */
   readonly beginning: string[] = [];
   /** Zxid counters of the transactions that the leader applied. */
   readonly applied: number[] = [];
@@ -107,7 +107,7 @@ export class Led {
     this.leader.linkClosed(sid, { code: 'quoted', text: 'reset' });
   }
 
-  /** Reconnects a learner within the epoch with a log that ends at `counter`, and starts its synchronization. */
+  /** Reconnects a learner in the same epoch and starts synchronizing it. Its log ends at the zxid counter `counter`. */
   comeBack(sid: number, counter: number): void {
     this.comeBackOn(sid, sid, counter);
   }

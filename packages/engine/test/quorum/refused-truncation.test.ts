@@ -9,7 +9,7 @@ const VICTIM = 3;
 const LEADER = 2;
 const NO_DATA = new Uint8Array(0);
 
-/** A member whose leader and other voter are played by the test. */
+/** One real member of an ensemble of three. The test plays the leader and the other voter. */
 class Led {
   readonly net = new QuorumNet([VICTIM], 3);
   readonly seat = this.net.seat(VICTIM);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Prng } from '../../src/ports/prng.ts';
 import { Cluster } from './cluster.ts';
 
-/** Makes initLimit last a minute, so that a test which waits for it fails clearly. */
+/** An initLimit of one minute. If a member wrongly waits for initLimit, the test exceeds its time limit by far. */
 const LONG_INIT_LIMIT_TICKS = 300;
 /** Time allowed for rejoining: 2 s for the next election notification, plus 1 s to elect and synchronize. */
 const PROMPT_MS = 2000 + 1000;

@@ -2,7 +2,7 @@ import { OpCode } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { Led } from './led.ts';
 
-/** Commits one transaction, to which a learner can be truncated later. */
+/** Commits one transaction, so that a later TRUNC has a zxid to truncate to. */
 function commitOne(led: Led): void {
   led.ask(3, OpCode.setData, 1);
   led.ack(3, 1);

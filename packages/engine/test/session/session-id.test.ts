@@ -12,7 +12,8 @@ describe('SE1 session ids', () => {
   test('SE1 session ids are greater after a restart than before, whatever the clock says', () => {
     const first = firstSessionId(1, 1_700_000_000_000);
     const million = (first + 1_000_000n) as SessionId;
-    // The ids after `first` may have been assigned before the restart, and their clients know the passwords.
+    // The ids after `first` may have been assigned before the restart. They must not be reused, because their clients
+    // still know the passwords.
     const second = lifeAfter(first, 1_000_007);
     expect(second > million).toBe(true);
     expect(second >> 56n).toBe(1n);

@@ -23,7 +23,7 @@ export interface AdminContext extends WordContext {
   readonly slowFsyncs: () => number;
   /** Returns `host:port` at the other end of a link to another member. */
   readonly linkAddress: (link: LinkId) => string;
-  /** Counters of each observer when the statistics were last reset. Answers report the increase since that reset. */
+  /** Counters of each observer at the last statistics reset. The `observers` command subtracts these values. */
   readonly observersAtReset: Map<LinkId, ObserverView>;
   /** Stores a new snapshot and resolves with its zxid. */
   readonly takeSnapshot: (signal: AbortSignal) => Promise<Zxid>;
@@ -166,7 +166,8 @@ const SECRET = /^\s*([^=:\s]*(?:password|passwd|superDigest|secret)[^=:\s]*)/im;
 function redacted(key: string, written: string): string {
   const end = /[\r\n]*$/.exec(written)?.[0] ?? '';
   const secretKey = SECRET.exec(key)?.[1];
-  // Check the value too: a trailing backslash, as in `dataDir=C:\zk\`, joins a secret's line to the previous key.
+  // Check the value too. After a trailing backslash, as in `dataDir=C:\zk\`, the next line becomes part of the value,
+  // and that line may contain a secret.
   const isSecret = secretKey !== undefined || SECRET.test(written);
   return isSecret ? `${secretKey ?? key}=(hidden)${end}` : written;
 }

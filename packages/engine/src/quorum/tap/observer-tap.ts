@@ -84,8 +84,8 @@ export class ObserverTap implements Replica, PacketReceiver {
   lastApplied: Zxid;
 
   /**
-   * @param sid not in the configuration, and higher than all configured ones
-   * @param from newest known transaction; 0 for none
+   * @param sid server id of this observer; must not be in the configuration, and must be higher than all ids in it
+   * @param from zxid of the newest transaction that the caller already has; 0 if it has no transactions
    * @param hashSeed hash seed for the tree that is built from a received snapshot; see DataTree
    */
   constructor(
@@ -197,7 +197,10 @@ export class ObserverTap implements Replica, PacketReceiver {
     else this.pending.splice(0, count);
   }
 
-  /** Gives up on a TRUNC: the transactions were already reported as committed, which cannot be undone. */
+  /**
+   * Stops this observer when the leader sends a TRUNC. The transactions to drop were already reported as committed, and
+   * that cannot be undone.
+   */
   forgetAfter(): void {
     this.end ??= { code: 'historyTakenBack' };
   }

@@ -9,7 +9,10 @@ const LEARNERS_MAX = 1024;
 /** LearnerInfo of servers before 3.5: a server id and a protocol version, without a version of the configuration. */
 const OLD_INFO_BYTES = 12;
 
-/** Reads a LearnerInfo. A 3.4 learner sends no configuration version and gets 0, which is never newer than ours. */
+/**
+ * Reads a LearnerInfo. A 3.4 learner sends no configuration version. The version then defaults to 0, so that the
+ * learner's configuration never counts as newer than ours.
+ */
 export function readLearnerInfo(data: Uint8Array): TypeOf<typeof learnerInfo> {
   const reader = new ByteReader(data);
   if (data.length !== OLD_INFO_BYTES) return learnerInfo.read(reader);

@@ -57,7 +57,7 @@ export class HandOver {
     return ErrorCode.ok;
   }
 
-  /** Aborts the hand-over and resumes writes on timeout or if the successor is gone. */
+  /** Aborts the hand-over and resumes writes if the hand-over has timed out or the successor is no longer eligible. */
   tick(turn: Turn): void {
     if (!this.isRunning || (turn.at.monotonicMs < this.untilMs && this.isPossible)) return;
     const { ports, requests } = this.leader;
@@ -91,7 +91,7 @@ export class HandOver {
     ports.succeededBy(successor.sid, successor.acceptsHandOver);
   }
 
-  /** False if the successor is gone, or has no vote in a new configuration. */
+  /** False if the successor has disconnected, or has lost its vote through a reconfig. */
   private get isPossible(): boolean {
     const { successor, leader } = this;
     if (successor === null) return true;
@@ -105,9 +105,10 @@ export class HandOver {
 }
 
 /**
- * Returns the followers that may lead next; `named` is the requested successor, null for any. Apache's followers do not
- * understand the `handOver` packet, so they qualify only if there is no other candidate and `named` is null. In that
- * case only the follower with the highest sid is returned, because an election prefers it.
+ * Returns the followers that may lead next. `named` is the requested successor, or null if any voter will do.
+ *
+ * Apache's followers do not understand the `handOver` packet, so they qualify only if there is no other candidate and
+ * `named` is null. In that case only the follower with the highest sid is returned, because an election prefers it.
  */
 function successorsAmong(
   handlers: Iterable<LearnerHandler>,

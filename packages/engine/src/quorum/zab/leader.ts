@@ -36,9 +36,9 @@ import { isInSync, noteLeaving, successorIn } from './successor.ts';
 import { SyncBarriers } from './sync-barriers.ts';
 import { planSync } from './sync-plan.ts';
 
-/** Maximum number of links that have sent nothing yet. Above this the oldest is closed. */
+/** Maximum number of links that have sent nothing yet. At this limit, a new link closes the oldest of them. */
 const SILENT_LINKS_MAX = 64;
-/** Maximum bytes queued for one learner until UPTODATE. Above this the learner has to synchronize again. */
+/** Maximum bytes queued for one learner. Above this, the learner is disconnected and has to synchronize again. */
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
 const EMPTY: readonly LoggedEntry[] = [];
 
@@ -69,7 +69,7 @@ export class Leader {
   lastProposed = 0 as Zxid;
   lastCommitted = 0 as Zxid;
   readonly handOver = new HandOver(this);
-  /** Why leading ended; null while it leads. The peer then starts a new election. */
+  /** Why this server stopped leading; null while it leads. Once this is set, `Peer` starts a new election. */
   over: Reason | null = null;
 
   constructor(ports: RolePorts, replica: Replica, history: CommittedLog, turn: Turn) {
@@ -246,7 +246,7 @@ export class Leader {
     } else this.inform(handler);
   }
 
-  /** Once a quorum has reported its accepted epochs, sends the highest + 1 to the learners as the new epoch. */
+  /** Once a quorum has reported its accepted epochs, proposes a new epoch: the highest reported epoch plus 1. */
   private considerEpoch(): void {
     const { verifier } = this.ports.identity;
     if (!verifier.isQuorum(this.acceptedEpochs.keys())) return;
@@ -337,7 +337,7 @@ export class Leader {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'newLeaderAck' });
       return;
     }
-    // Wait for the ACK of NEWLEADER. Followers before 3.9.3 may first acknowledge proposals of the synchronization.
+    // Wait for the ACK of NEWLEADER. Followers older than 3.9.3 may first ACK proposals sent during synchronization.
     if (each.zxid !== makeZxid(this.epoch, 0)) return;
     handler.phase = 'synced';
     // Close this learner's other links only now, so that merely claiming its sid cannot close a working link.
@@ -421,7 +421,7 @@ export class Leader {
         noteLeaving(this.handlers.values(), this.ports.identity.voters, configuration);
         this.ports.reconfiguration?.activate(configuration, leader);
       }
-      // Stop committing if the new configuration has another leader; later proposals are up to that leader.
+      // Stop committing if the new configuration has another leader. That leader decides on the remaining proposals.
       if (leader !== null && leader !== this.ports.identity.sid) return;
     }
     this.considerBarriers();

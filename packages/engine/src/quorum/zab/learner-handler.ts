@@ -8,9 +8,16 @@ import { packet } from './packets.ts';
 import type { RolePorts, SnapshotStream } from './role-ports.ts';
 
 /**
- * State of a learner: `greeted` it identified itself; `informed` LEADERINFO was sent; `ready` its ACKEPOCH
- * arrived; `reading` its history is being read from the log; `snapping` a snapshot is being sent; `syncing`
- * NEWLEADER was sent; `synced` it acknowledged that; `active` UPTODATE was sent and it gets proposals.
+ * Phase of a learner, as its leader sees it:
+ * - `silent`: the learner has sent nothing yet.
+ * - `greeted`: the learner has identified itself.
+ * - `informed`: LEADERINFO was sent.
+ * - `ready`: ACKEPOCH has arrived.
+ * - `reading`: the transactions that the learner lacks are being read from the log.
+ * - `snapping`: a snapshot is being sent.
+ * - `syncing`: NEWLEADER was sent.
+ * - `synced`: the learner has acknowledged NEWLEADER.
+ * - `active`: UPTODATE was sent, and the learner receives proposals.
  */
 export type HandlerPhase =
   | 'silent'
@@ -33,7 +40,7 @@ export interface LearnerTraffic {
   commits: number;
   informs: number;
   acks: number;
-  /** Pings that the leader sent, and answers to them. */
+  /** Number of pings that the leader sent. `answers` counts the learner's replies to them. */
   pings: number;
   answers: number;
 }
@@ -67,7 +74,7 @@ export class LearnerHandler {
   private snapshot: SnapshotStream | null = null;
   /** Packets queued while the learner synchronizes; sent after UPTODATE. */
   private held: QuorumPacket[] = [];
-  /** Size of the transactions in `held`. */
+  /** Total size of the transactions in `held`, in bytes. */
   heldBytes = 0;
   /** Number of unanswered `sync` requests from this learner's clients. */
   syncs = 0;

@@ -21,10 +21,10 @@ export class LearnerRequests {
   private readonly handlers: ReadonlyMap<LinkId, LearnerHandler>;
   private readonly replica: Replica;
   private readonly confirm: (reached: () => void) => void;
-  /** True while leadership is handed over: requests wait, and learners repeat them to the next leader. */
+  /** True during a leader hand-over. Requests are queued meanwhile, and the learners resend them to the next leader. */
   isHeld = false;
 
-  /** `confirm` calls back once everything proposed so far is committed and a quorum still follows. */
+  /** `confirm` calls back once all proposals so far are committed and a quorum still follows this leader. */
   constructor(
     handlers: ReadonlyMap<LinkId, LearnerHandler>,
     replica: Replica,
@@ -45,7 +45,7 @@ export class LearnerRequests {
     else this.begin(handler, each, turn);
   }
 
-  /** Continues with queued requests as far as possible. */
+  /** Starts each learner's queued requests in order, until one of them has to keep waiting. */
   takeWaiting(turn: Turn): void {
     if (this.isHeld) return;
     for (const handler of this.handlers.values()) {

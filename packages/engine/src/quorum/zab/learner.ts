@@ -32,10 +32,17 @@ import { encoded, packet, packetName } from './packets.ts';
 import type { RolePorts } from './role-ports.ts';
 
 /**
- * State of a learner: `greeting` it identified itself; `accepting` the new epoch is being stored; `choosing`
- * the leader decides how to synchronize it; `truncating` its log is being cut; `loading` a snapshot is
- * arriving; `installing` the snapshot is being stored; `syncing` history is arriving; `storing` history and
- * epoch are being stored; `waiting` for UPTODATE; `serving`.
+ * Phase of a learner:
+ * - `greeting`: the learner has identified itself to the leader.
+ * - `accepting`: the new epoch is being stored.
+ * - `choosing`: the leader is choosing between DIFF, TRUNC and SNAP.
+ * - `truncating`: the log is being truncated.
+ * - `loading`: a snapshot is arriving.
+ * - `installing`: the snapshot is being stored.
+ * - `syncing`: the missing transactions are arriving.
+ * - `storing`: those transactions and the epoch are being stored.
+ * - `waiting`: the learner waits for UPTODATE.
+ * - `serving`: UPTODATE has arrived.
  */
 export type LearnerPhase =
   | 'greeting'
@@ -51,7 +58,7 @@ export type LearnerPhase =
 
 /** Receives a snapshot and the signature after it. */
 export interface SnapshotSink {
-  /** Handles bytes. Returns those after the end of the snapshot, or null while it is incomplete. */
+  /** Consumes snapshot bytes. Returns the bytes after the snapshot's end, or null if the snapshot is incomplete. */
   push(bytes: Uint8Array): Uint8Array | null;
 }
 
@@ -64,7 +71,10 @@ export interface LearnerPorts extends RolePorts {
   /** Replaces our tree by the received one and makes it durable. */
   installSnapshot(): Ticket;
   readonly change: {
-    /** Epoch in which our files did not reach back far enough for the leader's TRUNC. We ask that leader for a SNAP. */
+    /**
+     * The epoch in which we could not carry out the leader's TRUNC, because our files did not reach back far enough.
+     * When we reconnect in that epoch, we ask for a SNAP.
+     */
     treeWantedIn: number | null;
   };
 }
@@ -87,7 +97,7 @@ export class Learner {
   /** The leader's epoch; 0 until it is known. */
   epoch = 0;
   readonly link: LinkId;
-  /** Why following ended; null while it follows. The peer then starts a new election. */
+  /** Why this learner stopped following; null while it follows. Once this is set, `Peer` starts a new election. */
   over: Reason | null = null;
   private readonly isObserver: boolean;
   private readonly ports: LearnerPorts;
@@ -104,7 +114,7 @@ export class Learner {
   private flushedTo = NO_ZXID;
   /** The configuration received in NEWLEADER. It is activated when UPTODATE arrives. */
   private announced: Membership | null = null;
-  /** Last zxid of our history that the leader accepts: the zxid of its TRUNC or SNAP. */
+  /** Zxid in the leader's TRUNC or SNAP. Our log must not keep any transaction after this zxid. */
   private cutAt = NO_ZXID;
 
   constructor(
@@ -137,7 +147,7 @@ export class Learner {
     return this.phase === 'loading';
   }
 
-  /** Handles bytes of a snapshot. Returns those after its end, or null while it is incomplete. */
+  /** Consumes snapshot bytes. Returns the bytes after the snapshot's end, or null if the snapshot is incomplete. */
   receivedRaw(bytes: Uint8Array, turn: Turn): Uint8Array | null {
     this.heardMs = turn.at.monotonicMs;
     const rest = this.snapshot === null ? bytes : this.snapshot.push(bytes);
@@ -189,7 +199,7 @@ export class Learner {
     this.send({ type: PacketType.request, zxid: NO_ZXID, data: writer.copy(), authinfo: [...ids] });
   }
 
-  /** Asks the leader for a SYNC packet, which arrives after everything that is committed by then. */
+  /** Asks the leader for a SYNC packet. It arrives after all transactions that the leader has committed so far. */
   forwardSync(): void {
     const writer = new ByteWriter(24);
     forwardedRequest.write(writer, { sessionId: NO_SESSION, cxid: 0, type: OpCode.sync });

@@ -53,8 +53,8 @@ export class Proposals {
   }
 
   /**
-   * Removes a member's acknowledgements when it synchronizes again. It may be told to drop these transactions, so it
-   * has to acknowledge them again.
+   * Removes a member's acknowledgements when it synchronizes again. The leader may send that member a TRUNC that drops
+   * these transactions, so the member has to acknowledge them again.
    */
   revoke(sid: number): void {
     for (const { acks } of this.queue) {

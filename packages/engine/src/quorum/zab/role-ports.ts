@@ -44,8 +44,8 @@ export interface SnapshotStream {
 /** Callbacks with which a leader or learner changes the configuration of its member. */
 export interface ReconfigurationPorts {
   /**
-   * Called by a leader before it synchronizes learners. Makes sure that the configuration has a version, so that it
-   * takes priority over the configurations of servers that were never part of the ensemble.
+   * Called by a leader before it synchronizes learners. If reconfig is enabled and the configuration has no version
+   * yet, assigns one. The configuration then takes priority over those of servers that were never part of the ensemble.
    */
   establish(epoch: number): void;
   /** Returns the configuration text to send in NEWLEADER. */
@@ -71,14 +71,14 @@ export interface RolePorts {
   storeEpoch(name: 'accepted' | 'current', epoch: number): Ticket;
   /** Reads committed entries after `zxid` from the log, oldest first, up to a size limit. */
   readLog(zxid: Zxid): Ticket;
-  /** Cuts the log after `zxid`. If the tree contains later transactions, it is then recovered from disk. */
+  /** Removes the log entries after `zxid`. If the tree has already applied any of them, it is rebuilt from disk. */
   truncate(zxid: Zxid): Ticket;
   streamSnapshot(): SnapshotStream;
-  /** Queues the writes of our clients while `isHeld`; otherwise releases them. */
+  /** If `isHeld` is true, starts queuing the writes of our clients. If false, sends the queued writes. */
   holdWrites(isHeld: boolean): void;
   /**
    * Stops leading or following because of a hand-over to `leader`, and keeps the clients connected. `isTold` is false
-   * if that successor was not notified; an election then has to confirm it.
+   * if that successor was not notified. In that case it becomes leader only by winning an election.
    */
   succeededBy(leader: number, isTold: boolean): void;
   /** Reports an event with its cause. */

@@ -2,7 +2,7 @@ import { counterOf, epochOf, type Zxid } from '@vivarium/jute';
 
 /** How a leader synchronizes a learner. */
 export type SyncPlan =
-  /** Send the proposals after `from` up to `zxid`; none if they are equal. */
+  /** Send the proposals after `from` up to `zxid`. If `from` equals `zxid`, there is nothing to send. */
   | { readonly type: 'diff'; readonly zxid: Zxid; readonly from: Zxid }
   /** The learner drops everything after `zxid`, then gets the proposals after it. */
   | { readonly type: 'trunc'; readonly zxid: Zxid; readonly from: Zxid }
@@ -19,8 +19,10 @@ const SNAP: SyncPlan = { type: 'snap' };
  * Chooses between DIFF, TRUNC and SNAP for a learner whose last logged zxid is `peer`.
  *
  * `committed` is the history in the leader's memory. `onDisk` is the leader's log from `peer` on; it is empty if a
- * snapshot would be cheaper. A zxid with counter 0 marks a new epoch and is in no log, so a learner at such a zxid can
- * only be sent more transactions; it cannot be told to drop any. Source: Apache's LearnerHandler.syncFollower.
+ * snapshot would be cheaper.
+ *
+ * A zxid with counter 0 marks a new epoch and is in no log. A learner at such a zxid is never sent a TRUNC. Source:
+ * Apache's LearnerHandler.syncFollower.
  */
 export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, onDisk: History): SyncPlan {
   if (peer === lastProcessed) return { type: 'diff', zxid: peer, from: peer };
@@ -34,7 +36,8 @@ export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, on
   }
   if (peer >= min && peer <= max) return planFrom(peer, committed.zxids, max);
   if (peer < min && onDisk.zxids.length > 0) {
-    // A gap between the log on disk and the history in memory would become a gap in the learner's log.
+    // Use SNAP if there is a gap between the log on disk and the history in memory. Otherwise the learner's log would
+    // have the same gap.
     const joined = joinHistories(onDisk.zxids, committed.zxids, max);
     return joined === null ? SNAP : planFrom(peer, joined, max);
   }
@@ -42,9 +45,10 @@ export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, on
 }
 
 /**
- * Joins the zxids on disk (`older`) with those in memory (`newer`); null if there is a gap. `max` is the last committed
- * zxid. If `newer` is empty, `older` must end at `max`, or else it belongs to another history. The exception is a `max`
- * with counter 0, which only marks a new epoch and is in no log.
+ * Joins the zxids on disk (`older`) with those in memory (`newer`). Returns null if there is a gap between them.
+ *
+ * If `newer` is empty, `older` must end at `max`, the last committed zxid. A log that ends elsewhere belongs to another
+ * history. This check is skipped if `max` has counter 0, because such a zxid only marks a new epoch and is in no log.
  */
 function joinHistories(older: readonly Zxid[], newer: readonly Zxid[], max: Zxid): readonly Zxid[] | null {
   const first = newer[0];
