@@ -19,8 +19,8 @@ const SOURCE = /\/(packages\/[^/]+|apps\/(?:cli|server))\/src\/(.+)\.ts$/;
 const COMPILED = /\/(packages|apps)\/[^/]+\/dist\//;
 
 /**
- * Lets tests import the compiled modules, which Node.js loads itself. Modules that vitest transforms reach each import
- * through a getter, which slows the engine down.
+ * Redirects imports in tests to the compiled modules, which Node.js loads without vitest. In a module that vitest
+ * transforms, every use of an import calls a getter, which slows the engine down.
  */
 const compiledModules: Plugin = {
   name: 'compiled-modules',

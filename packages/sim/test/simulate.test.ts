@@ -52,7 +52,8 @@ describe('a simulated run', () => {
   );
 
   // With these seeds, faults removed the leader while a reconfig was proposed but not committed. With the last seed,
-  // the crash lost the reconfig's log entry but kept its configuration file, so the next leader activated it.
+  // the crash lost the reconfig's log entry but kept its configuration file. The next leader then activated that
+  // configuration.
   it.each([910_254, 910_301, 910_549, 910_660, 920_042])(
     'leaves no ensemble stuck between two configurations: seed %i',
     (seed) => {

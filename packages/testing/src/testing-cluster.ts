@@ -27,7 +27,7 @@ export interface ClusterMember {
 }
 
 const SETTLED_MS = 30_000;
-/** Minimum wait after a kill, partition or similar, ms, so that members notice it and report their new modes. */
+/** Minimum wait in ms after a kill, partition or similar change. Members need this time to report their new modes. */
 const NOTICED_MS = 100;
 const LOOK_MS = 10;
 const SERVING_MODES: ReadonlySet<ClusterMember['mode']> = new Set([

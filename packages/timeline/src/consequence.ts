@@ -22,7 +22,7 @@ export interface Consequence {
   /** Largest number of voters that can reach a common leader, before and after the action. */
   readonly before: number;
   readonly after: number;
-  /** Running members that will not reach the current leader, or any leader, afterwards. */
+  /** Running members that will be cut off from the current leader. Empty unless that leader keeps its quorum. */
   readonly cutOff: readonly number[];
   /** Number of clients on members that stop or lose the quorum. They reconnect to other members. */
   readonly clientsMove: number;

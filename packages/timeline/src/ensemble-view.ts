@@ -18,7 +18,7 @@ export interface MemberFailure {
   /** The English text of `reason`. */
   readonly cause: string;
   readonly reason: Reason;
-  /** When the current run of consecutive failures began, in ms since 1970. */
+  /** Time of the first of the member's consecutive failures, in ms since 1970. */
   readonly sinceMs: number;
 }
 
@@ -68,10 +68,11 @@ export interface MemberView {
   readonly thread: ThreadState | null;
   readonly pausedUntilMs: number | null;
   /**
-   * Leader and round that the member last reported to the election probe; null during an election or without an answer.
+   * Leader and round that the member last reported to the election probe. Null if the member is electing or has not
+   * answered the probe.
    */
   readonly stance: { readonly leader: number; readonly round: number } | null;
-  /** State of each data source for this member; only for sources that track each member separately. */
+  /** State of each data source for this member. Contains only the sources that track each member separately. */
   readonly means: Readonly<Partial<Record<MeansName, MeansState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];

@@ -10,7 +10,7 @@ import type { StandingFault } from './standing-fault.ts';
  * 64-bit ids other than zxids are lower-case hex text ("0x…"), so that every event can be serialized as JSON.
  */
 
-/** Mode that `zkServer.sh status` prints, or `looking` during an election, when it prints none. */
+/** Mode that `zkServer.sh status` prints, or `looking` during an election, when that script prints no mode. */
 export type Mode = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | 'looking';
 
 export interface EventStamp {
@@ -103,7 +103,10 @@ export type TheatreEventBody =
       readonly detail: string;
       readonly reason: Reason;
     }
-  /** The complete new list of cut links. The event's `member` is the isolated or rejoining member, otherwise 0. */
+  /**
+   * The complete new list of cut links. The event's `member` is the member that was isolated or rejoined; it is 0 for
+   * the causes `cut` and `heal`.
+   */
   | {
       readonly type: 'linksChanged';
       readonly cuts: readonly CutLink[];

@@ -84,7 +84,10 @@ function seen(before: EnsembleView, event: TimelineEvent & { type: 'voteSeen' })
   return marks;
 }
 
-/** Returns a mark for the first commit of a new epoch seen by the observer tap. Ignores commits reported by members. */
+/**
+ * Returns a mark if the event is the first commit that the observer tap has seen in the new epoch. Commits that members
+ * report themselves are ignored.
+ */
 function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'committed' }): MarkFacts[] {
   const { means, zxid } = event;
   const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
@@ -92,7 +95,7 @@ function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'com
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
 }
 
-/** Returns a mark for an expired session unless there already is one, because every member reports the same expiry. */
+/** Returns a mark for an expired session, but only once per session, because every member reports the same expiry. */
 function firstExpiry({ marks }: FailoverRecord, session: string): MarkFacts[] {
   const isKnown = marks.some((mark) => mark.kind === 'sessionExpired' && mark.session === session);
   return isKnown ? [] : [{ kind: 'sessionExpired', session }];

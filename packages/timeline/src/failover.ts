@@ -22,7 +22,7 @@ export interface FailoverCause {
   readonly text: string;
 }
 
-/** A mark: an event at one member during an election, drawn on that member's lane of the timeline. */
+/** A mark is an event at one member during an election. It is drawn on that member's row of the election chart. */
 export type MarkFacts =
   | ({ readonly kind: 'looking'; readonly round: number } & Caused)
   | { readonly kind: 'voteSent'; readonly to: number; readonly round: number; readonly vote: VoteFacts }
@@ -117,9 +117,11 @@ export interface FailoverRecord {
   readonly gapMs: number | null;
   readonly gapSinceMs: number | null;
   /**
-   * How the end of the write outage was detected: by an acknowledged canary write, or by a commit that a member
-   * reported. If nothing was written: the observer tap or election probe saw a quorum accept the new epoch, or a status
-   * poll found a leader.
+   * How the end of the write outage was detected:
+   * - `canary`: a write of the canary session was acknowledged.
+   * - `commit`: a member reported a commit.
+   * - `tap`, `probe`: nothing was written, but the observer tap or election probe saw a quorum accept the new epoch.
+   * - `poll`: nothing was written, but a status poll found a leader.
    */
   readonly gapBy: 'canary' | 'commit' | 'tap' | 'probe' | 'poll' | null;
   /**

@@ -25,8 +25,8 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
 }
 
 /**
- * Whether to ignore an event of the election probe or observer tap because it is about an embedded member, whose own
- * events arrive sooner.
+ * Whether the event comes from the election probe or observer tap and is about an embedded member. Such events are
+ * ignored, because an embedded member reports the same facts sooner.
  */
 function isToldBetter({ members }: EnsembleView, { type, means, member }: TimelineEvent): boolean {
   if (type === 'meansChanged' || means === undefined || means === 'status-poll') return false;
@@ -77,8 +77,8 @@ function foldMembers(view: EnsembleView, event: TimelineEvent): EnsembleView {
 }
 
 /**
- * Returns the epoch that an event shows to be established: reported by a member, or from the zxid of a
- * leader.
+ * Returns the established epoch that an event reveals, or null. The epoch comes from an `epochEstablished` event, or
+ * from a leader's vote or zxid.
  */
 function epochTold(event: TimelineEvent): number | null {
   if (event.type === 'epochEstablished') return event.epoch;
@@ -102,7 +102,7 @@ function foldLearner(view: EnsembleView, event: TimelineEvent): EnsembleView {
     if (event.type === 'learnerSynced')
       return member.sync === null ? member : { ...member, sync: { ...member.sync, done: true } };
     const sync = { how: event.how, txns: event.txns, done: false };
-    // The leader's events may arrive after the learner's own: do not move a finished learner back.
+    // The leader's events may arrive after the learner's. If the learner is already in the broadcast phase, keep it.
     const phase = member.phase === 'broadcast' ? member.phase : ('synchronization' as const);
     return { ...member, sync, phase };
   });

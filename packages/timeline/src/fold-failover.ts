@@ -246,7 +246,10 @@ function withLeader(record: FailoverRecord, { verdict }: EnsembleView): Failover
   return { ...record, toLeader: verdict.leader };
 }
 
-/** Records the new epoch, its leader and the time when a quorum is first seen to have accepted a later epoch. */
+/**
+ * If the view has a later epoch than the record, stores that epoch, its leader, and `tMs` as the time at which the
+ * epoch was established.
+ */
 function withEpochSeen(
   record: FailoverRecord,
   { epoch, verdict }: EnsembleView,

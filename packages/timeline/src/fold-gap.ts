@@ -29,7 +29,7 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
   if (canWrite || isNew(event, before, gap)) return { ...noted, gap: null };
   // Ignore commits of an electing member: it is only applying the rest of its log, not answering clients.
   if (event.type === 'committed' && isLooking(before, event.member)) return noted;
-  // The event reports, with a delay, a write under the old leader. The outage therefore started no earlier than that.
+  // This event is a late report of a write under the old leader. Move the start of the outage to that write.
   return { ...noted, gap: { sinceMs: event.wallMs, sinceAtMs: event.atMs } };
 }
 

@@ -35,8 +35,8 @@ export class History {
   }
 
   /**
-   * Returns everything after `seq`, oldest first; 'reset' if some of it is no longer kept or `seq` is from
-   * another history (it lies in the future). After a reset, read the whole view instead.
+   * Returns the entries after `seq`, oldest first. Returns 'reset' if some of them are no longer kept, or if `seq` is
+   * above `lastSeq` and so belongs to another history. After a reset, read the whole view instead.
    */
   since(seq: number): HistoryEntry[] | 'reset' {
     if (!Number.isInteger(seq) || seq < 0 || seq > this.last || this.last - seq > this.capacity)

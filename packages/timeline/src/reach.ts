@@ -1,6 +1,6 @@
 import type { CutLink, Mode, ThreadState } from './event.ts';
 
-/** The fields that decide reachability, common to the `MemberView` of this package and that of the API. */
+/** The fields of a member that decide reachability. Both this package's `MemberView` and the API's have them. */
 export interface Standing {
   readonly id: number;
   readonly role: 'voter' | 'observer' | null;

@@ -5,7 +5,7 @@ import type { Caused } from './reason/english-reasons.ts';
  * changes the configuration.
  */
 export type StandingFault =
-  /** The number of voters is even, which tolerates no more failures than one voter fewer. */
+  /** The number of voters is even. Such an ensemble tolerates no more failures than it would with one voter fewer. */
   | { readonly kind: 'evenVoters'; readonly voters: number }
   /**
    * Two servers use the same server id. `address` is the address that the second server reports; null if it reports
@@ -25,11 +25,11 @@ export type StandingFault =
     }
   /**
    * The reporting member and the member at the address `at` do not connect, because one of them does not accept the
-   * certificate or the login of the other. `at` is host:port if the reporting member dialled.
+   * certificate or the login of the other. `at` is host:port if the reporting member dialled, otherwise only the host.
    */
   | ({ readonly kind: 'memberRefused'; readonly at: string } & Caused);
 
-/** Returns a key that is equal for the same fault, whoever reports it. */
+/** Returns a key that identifies a fault, regardless of which member reports it. */
 export function faultKey(fault: StandingFault): string {
   if (fault.kind === 'evenVoters') return fault.kind;
   if (fault.kind === 'memberRefused') return `${fault.kind} ${fault.at} ${fault.reason.code}`;

@@ -35,7 +35,7 @@ export type Verdict =
   | ({ readonly kind: 'noQuorum'; readonly answering: number } & Count)
   /** No member answers. */
   | { readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] }
-  /** The servers are not one ensemble: standalone servers beside others, or several leaders. */
+  /** The servers are not one ensemble: at least one of them runs standalone, or there are several leaders. */
   | { readonly kind: 'split'; readonly standalone: readonly number[]; readonly leaders: readonly number[] };
 
 /** Whether a member is unresponsive. A member that answers but does not serve requests does not count. */

@@ -75,7 +75,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
   ],
 };
 const PURE = ['packages/jute', 'packages/timeline', 'packages/contract', 'packages/engine', 'packages/sim'];
-/** Global names of the environment, which a pure package may not even mention. */
+/** Matches globals that a pure package must not use: clocks, random numbers, timers and I/O. */
 const IMPURE =
   /\b(Date\.now|new Date\b|Math\.random|performance\.|setTimeout|setInterval|setImmediate|queueMicrotask|process\.|console\.|fetch\(|crypto\.)/;
 

@@ -6,7 +6,7 @@ function userOf(client: number): string {
   return `c${client}:${base64(sha1(new TextEncoder().encode(passwordOf(client))))}`;
 }
 
-/** Returns what the client sends in its auth packet. */
+/** Returns the credentials, `user:password`, that the client sends in its auth packet. */
 export function passwordOf(client: number): string {
   return `c${client}:secret`;
 }

@@ -219,7 +219,8 @@ export class SimClient {
   private openSession(id: SessionId, timeoutMs: number): SessionRecord {
     const nowUs = this.schedule.nowUs;
     if (this.history.sessions.has(id)) this.options.protest('I21', `session ${id} was given out twice`);
-    // Set `touchedUs` to when the request was sent: the member cannot have started the session timeout earlier.
+    // Set `touchedUs` to the send time of the connect request. The member cannot have started the session's timeout
+    // before that time.
     const session = {
       id,
       client: this.id,

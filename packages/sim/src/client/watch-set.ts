@@ -22,7 +22,7 @@ export class WatchSet {
     else this.persistent.add(path);
   }
 
-  /** Adds the watch that a reply confirms. */
+  /** Adds the watch that a read request asked for, if the reply shows that the server has set it. */
   confirm(call: ReadCall, reply: Reply): void {
     if (!call.watch) return;
     if (call.type === 'exists' && reply.err === ErrorCode.noNode) this.exists.add(call.path);

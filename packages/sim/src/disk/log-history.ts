@@ -12,18 +12,24 @@ import type { Zxid } from '@vivarium/jute';
 import { readLog, recover } from './recover.ts';
 import type { SimDirectory } from './sim-directory.ts';
 
-/** Reads the transactions that a learner lacks from the log files; see `HistoryStretch`. */
+/**
+ * Reads the log files and returns the transactions that a learner lacks. Returns an empty list if the log cannot supply
+ * them; `HistoryStretch` lists the cases.
+ */
 export function readHistory(directory: SimDirectory, range: HistoryRange): HistoryEntry[] {
   const stretch = new HistoryStretch(range);
   const names = directory.names();
   for (const name of stretch.logsIn(names)) {
-    // The file may still be written to, so do not check its end.
+    // The member may still be writing this file, so do not check whether it ends with a complete record.
     new TxnLogReader(name).push(directory.file(name).contents(), (entry) => stretch.take(entry));
   }
   return stretch.result(names);
 }
 
-/** True if the state at `zxid` can still be recovered after truncating there; a gap in the log can prevent that. */
+/**
+ * True if the state at `zxid` can still be recovered after the log is truncated to `zxid`. A gap in the log can make
+ * the recovery impossible.
+ */
 export function mayCutAfter(directory: SimDirectory, zxid: Zxid): boolean {
   const names = directory.names();
   if (planTruncation(names, names, zxid) === null) return false;

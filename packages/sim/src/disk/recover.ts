@@ -27,7 +27,10 @@ export interface Recovered {
   /** Zxid of the first transaction that was not replayed because recovery stopped before it; null if none. */
   readonly beyond: Zxid | null;
   readonly snapshot: NamedFile | null;
-  /** Zxid after which to truncate before the first write, to finish an interrupted `Replacement`; usually null. */
+  /**
+   * Zxid to which the log must be truncated before the first write; usually null. It is set if a crash interrupted the
+   * replacement of the log by a leader's snapshot (see `Replacement`).
+   */
   readonly cutAt: Zxid | null;
   readonly logs: readonly (LogFileEnd & { readonly name: string })[];
 }
@@ -62,7 +65,7 @@ export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGE
   const from = snapshot?.zxid ?? ZERO_ZXID;
   tree.lastProcessedZxid = from;
   const replay = new Replay(tree, sessions, snapshot === null ? null : from);
-  // An unreadable snapshot at zxid 0 does not count as missed, because the tree at zxid 0 is empty.
+  // Record the zxids of unreadable snapshots in `missed`. Skip zxid 0, because the tree at zxid 0 is empty.
   for (const file of skipped) if (file.zxid > ZERO_ZXID) replay.missed.add(file.zxid);
   const mayReplay = snapshot !== null || skipped.some((file) => file.zxid === ZERO_ZXID);
   const logs: (LogFileEnd & { name: string })[] = [];

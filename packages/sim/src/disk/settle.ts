@@ -11,7 +11,10 @@ import type { SimDirectory } from './sim-directory.ts';
 
 const CHUNK_BYTES = 64 * 1024;
 
-/** Prepares a recovered directory for writing; see planSettlement. */
+/**
+ * Prepares a recovered directory for writing. Deletes temporary snapshots, cleans up the end of the log (see
+ * `planSettlement`) and finishes an interrupted truncation. Writes a snapshot if recovery loaded none.
+ */
 export function settle(directory: SimDirectory, recovered: Recovered): void {
   if (recovered.cutAt === null) forgetReplacement(directory);
   for (const name of directory.names()) {

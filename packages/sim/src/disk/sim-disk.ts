@@ -22,13 +22,13 @@ import { SnapshotLane } from './snapshot-lane.ts';
 /** Dependencies of a `SimDisk`. */
 export interface DiskParts {
   readonly directory: SimDirectory;
-  /** The folder with zoo.cfg, which survives a replaced data disk. */
+  /** The folder with zoo.cfg. It is kept when the data disk is replaced. */
   readonly configuration: SimDirectory;
   readonly faults: DiskFaults;
   readonly schedule: Schedule;
   readonly report: (report: DiskReport) => void;
   readonly lastZxid: Zxid;
-  /** The currentEpoch; null for a standalone member. */
+  /** The member's `currentEpoch` at startup; null for a standalone member. */
   readonly epoch: number | null;
 }
 
@@ -42,16 +42,16 @@ interface Group {
 
 type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
-/** A disk operation between two groups of records. Calls `done` when the next one may start. */
+/** A disk operation that is queued between groups of log records. It calls `done` when the queue may continue. */
 type Errand = (done: () => void) => void;
 
 /** Largest group of records, far below the engine's limit for unsynced data. */
 const GROUP_BYTES_MAX = 1024 * 1024;
 
 /**
- * Executes the disk commands (`DiskOrder`) of one running member like the production `LogStore`: one sync at a time,
- * records that arrive meanwhile form the next group, and nothing is written after a failure. This object ends with the
- * member's process; the directory remains.
+ * Executes the disk commands (`DiskOrder`) of one running member, like the production `LogStore`. One sync runs at a
+ * time, and records that arrive meanwhile are written together afterwards. Nothing is written after a failure. This
+ * object lives as long as the member's process; the directory outlives it.
  */
 export class SimDisk {
   private readonly parts: DiskParts;
@@ -193,7 +193,7 @@ export class SimDisk {
   }
 
   /**
-   * Before the first transaction of a later epoch, writes that epoch to the temporary file of currentEpoch.
+   * Writes a new epoch to the temporary file of `currentEpoch`. Call it before logging that epoch's first transaction.
    */
   private vouchFor(epoch: number): void {
     if (epoch <= this.epoch) return;

@@ -86,7 +86,10 @@ export class SnapshotLane {
     });
   }
 
-  /** Durably writes the marker file for a snapshot that replaces a longer log, before its rename; see `Replacement`. */
+  /**
+   * Durably writes the marker file which says that a leader's snapshot replaces a longer log (see `Replacement`). Call
+   * it before the snapshot gets its final name.
+   */
   private noteReplacement(zxid: Zxid, held: Zxid): void {
     const note = this.directory.create(REPLACEMENT_NAME);
     note.append(new TextEncoder().encode(replacementText({ zxid, held })));

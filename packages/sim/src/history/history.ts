@@ -15,11 +15,11 @@ export interface Operation {
   reply: Reply | null;
 }
 
-/** Everything that a session received, in order. */
+/** One entry in the ordered list of everything that a session received. */
 export type StreamItem =
   | { readonly type: 'reply'; readonly operation: Operation; readonly zxid: Zxid }
   | { readonly type: 'event'; readonly event: number; readonly path: string; readonly zxid: Zxid }
-  /** The session has a connection. `zxid` is the last one that the client had seen before. */
+  /** The session got a connection. `zxid` is the last zxid that the client had seen before it connected. */
   | { readonly type: 'attached'; readonly zxid: Zxid; readonly member: number }
   | { readonly type: 'watchesRestored'; readonly zxid: Zxid }
   | { readonly type: 'detached' };

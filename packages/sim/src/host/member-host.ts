@@ -28,7 +28,10 @@ import type { Reached } from '../run/reached.ts';
 import type { TraceHash } from '../run/trace-hash.ts';
 import { MemberLinks } from './member-links.ts';
 
-/** Tick interval, twice that of production: ticks are most of a run's steps, and nothing may depend on their rate. */
+/**
+ * Tick interval, twice as long as in production. Ticks make up most steps of a run, and the member's code must not
+ * depend on their rate.
+ */
 const TICK_US = 20_000;
 
 /** A member's input without its timestamp `at`, which `MemberHost` adds. */
@@ -187,7 +190,8 @@ export class MemberHost {
     // A signal leaves the page cache intact. After a failed sync the content of the disk is unknown.
     if (cause !== 'signal') {
       this.directory.losePower(faults.crashPrng, faults.sectorBytes);
-      // Skip an empty directory: drawing random numbers for it would change every seeded run without reconfiguration.
+      // Skip an empty directory. `losePower` draws random numbers, which would change the course of every seeded run
+      // that has reconfiguration turned off.
       if (this.configuration.names().length > 0)
         this.configuration.losePower(faults.crashPrng, faults.sectorBytes);
     }
@@ -218,7 +222,7 @@ export class MemberHost {
   resume(): void {
     if (!this.isStopped) return;
     this.isStopped = false;
-    // First a tick for the elapsed time, then all waiting inputs in order.
+    // Send a tick first, so that the member notices the elapsed time. Then deliver the queued inputs in order.
     const backlog = this.backlog.splice(0);
     this.step({ type: 'tick' });
     for (const input of backlog) this.step(input);

@@ -36,7 +36,9 @@ export class MemberLinks {
     return this.links.size;
   }
 
-  /** Executes the member's commands for its peer connections and sends its bytes, passing them to `seen` too. */
+  /**
+   * Executes the member's commands for its peer connections and sends its output. `seen` receives all sent bytes too.
+   */
   carryOut(outbox: Outbox, seen: (bytes: Uint8Array) => void): void {
     for (const order of outbox.linkOrders.splice(0)) this.order(order, outbox, seen);
     for (const link of [...outbox.linkBytes.keys()]) this.send(link, outbox, seen);

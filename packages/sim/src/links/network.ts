@@ -15,7 +15,7 @@ interface Node {
 export class Network implements Medium {
   readonly schedule: Schedule;
   readonly prng: Prng;
-  /** Creates an observer for each new connection to a quorum port. */
+  /** Creates a `Tap`, which watches the traffic, for each new connection to a quorum port. */
   tapFor: ((from: string, to: string) => Tap) | null = null;
   private readonly baseUs: number;
   private readonly nodes = new Map<string, Node>();
@@ -39,7 +39,10 @@ export class Network implements Medium {
     this.nodeOf(node).ports.delete(port);
   }
 
-  /** Dials a node. The dialler gets `opened`, or `closed` if refused or after `timeoutUs`. */
+  /**
+   * Opens a connection to a node. Calls `dialler.opened` on success, or `dialler.closed` if the connection is refused
+   * or `timeoutUs` has passed.
+   */
   dial(from: string, to: string, port: string, timeoutUs: number, dialler: Endpoint): Wire {
     const wire = new Wire(this, from, to, dialler);
     if (port === 'quorum') wire.tap = this.tapFor?.(from, to) ?? null;
@@ -126,7 +129,7 @@ export class Network implements Medium {
     }
   }
 
-  /** Starts a machine. It resets connections from before a power loss. */
+  /** Starts a machine. If it had lost power, its old connections are reset. */
   machineStarts(node: string): void {
     const { isDark } = this.nodeOf(node);
     this.nodeOf(node).isDark = false;

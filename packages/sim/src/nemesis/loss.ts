@@ -7,7 +7,7 @@ import { VOTERS_MIN } from './operator.ts';
 
 /**
  * True if this member can lose some or all of its data without the ensemble losing any. That requires:
- * 1. All other voters serve, in an epoch no older than any that this member accepted.
+ * 1. All other voters serve clients, each in an epoch at least as high as this member's accepted epoch.
  * 2. Everything that is durable on this member is durable on each of them.
  *
  * Every quorum then still includes a member that has the data. False for a standalone member. True for an observer,

@@ -9,7 +9,7 @@ import { mayForget, misdirect, wipe } from './loss.ts';
 import { lastWords, leftBehind, type Stage, staleAck, Traps } from './stories.ts';
 
 const MS = 1000;
-/** Longest time that an ensemble needs to recover after a fault. */
+/** Time after a fault or its repair within which the ensemble is expected to recover. */
 const RECOVERY_US = 30_000_000;
 
 /** Injects faults one after another, and repairs each some time later. */

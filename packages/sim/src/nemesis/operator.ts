@@ -35,7 +35,7 @@ const CLOSE_XID = 2;
 export class Operator {
   private readonly world: World;
   private readonly prng: Prng;
-  /** The members as of the last reply. Another change may have been committed without a reply. */
+  /** Role of each member according to the last reconfig reply. It may be outdated if a later reply was lost. */
   private readonly roles = new Map<number, Role>();
   private isOver = false;
 

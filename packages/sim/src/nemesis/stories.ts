@@ -14,8 +14,9 @@ export interface Stage {
 }
 
 /**
- * Isolated leader: a leader whose packets reach nobody keeps logging its clients' requests, crashes, and returns when
- * the others have a new leader but no new transactions. It must then be told to truncate its uncommitted entries.
+ * Isolated leader: the leader's packets reach no other member, but it keeps logging its clients' requests. It crashes,
+ * and returns when the others have a new leader but no new transactions. The new leader must then make it truncate its
+ * uncommitted entries.
  */
 export function lastWords({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
   const { network, actors, hosts } = world;
@@ -51,7 +52,9 @@ export function staleAck({ world, prng, blockades, later }: Stage, leader: Membe
   return true;
 }
 
-/** Most disk syncs that a new epoch causes on a member: two for each epoch file, plus those for the history. */
+/**
+ * Maximum number of disk syncs for joining a new epoch: two per epoch file, plus the syncs for the received history.
+ */
 const SYNCS_OF_AN_EPOCH = 7;
 
 function losePowerAtAStep(prng: Prng, host: MemberHost): void {

@@ -4,7 +4,8 @@ import { Prng as Uniform } from '@vivarium/engine';
 export class Prng extends Uniform {
   /** Returns an integer from 0 to `limit` - 1; `limit` may be up to 2^32. */
   override below(limit: number): number {
-    // Scale instead of using modulo, which would favour small numbers. The bias is below one in 2^20 here.
+    // Scale instead of using modulo, which would favour small numbers. The probability of each result is off by less
+    // than 2^-32.
     return Math.floor((this.next() * limit) / 0x100000000);
   }
 

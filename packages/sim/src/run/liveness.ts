@@ -5,8 +5,8 @@ import type { World } from './world.ts';
 /** After all faults are healed, every client must complete a write within this time. */
 const SERVED_US = 60_000_000;
 /**
- * Time that members need, besides a session timeout, to get in sync and to expire sessions: an election and
- * some ticks.
+ * Time allowed for an election at the end of a run. Members must be in sync and have expired abandoned sessions within
+ * this time, plus a session timeout, plus `SETTLED_TICKS` ticks.
  */
 const SETTLED_US = 15_000_000;
 const SETTLED_TICKS = 4;

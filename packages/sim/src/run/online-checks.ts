@@ -55,7 +55,9 @@ export class OnlineChecks implements HostObserver {
     );
   }
 
-  /** Creates an observer for each connection to a quorum port. The learner is the side that dials. */
+  /**
+   * Creates a `Tap` that passes the traffic of a quorum connection to the checks. Side 0, which dials, is the learner.
+   */
   readonly tapFor = (learner: string, leader: string): Tap => {
     const watch = this.ensemble.link(Number(learner.slice(1)), Number(leader.slice(1)));
     return {
@@ -207,8 +209,8 @@ export class OnlineChecks implements HostObserver {
   }
 
   /**
-   * True if `host` is the leader and must know when the session was last used. That is only certain if the last use
-   * came after all faults had ended: while a learner is cut off from the leader, a session may expire although its
+   * True if `host` is the leader and is certain to know when the session was last used. This requires that the last use
+   * was after all faults had ended. While a learner is cut off from the leader, a session may expire although its
    * client still talks to that learner.
    */
   private mustKnowOfAll(host: MemberHost, session: SessionRecord): boolean {

@@ -17,7 +17,7 @@ import { World } from './world.ts';
 
 const MINUTE_US = 60_000_000;
 const SETTLE_US = 1_000_000;
-/** With fewer operations or faults a run is inconclusive. */
+/** A run with fewer acknowledged operations or fewer faults per minute than these minimums is inconclusive. */
 const OPERATIONS_PER_MINUTE_MIN = 100;
 const FAULTS_PER_MINUTE_MIN = 2;
 
@@ -99,7 +99,8 @@ function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']):
   const { log } = checks.ensemble;
   if (world.violations.all.length === 0) checks.quiet();
   sightTheLast(world, checks);
-  // Skip trees with uncommitted transactions, which a disk may hold: the committed history cannot verify them.
+  // Skip recorded trees that contain uncommitted transactions, as a tree recovered from disk may. They cannot be
+  // checked against the committed history.
   const sightings = isAlone
     ? checks.sightings
     : checks.sightings.filter(({ sid, zxid }) => log.agrees(sid, zxid));

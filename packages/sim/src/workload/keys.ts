@@ -1,6 +1,9 @@
 import type { Prng } from '../prng/prng.ts';
 
-/** Operations on one register (test znode) before a new one is used, to keep the linearizability search small. */
+/**
+ * Number of operations after which a register (a test znode) is replaced by a new one. The limit keeps the
+ * linearizability search small.
+ */
 const REGISTER_OPERATIONS_MAX = 120;
 
 /** Paths that the clients use. There are few of them, so that clients collide. */

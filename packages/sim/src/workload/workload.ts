@@ -29,7 +29,7 @@ export type Mix = Readonly<Record<CallKind, number>>;
 
 export interface WorkloadOptions {
   readonly mix: Mix;
-  /** Most requests of one client in flight. */
+  /** Maximum number of unanswered requests per client. */
   readonly depth: number;
   readonly burstMax: number;
   /** Longest pause between two bursts, microseconds. */

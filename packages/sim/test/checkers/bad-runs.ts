@@ -33,7 +33,7 @@ import { type Call, type CreateCall, NONE, type Result } from '../../src/history
 import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
 import { type Boot, type InvariantId, simulate } from '../../src/index.ts';
 
-// One run for each invariant, which breaks it and as little else as possible.
+// This file has one run for each invariant. Each run breaks its invariant and as few others as possible.
 
 const zxid = (epoch: number, counter: number): Zxid => (epoch * 2 ** 32 + counter) as Zxid;
 
@@ -74,7 +74,7 @@ export function zxidOf(record: Uint8Array): Zxid {
   return Number(view.getBigInt64(24)) as Zxid;
 }
 
-/** Creates a log record that contains only a zxid and a checksum, which distinguishes records with the same zxid. */
+/** Creates a log record with only a zxid and a checksum. Use `sum` to create different records with the same zxid. */
 function record(at: Zxid, sum = 7): Uint8Array {
   const writer = new ByteWriter(64);
   writer.i32(0);

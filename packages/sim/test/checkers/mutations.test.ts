@@ -93,7 +93,8 @@ function tampered({ operations, entries }: Witnessed, prng: Prng): Witnessed & {
       const isWrong = operations.some(
         (each) => each !== read && each.returnedUs < later && reply(each).zxid > reply(read).zxid,
       );
-      // Skip a move to an earlier time: it may make other operations wrong, so the expected result is unknown.
+      // Do not move the read to an earlier time. That could invalidate other operations, so the expected result would
+      // be unknown.
       return later < read.invokedUs
         ? { operations, entries, isWrong: false }
         : { operations: moved, entries, isWrong };

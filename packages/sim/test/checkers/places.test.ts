@@ -7,10 +7,12 @@ import { BAD_RUNS, RAISED_FLAGS, soundLink } from './bad-runs.ts';
 
 const ROOT = new URL('../../../../', import.meta.url);
 const IDS = Object.keys(INVARIANTS) as InvariantId[];
-/** Invariants with no check count in normal runs: I29 needs damaged files, and I31 is checked once at the end. */
+/**
+ * Invariants whose checks are not counted in normal runs: I29 needs damaged files, and I31 is checked once at the end.
+ */
 const UNCOUNTED: readonly InvariantId[] = ['I29', 'I31'];
 
-/** Only few runs contain clients that access private nodes of others, so start with a seed that does. */
+/** Start with a seed in which a client accesses another client's private node, because few runs cover that case. */
 const FIRST_SEED = 7;
 const RUNS_MAX = 20;
 

@@ -78,7 +78,10 @@ class Machine {
   }
 }
 
-/** Simulates power failures at every moment. Returns the number of violations and the recovered states. */
+/**
+ * Repeats the run with a power loss at each multiple of `STEP_US`. Returns the number of violations and the recovered
+ * states.
+ */
 function runs(isNoted: boolean): { readonly complaints: number; readonly states: ReadonlySet<string> } {
   let complaints = 0;
   const states = new Set<string>();

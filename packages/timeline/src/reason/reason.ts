@@ -18,7 +18,7 @@ export type Reason =
 
 export type ReasonCode = Reason['code'];
 
-/** Narrows `Reason` to the code `C`, also where several codes share one member of the union. */
+/** Narrows `Reason` to the code `C`. This also works if several codes share one member of the union. */
 export type ReasonOf<C extends ReasonCode, R extends Reason = Reason> = R extends { readonly code: infer K }
   ? C extends K
     ? R & { readonly code: C }

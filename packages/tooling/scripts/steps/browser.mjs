@@ -37,8 +37,8 @@ export async function ensureTestBrowser() {
 }
 
 /**
- * Returns the path of a full Chromium: $VIVARIUM_CHROMIUM, or one on the PATH. If there is none, installs it from
- * Debian's packages (needs root), or else with Playwright. In the last case it returns an empty string.
+ * Returns the path of a full Chromium: $VIVARIUM_CHROMIUM, or one on the PATH. If neither exists, installs Chromium
+ * from Debian's packages (needs root). If that fails, installs it with Playwright and returns an empty string.
  */
 export async function ensureBrowser() {
   const found = process.env.VIVARIUM_CHROMIUM ?? onPath(NAMES);

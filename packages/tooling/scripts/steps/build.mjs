@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { bin, must, npm, root } from './run.mjs';
 
 const stamp = join(root, 'node_modules', '.cache', 'vivarium', 'build');
-/** The whole program in a few files. `apps/cli/bin/vivarium.js` uses it unless the compiled code is newer. */
+/**
+ * Folder with the program bundled into a few files. `apps/cli/bin/vivarium.js` runs this bundle unless the compiled
+ * code is newer.
+ */
 export const packed = join(root, 'apps', 'cli', 'dist', 'packed');
 
 /** Yields every file that the build depends on, with its time and size. */

@@ -7,7 +7,7 @@ import { copyTypes } from './types.mjs';
 
 const ENTRIES = {
   main: join(root, 'apps', 'cli', 'dist', 'main.js'),
-  // Loaded by `import 'vivarium'` and `import 'vivarium/testing'`, as the root package.json says.
+  // The root package.json maps `import 'vivarium'` and `import 'vivarium/testing'` to the next two entries.
   client: join(root, 'packages', 'client', 'dist', 'index.js'),
   testing: join(root, 'packages', 'testing', 'dist', 'index.js'),
   'member-worker': join(root, 'packages', 'host', 'dist', 'thread', 'member-worker.js'),

@@ -37,8 +37,11 @@ function storm(file) {
 }
 
 /**
- * `units`: number of units that make the stage complete; `seeds`: number of seeds that each unit uses; `counts`: what
- * one unit tests, for the summary; `arguments`: arguments of node.
+ * The stages of the release check. Fields of a stage:
+ * - `units`: number of units that make the stage complete.
+ * - `seeds`: number of seeds that each unit uses.
+ * - `counts`: what one unit tests, for the summary.
+ * - `arguments`: returns the command-line arguments for `node`.
  */
 export const STAGES = [
   {

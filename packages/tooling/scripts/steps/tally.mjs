@@ -6,7 +6,7 @@ export class Tally {
   failed = 0;
   /** Failed tests, each with the first line of its reason, to print at the end of a long log. */
   names = [];
-  /** Tests that failed and passed when repeated, in the same form. */
+  /** Tests that failed at first but passed when repeated, in the same format as `names`. */
   flaky = [];
 
   add(passed, failed) {
