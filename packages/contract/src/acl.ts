@@ -33,7 +33,7 @@ export const authBody = Type.Object(
 );
 export type AuthBody = Static<typeof authBody>;
 
-/** The identities that the members assign to the dashboard's session; null if they cannot report them (before 3.7). */
+/** Identities of the dashboard's session, as reported by ZooKeeper. Null before 3.7, which cannot report them. */
 export const identityView = Type.Object(
   { identities: orNull(Type.Array(Type.Object({ scheme: Type.String(), id: Type.String() }, closed))) },
   closed,

@@ -8,7 +8,7 @@ export const ACTIVITY_PAGE = 200;
 
 const alias = Type.String({ pattern: '^s-[0-9a-f]{8}$' });
 const moment = Type.String({ pattern: '^[0-9]{1,15}$' });
-/** Row number in the activity index, counted from the start of the index. */
+/** Row number in the activity index, which is the dashboard's table of recorded writes and session events. */
 const position = Type.String({ pattern: '^[0-9]{1,15}$' });
 
 export const activityKind = Type.Union([
@@ -97,10 +97,13 @@ export type ActivityWrite = Static<typeof activityWrite>;
 
 /** Why a write gets its own entry instead of being collapsed into a `fold` entry. */
 export const activityReason = Type.Union([
-  /** The write deleted a subtree, changed an ACL, a quota or the ensemble's members, or ended an expired session. */
+  /**
+   * The write deleted a subtree, or changed an ACL, a quota or the ensemble's members. The expiry of a session that
+   * owned ephemeral nodes is also serious.
+   */
   Type.Literal('serious'),
   Type.Literal('person'),
-  /** This client's first write to this subtree in 24 hours. */
+  /** The client's first write in 24 hours to this top-level subtree. */
   Type.Literal('first'),
   /** The write matches a filter of the query. */
   Type.Literal('filter'),
@@ -121,7 +124,7 @@ export const activityEntry = Type.Union([
     },
     closed,
   ),
-  /** An event of the members, or an action taken in Vivarium. */
+  /** An ensemble event, such as an election, or an action that a user took in Vivarium. */
   Type.Object(
     {
       kind: Type.Literal('event'),
@@ -145,7 +148,10 @@ export const activityEntry = Type.Union([
       kind: Type.Literal('fold'),
       fromMs: wallMs,
       toMs: wallMs,
-      /** Range of these writes in the activity index; null if only their number is known, computed from zxids. */
+      /**
+       * First and last row of these writes in the activity index. Null if the writes were not recorded and their number
+       * was computed from zxids.
+       */
       rows: orNull(Type.Object({ from: position, to: position }, closed)),
       writes: Type.Integer(),
       clients: Type.Integer(),
@@ -182,7 +188,7 @@ export type ActivityPage = Static<typeof activityPage>;
 export const foldQuery = Type.Object({ from: position, to: position, ...filters }, closed);
 export type FoldQuery = Static<typeof foldQuery>;
 
-/** Writes of one operation below one path. */
+/** A group of writes that have the same operation and are below the same path. */
 export const foldGroup = Type.Object(
   {
     path: orNull(znodePath),

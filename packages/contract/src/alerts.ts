@@ -14,7 +14,7 @@ export const alertRule = Type.Union([
   Type.Literal('znodes'),
   Type.Literal('certificate'),
   Type.Literal('audit'),
-  /** An admin changed a whole subtree without approval, although the configuration file requires a second person's. */
+  /** An admin changed a whole subtree alone, although the configuration requires a second person's approval. */
   Type.Literal('no-approval'),
 ]);
 export type AlertRule = Static<typeof alertRule>;

@@ -24,7 +24,7 @@ export const applicationFacts = Type.Union([
       replicas: Type.Integer({ minimum: 0 }),
       /** Number of table replicas whose ClickHouse server is not connected. */
       inactive: known,
-      /** Whether there are more tables than were read. */
+      /** Whether some tables were not read, so that the counts may be too low. */
       isPartial: Type.Boolean(),
     },
     closed,
@@ -53,7 +53,7 @@ export const applicationFacts = Type.Union([
       providers: Type.Integer({ minimum: 0 }),
       /** Number of consumers; null with Dubbo 3's application-level registration, where consumers have no znodes. */
       consumers: known,
-      /** Whether there are more services than were read. */
+      /** Whether some services were not read, so that the counts may be too low. */
       isPartial: Type.Boolean(),
     },
     closed,
@@ -68,7 +68,7 @@ export const applicationFacts = Type.Union([
     },
     closed,
   ),
-  /** A node whose children are the ephemeral nodes of several clients. */
+  /** A group: a znode whose children are ephemeral nodes of several clients. */
   Type.Object({ kind: Type.Literal('group'), members: Type.Integer({ minimum: 0 }) }, closed),
 ]);
 export type ApplicationFacts = Static<typeof applicationFacts>;

@@ -1,7 +1,10 @@
 import Type, { type Static } from 'typebox';
 import { closed, orNull, znodePath } from './scalars.ts';
 
-/** Filters of the audit log; several are combined with AND. Newest records first, times in ISO 8601. */
+/**
+ * Query for the audit log. A record must match all given filters. Times are in ISO 8601. The newest records are
+ * returned first.
+ */
 export const auditQuery = Type.Object(
   {
     who: Type.Optional(Type.String({ maxLength: 100 })),
@@ -24,8 +27,8 @@ export const auditQuery = Type.Object(
     /** Pagination cursor: only records whose `seq` is lower than this. */
     before: Type.Optional(Type.String({ pattern: '^[0-9]{1,15}$' })),
     /**
-     * Scan only a limited part of the log, even if the page is not full; continue with `next`. Otherwise a search for a
-     * rare record in a log of many gigabytes may time out.
+     * Stop after scanning a limited part of the log, even if the page is not full. The caller continues with `next`
+     * from the response. Without this limit, a search for a rare record in a log of many gigabytes may time out.
      */
     partial: Type.Optional(Type.Literal('true')),
   },

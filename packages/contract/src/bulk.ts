@@ -4,11 +4,16 @@ import { aclView } from './node.ts';
 import { closed, znodePath } from './scalars.ts';
 
 /**
- * Starts a `deletePlan` job, which examines a subtree before it is deleted.
- * The job's `counts`: persistent (includes containers and TTL nodes if there is no replica of the tree to distinguish
- * them), ephemeral, container, ttl, owners (sessions that own ephemeral nodes), watches (only of members that report
- * them), bytes, hidden (children that may not be listed), undoable (1 or 0).
- * The job's items: every znode, with its kind in `what`, and for an ephemeral node the alias of its owner.
+ * Starts a `deletePlan` job, which examines a subtree before it is deleted. The job's `counts` are:
+ * - persistent, ephemeral, container, ttl: znodes by kind. If the dashboard has no replica of the tree, containers
+ *   and TTL nodes count as persistent.
+ * - owners: sessions that own ephemeral nodes.
+ * - watches: watches on the members that report them.
+ * - bytes: size of the data.
+ * - hidden: children that may not be listed.
+ * - undoable: 1 if the delete can be undone, otherwise 0.
+ *
+ * The job lists every znode as an item, with its kind in `what`. An ephemeral node's item also has its owner's alias.
  */
 export const deletePlanBody = Type.Object({ path: znodePath }, closed);
 export type DeletePlanBody = Static<typeof deletePlanBody>;

@@ -32,7 +32,7 @@ export const problemKind = Type.Union([
   Type.Literal('wrongName'),
   Type.Literal('clientCertificate'),
   Type.Literal('handshake'),
-  /** One of our own certificates, keys or secrets cannot be read. */
+  /** The dashboard cannot read one of its own certificates, keys or secrets. */
   Type.Literal('ownFiles'),
   /** The port uses TLS, but the dashboard is not configured to use TLS. */
   Type.Literal('wantsTls'),
@@ -50,7 +50,7 @@ export type ProblemKind = Static<typeof problemKind>;
 
 const problem = {
   kind: problemKind,
-  /** Details: names in a certificate, a file, a path, or the text of an error. */
+  /** Detail that depends on `kind`: the names in a certificate, a file name, a path, or an error message. */
   about: orNull(Type.String()),
   /** For `wrongName`: the host name that we connected to; `about` lists the names in the certificate. */
   asked: Type.Optional(Type.String()),

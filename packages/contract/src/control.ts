@@ -40,8 +40,8 @@ export const controlBody = Type.Union([
 export type ControlBody = Static<typeof controlBody>;
 
 /**
- * Predicted effects of an action on a member, such as a kill, which the page renders as a sentence. This is the result
- * of `consequenceOf` in the timeline package.
+ * Predicted effects of an action on a member, such as killing it. `consequenceOf` in the timeline package computes
+ * them, and the page renders them as a sentence.
  */
 export const consequenceView = Type.Object(
   {
@@ -57,7 +57,10 @@ export const consequenceView = Type.Object(
       Type.Literal('stillNoQuorum'),
       Type.Literal('quorumRegained'),
     ]),
-    /** Number of configured voters, quorum size, and number of connected voters before and after the action. */
+    /**
+     * `voters` is the number of configured voters, and `needed` is the quorum size. `before` and `after` count the
+     * connected voters before and after the action.
+     */
     voters: Type.Integer(),
     needed: Type.Integer(),
     before: Type.Integer(),
@@ -74,7 +77,7 @@ export type ConsequenceView = Static<typeof consequenceView>;
 export const controlResult = Type.Object(
   {
     consequence: consequenceView,
-    /** Longest time without an acknowledged write while another leader took over, ms; null if it is not known. */
+    /** For a leadership handover: the longest time in which no write was acknowledged, ms; null if unknown. */
     gapMs: Type.Optional(orNull(Type.Number())),
   },
   closed,
@@ -83,7 +86,7 @@ export type ControlResult = Static<typeof controlResult>;
 
 const serverList = Type.String({ minLength: 1, maxLength: 2_000 });
 
-/** A change of the members with `reconfig`, for ensembles with `reconfigEnabled=true`. */
+/** Request to add, change or remove members with `reconfig`. The ensemble needs `reconfigEnabled=true`. */
 export const membersBody = Type.Object(
   {
     /** Comma-separated lines of the servers to add or change, such as `server.4=zk4:2888:3888:observer;2181`. */

@@ -2,8 +2,9 @@ import Type, { type Static } from 'typebox';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
- * Demo actors (groups of clients that generate a sample workload): well-known recipes, a registry like Kafka's, and
- * four simulated products with thousands of znodes. The products run only on request.
+ * Ids of the demo actors. An actor is a group of clients that generates a sample workload. There are actors for
+ * well-known recipes, for a Kafka-like registry, and for four simulated products. The simulated products have thousands
+ * of znodes and run only on request.
  */
 export const demoActorId = Type.Union([
   Type.Literal('locks'),
@@ -56,7 +57,7 @@ export const demoFact = Type.Object(
     path: orNull(znodePath),
     /** The fencing token or zxid that belongs to this event, if any. */
     zxid: orNull(hex64),
-    /** Subject of the event: the waiter ahead, a queue item, a configuration version or a group member. */
+    /** Subject of the event: the preceding waiter in line, a queue item, a configuration version or a group member. */
     about: orNull(Type.String()),
   },
   closed,
@@ -102,9 +103,9 @@ export const demoActor = Type.Object(
 export type DemoActorView = Static<typeof demoActor>;
 
 /**
- * State of the demo: the response of GET /api/demo, also pushed as the stream change `demo` at most twice a second. The
- * stream's `reset` message omits it, so a page fetches it on load and after each reset. All demo znodes are below the
- * actors' `roots`.
+ * State of the demo, as returned by GET /api/demo. The change stream also pushes it as the change `demo`, at most twice
+ * a second. The stream's `reset` message does not include this state, so a page fetches it on load and after each
+ * reset. All demo znodes are below the actors' `roots`.
  */
 export const demoView = Type.Object(
   {
@@ -136,9 +137,9 @@ export const demoPauseBody = Type.Object({ isPaused: Type.Boolean() }, closed);
 export type DemoPauseBody = Static<typeof demoPauseBody>;
 
 /**
- * Body of POST /api/demo/remove: stops a demo actor and deletes the znodes below its roots; a null `actor` does this
- * for all actors and everything below `/demo`. Roots outside of `/demo` are deleted only if the demo created them. The
- * response is sent at once; the actor's state is `removing` until the deletion is done.
+ * Body of POST /api/demo/remove: stops a demo actor and deletes the znodes below its roots. If `actor` is null, all
+ * actors are stopped, and everything below `/demo` is deleted too. Roots outside of `/demo` are deleted only if the
+ * demo created them. The response is sent at once; the actor's state is `removing` until the deletion is done.
  */
 export const demoRemoveBody = Type.Object({ actor: orNull(demoActorId) }, closed);
 export type DemoRemoveBody = Static<typeof demoRemoveBody>;
@@ -170,7 +171,7 @@ export const scenarioView = Type.Object(
     root: znodePath,
     startedAtMs: wallMs,
     state: Type.Union([Type.Literal('running'), Type.Literal('done'), Type.Literal('failed')]),
-    /** Description of the failure; null unless failed. */
+    /** Why the scenario failed; null if it has not failed. */
     failure: orNull(Type.String()),
     facts: Type.Array(demoFact),
   },

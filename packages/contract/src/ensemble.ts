@@ -55,7 +55,7 @@ export const memberView = Type.Object(
     role: orNull(Type.Union([Type.Literal('voter'), Type.Literal('observer')])),
     /** Current epoch; null if unknown. */
     epoch: orNull(Type.Integer()),
-    /** Number of committed transactions that the leader has and this member lacks; null without a leader. */
+    /** Number of committed transactions by which this member is behind the leader; null if there is no leader. */
     lagTxns: orNull(Type.Integer()),
     /** The member's current Zab phase; null if the member is only polled, which does not reveal the phase. */
     phase: orNull(
@@ -104,7 +104,7 @@ export const clientView = Type.Object(
     session: orNull(sessionName),
     sinceMs: wallMs,
     /**
-     * Why there is no connection, or why nothing can be read over it; absent while all is well or the reason
+     * Why the dashboard cannot connect, or cannot read over its connection. Absent if there is no problem or the reason
      * is unknown.
      */
     problem: Type.Optional(connectionProblem),
@@ -122,7 +122,7 @@ const silentMember = Type.Object(
 export const verdictView = Type.Union([
   Type.Object({ kind: Type.Literal('unknown') }, closed),
   Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, closed),
-  /** A leader serves; `inStep` voters are in sync, the leader included. */
+  /** The ensemble has a serving leader. `inStep` is the number of voters in sync, including the leader. */
   Type.Object(
     {
       kind: Type.Literal('led'),
@@ -135,7 +135,7 @@ export const verdictView = Type.Union([
     },
     closed,
   ),
-  /** Enough voters answer and are electing. */
+  /** Enough voters for a quorum answer, and they are electing a leader. */
   Type.Object(
     {
       kind: Type.Literal('electing'),
@@ -192,8 +192,8 @@ const seen = {
 };
 
 /**
- * A problem in the configuration of the ensemble that lasts until somebody changes it. `seenBy` are the
- * members that report it, or whose configurations show it.
+ * A problem in the ensemble's configuration, which lasts until somebody changes the configuration. `seenBy` lists the
+ * members that report the problem or whose configuration shows it.
  */
 export const reasonView = Type.Union([
   /** The number of voters is even. An ensemble with one voter fewer would tolerate just as many failures. */
@@ -274,8 +274,8 @@ export const ensembleView = Type.Object(
     embeddedSize: Type.Optional(embeddedSize),
     embedded: Type.Boolean(),
     /**
-     * How and how often members are polled; this limits the precision of their figures. `stratumMs` is the time that
-     * one bar of the transaction timeline covers, and is present only if it differs from `intervalMs`.
+     * How and how often the members are polled, which limits the precision of their metrics. `stratumMs` is the time
+     * that one bar of the transaction timeline covers. It is present only if it differs from `intervalMs`.
      */
     poll: Type.Object(
       {

@@ -42,9 +42,9 @@ export const ensembleCard = Type.Object(
         closed,
       ),
     ),
-    /** Name of the leader; null without one. */
+    /** Name of the leader; null if there is no leader. */
     leader: orNull(Type.String()),
-    /** The member that is furthest behind the leader; null without a leader. */
+    /** The member that is furthest behind the leader; null if there is no leader. */
     lag: orNull(Type.Object({ member: Type.String(), txns: count }, closed)),
     writesPerSecond: orNull(Type.Number()),
     /** Client connections, as last reported. */
@@ -105,7 +105,7 @@ export const addEnsembleBody = Type.Object(
     /** Display name of the ensemble. If empty, the address of the first server is used. */
     title: Type.String({ maxLength: 80 }),
     tag: orNull(Type.String({ pattern: '^[A-Za-z0-9_-]{1,20}$' })),
-    /** `user:password` for the scheme digest. */
+    /** Credentials for the `digest` scheme, as `user:password`. */
     login: orNull(Type.String({ pattern: '^[^:]+:.+$', maxLength: 1_000 })),
     /**
      * TLS settings; null for plain TCP. `ca` holds the CA certificates, `own` the client certificate and its key. Both

@@ -42,7 +42,10 @@ export const failoverSummary = Type.Object(
      * The event times (`tMs`) of the election are relative to it.
      */
     startedAtMs: wallMs,
-    /** When a leader was serving and every running voter had joined it or given up; null while the election runs. */
+    /**
+     * End of the election: the time when a leader was serving and every running voter had joined it or given up. Null
+     * while the election runs.
+     */
     endedAtMs: orNull(wallMs),
     fromEpoch: orNull(Type.Integer()),
     toEpoch: orNull(Type.Integer()),
@@ -67,7 +70,10 @@ export const failoverSummary = Type.Object(
       Type.Union([
         Type.Literal('canary'),
         Type.Literal('commit'),
-        /** Used if nothing was written: the observer tap or election probe saw a quorum accept the new epoch. */
+        /**
+         * This value and `probe` are used if nothing was written. The outage then ends when the observer tap or the
+         * election probe sees a quorum accept the new epoch.
+         */
         Type.Literal('tap'),
         Type.Literal('probe'),
         Type.Literal('poll'),
@@ -156,7 +162,10 @@ export const failoverMark = Type.Union([
 ]);
 export type FailoverMark = Static<typeof failoverMark>;
 
-/** A period that a member spent in one phase, drawn on its lane of the timeline; `toTMs` is null while it lasts. */
+/**
+ * A period that a member spent in one phase, drawn in that member's row of the election timeline. `toTMs` is null until
+ * the phase ends.
+ */
 export const failoverBand = Type.Object(
   {
     phase: Type.Union([

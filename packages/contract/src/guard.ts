@@ -23,8 +23,8 @@ export const writeGuard = Type.Object(
      */
     confirm: Type.Optional(znodePath),
     /**
-     * Confirms an ACL after which nobody could change the ACL again, or the dashboard could not. Without this
-     * confirmation, the write fails with LOCKS_EVERYBODY or LOCKS_DASHBOARD.
+     * Confirms setting an ACL that nobody could change again (LOCKS_EVERYBODY), or that the dashboard could not change
+     * again (LOCKS_DASHBOARD). Without this confirmation, the write fails with that error code.
      */
     lockOut: Type.Optional(Type.Boolean()),
   },
@@ -63,7 +63,7 @@ export type AccessHere = Static<typeof accessHere>;
 
 export const guardView = Type.Object(
   {
-    /** Name of the connection. The user must type this name to unlock the connection. */
+    /** Name of the ensemble connection. The user must type this name to unlock writes. */
     connection: Type.String(),
     /** The selected write protection: open, review or locked. */
     mode: safeMode,
@@ -75,7 +75,7 @@ export const guardView = Type.Object(
     doubt: Type.Optional(treeDoubt),
     /** Tag of the ensemble, such as PROD. */
     tag: Type.Optional(Type.String()),
-    /** Reason and ticket that this user gave when unlocking. Present only if unlocking is per user. */
+    /** Reason and ticket that this user gave to unlock writes. Present only if each user must unlock separately. */
     unlock: Type.Optional(Type.Object({ reason: Type.String(), ticket: Type.String() }, closed)),
     /** Whether every write needs a reason and a ticket. */
     needsReason: Type.Optional(Type.Boolean()),
@@ -91,7 +91,10 @@ export type GuardView = Static<typeof guardView>;
 export const guardBody = Type.Union([
   /** Sets the safe mode. To change it from `locked`, the connection must be unlocked first. */
   Type.Object({ action: Type.Literal('mode'), mode: safeMode }, closed),
-  /** Unlocks for 15 minutes. If unlocking is per user, the reason needs at least `REASON_MIN` characters. */
+  /**
+   * Unlocks writes for 15 minutes. If each user must unlock separately, `reason` needs at least `REASON_MIN`
+   * characters.
+   */
   Type.Object(
     {
       action: Type.Literal('unlock'),
@@ -108,8 +111,9 @@ export const guardBody = Type.Union([
     closed,
   ),
   /**
-   * Resolves a `treeDoubt`. `same`: it is the same ensemble, whose tree was changed from outside, for example by
-   * restoring a backup. `new`: it is another ensemble; it starts without jobs and undos but keeps the protected paths.
+   * The user's answer to whether an unexpected znode tree (`treeDoubt`) belongs to the same ensemble.
+   * - `same`: it does. The tree was changed from outside, for example by restoring a backup.
+   * - `new`: it is another ensemble, which starts with no jobs and no undos. The protected paths are kept.
    */
   Type.Object(
     { action: Type.Literal('accept'), ensemble: Type.Union([Type.Literal('same'), Type.Literal('new')]) },

@@ -43,7 +43,7 @@ export const jobView = Type.Object(
     id: Type.String(),
     kind: jobKind,
     state: jobState,
-    /** Alias of the user who started the job. */
+    /** Id of the user who started the job. If nobody signed in, an alias of the browser session, such as `page-1`. */
     who: Type.String(),
     path: znodePath,
     /** Target path of a copy. */
@@ -66,7 +66,7 @@ export const jobView = Type.Object(
     itemsFound: Type.Integer(),
     /** Digest of the examined subtree. The delete request must send it, and fails if the subtree has changed since. */
     digest: orNull(Type.String()),
-    /** Why the job failed or is waiting; changes that it had already made remain. */
+    /** Why the job failed or is waiting. Changes that the job has already made are not rolled back. */
     fault: orNull(fault),
     /** Size of the file for download; null if there is none. */
     fileBytes: orNull(Type.Integer()),
@@ -131,8 +131,8 @@ export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40
 export type JobBody = Static<typeof jobBody>;
 
 /**
- * Approves a job that waits for a second person's approval. An admin can start the job without a second person by
- * giving a reason in `alone`.
+ * Approves a job that waits for a second person's approval. An admin can skip the approval by stating a reason in the
+ * field `alone`.
  */
 export const approveBody = Type.Object(
   {

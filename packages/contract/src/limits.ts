@@ -9,7 +9,9 @@ import type { CreateKind } from './write.ts';
 export const AUDIT_PAGE = 200;
 /** States in the list of all ensembles, worst first. */
 export const ENSEMBLE_STATES: readonly EnsembleState[] = ['noQuorum', 'unknown', 'attention', 'soon', 'well'];
-/** Header with the secret that must accompany the session cookie; the browser stores it under KEY_STORED. */
+/**
+ * HTTP header for the secret that must accompany the session cookie. The browser stores the secret under KEY_STORED.
+ */
 export const KEY_HEADER = 'x-vivarium-key';
 export const KEY_STORED = 'vivarium.key';
 /** A znode's data or child list counts as large once it reaches this fraction of `jute.maxbuffer`. */
@@ -64,7 +66,7 @@ export const LINK_COUNTS_MS = 50;
 export const PAGE_ROWS = 500;
 /** Maximum number of participants, items, members or versions listed per recipe; `total` and `depth` are not capped. */
 export const RECIPE_ROWS_MAX = 200;
-/** Number of leadership terms, joins and versions kept per recipe. */
+/** Maximum length of a recipe's history: its past leaders, group membership changes or configuration versions. */
 export const RECIPE_HISTORY_MAX = 100;
 /** Maximum number of recipes that one page may subscribe to with the stream's `look` message. */
 export const RECIPES_FOLLOWED_MAX = 8;
@@ -95,7 +97,7 @@ export const UPLOAD_BYTES_MAX = 268_435_456;
 export const YAML_BYTES_MAX = 4_194_304;
 /** Why an entry of an imported file is skipped. */
 export const IMPORT_FAILURES = [
-  /** The line is not in the format of the file. */
+  /** The line does not follow the file's format. */
   'SYNTAX',
   /** A field is missing or has the wrong type. */
   'FIELD',
@@ -124,7 +126,7 @@ export const IMPORT_NOTES = [
 export const UPLOAD_TYPE = 'application/x-ndjson';
 /** Maximum number of watches listed in one response. */
 export const WATCH_ROWS_MAX = 2_000;
-/** Four-letter commands that the page may send: all read-only ones. */
+/** Four-letter commands that the page may send. These are all the read-only commands. */
 export const WORDS = [
   'srvr',
   'stat',
@@ -151,7 +153,7 @@ export const CREATE_KINDS: readonly CreateKind[] = [
   'ttl',
   'ttl-sequential',
 ];
-/** Maximum number of znodes in the tree drawing behind the overview page. */
+/** Maximum number of znodes drawn in the background of the overview page. */
 export const PLANT_NODES_MAX = 140;
 /** Largest number of drawn children per znode; the rest are collapsed into one symbol. */
 export const PLANT_SIBLINGS_MAX = 7;

@@ -75,7 +75,8 @@ export const connectionView = Type.Object(
           zxid: hex64,
           nodes: Type.Integer(),
           /**
-           * Number of full snapshots fetched since startup, and the time of the last request (which survives restarts).
+           * `copies` is the number of full snapshots fetched since startup. `lastCopyAtMs` is when a snapshot was last
+           * requested, and is kept across restarts.
            */
           copies: Type.Integer(),
           lastCopyAtMs: orNull(wallMs),

@@ -50,7 +50,7 @@ export const nodeView = Type.Object(
     stat: statView,
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
-    /** Whether `stat.ephemeralOwner` identifies containers and TTL nodes, which ordinary clients see as persistent. */
+    /** Whether `stat.ephemeralOwner` reveals containers and TTL nodes. If not, they look like persistent nodes. */
     kindKnown: Type.Optional(Type.Boolean()),
     /** Whether `data` is empty because the configuration file hides the value. */
     isMasked: Type.Optional(Type.Boolean()),
@@ -87,7 +87,10 @@ export const childrenQuery = Type.Object(
 );
 export type ChildrenQuery = Static<typeof childrenQuery>;
 
-/** The largest znodes and subtrees, largest first; null if a `sizes` job is needed to find them. */
+/**
+ * The largest znodes and subtrees, largest first. The lists are null if the dashboard has no replica of the tree; a
+ * `sizes` job must then find them.
+ */
 export const largestNodes = Type.Object(
   {
     nodes: orNull(Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer() }, closed))),
@@ -101,7 +104,7 @@ export type LargestNodes = Static<typeof largestNodes>;
 
 /** Maximum number of paths in one batch read. */
 export const DATA_PATHS_MAX = 1_000;
-/** Largest data of one znode that a batch read returns, bytes. */
+/** Maximum data size per znode in a batch read, in bytes. Larger data is returned as null. */
 export const DATA_TOGETHER_MAX = 65_536;
 
 export const readDataBody = Type.Object(

@@ -25,13 +25,13 @@ export const noticeFacts = Type.Union([
       /** Why the member is down: `cause` is English text, `reason` is the same as structured data. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
-      /** Duration of the outage, if the `memberBack` event was merged into this one. */
+      /** How long the member was down. Present only if the later `memberBack` event was merged into this event. */
       awayMs: Type.Optional(Type.Number()),
     },
     closed,
   ),
   Type.Object({ what: Type.Literal('memberBack'), name, awayMs: Type.Number() }, closed),
-  /** An election recipe has a new leader. `how` says how the previous leader's term ended; null if unknown. */
+  /** An election recipe has a new leader. `how` says how the previous leader lost its role; null if unknown. */
   Type.Object(
     {
       what: Type.Literal('roleTaken'),

@@ -30,7 +30,7 @@ const name = Type.String({ maxLength: 200 });
 
 /** Current state of a recipe (lock, election, queue, …), which the page renders as a sentence. */
 export const recipeState = Type.Union([
-  /** `path` is the recipe's own node, which may be below the application's root. */
+  /** `path` is the recipe's znode, which may be deeper in the tree than the application's root. */
   Type.Object(
     { kind: Type.Literal('lock'), path: znodePath, holder: orNull(name), waiting: Type.Integer() },
     closed,
@@ -39,7 +39,7 @@ export const recipeState = Type.Union([
     { kind: Type.Literal('election'), path: znodePath, leader: orNull(name), next: orNull(name) },
     closed,
   ),
-  /** `claimed` is the number of items that a consumer works on; null if consumers do not claim them. */
+  /** `claimed` is the number of items that consumers are processing; null if this queue does not use claims. */
   Type.Object(
     { kind: Type.Literal('queue'), path: znodePath, depth: Type.Integer(), claimed: orNull(Type.Integer()) },
     closed,
@@ -87,7 +87,7 @@ export const outlineView = Type.Object(
   {
     /** When the tree was last read. Does not advance while no member answers. */
     readAtMs: wallMs,
-    /** The applications are the children of this node: `/`, or a node that contains almost everything. */
+    /** The znode whose children are treated as applications: `/`, or a znode that contains almost the whole tree. */
     root: znodePath,
     /** Total number of znodes, excluding ZooKeeper's and Vivarium's internal ones. */
     znodes: known,

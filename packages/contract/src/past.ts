@@ -3,8 +3,8 @@ import { writeGuard } from './guard.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
- * A moment in the past: a zxid (the state after that transaction), or a time as ms since 1970 or as ISO 8601 text (the
- * state after the last transaction up to then).
+ * A point in the history of the tree, given as a zxid or as a time. A zxid means the state after that transaction. A
+ * time (ms since 1970, or ISO 8601) means the state after the last transaction up to that time.
  */
 export const moment = Type.String({
   pattern:
@@ -44,7 +44,10 @@ export const momentView = Type.Object(
 );
 export type MomentView = Static<typeof momentView>;
 
-/** The leader at a past moment, from the recorded events; `leader` is null if the recording starts later. */
+/**
+ * The leader and the members at a past moment, derived from recorded events. `leader` is null if the leader of that
+ * epoch was not recorded.
+ */
 export const pastMembers = Type.Object(
   {
     /** Epoch at that moment, taken from the zxid. */
@@ -130,7 +133,7 @@ const restoreStep = Type.Union([
   Type.Literal('change'),
   Type.Literal('same'),
   Type.Literal('kept'),
-  /** Skipped, because the past znode was ephemeral and so belongs to its session. */
+  /** The znode is skipped, because it was ephemeral and cannot be recreated for its owner's session. */
   Type.Literal('ephemeral'),
   Type.Literal('hidden'),
 ]);

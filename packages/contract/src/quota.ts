@@ -32,7 +32,7 @@ export const quotaView = Type.Object(
 );
 export type QuotaView = Static<typeof quotaView>;
 
-/** Null limits remove the quota. */
+/** Request to set a quota. If `limits` is null, the quota is removed. */
 export const quotaBody = Type.Object(
   { path: znodePath, limits: orNull(quotaLimits), guard: Type.Optional(writeGuard) },
   closed,

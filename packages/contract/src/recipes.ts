@@ -3,8 +3,8 @@ import { moment } from './past.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
- * Recipes that are recognized by their shape in the tree. A read-write lock is a lock whose participants want
- * different access.
+ * Kinds of recipes that the dashboard recognizes by the structure of their znodes. A read-write lock has the kind
+ * `lock`; its participants differ in the access that they request.
  */
 export const recipeKind = Type.Union([
   Type.Literal('lock'),
@@ -64,7 +64,10 @@ export const recipeParticipant = Type.Object(
     sinceMs: wallMs,
     /** When the participant acquired the lock or leadership; null while it waits. See also `heldSinceKind`. */
     heldSinceMs: orNull(wallMs),
-    /** `seen`: the acquisition was observed. `atLeast`: it happened before the dashboard first read the recipe. */
+    /**
+     * Precision of `heldSinceMs`. `seen`: the dashboard observed the acquisition. `atLeast`: the participant already
+     * held the lock when the dashboard first read the recipe, and `heldSinceMs` is the time of that read.
+     */
     heldSinceKind: orNull(Type.Union([Type.Literal('seen'), Type.Literal('atLeast')])),
     /** The czxid, which is the holder's fencing token. */
     token: hex64,
@@ -100,7 +103,7 @@ export const lockFacts = Type.Object(
 );
 export type LockFacts = Static<typeof lockFacts>;
 
-/** The term of one leader of an election recipe. */
+/** The period during which one participant of an election recipe was the leader. */
 export const recipeReign = Type.Object(
   {
     name: Type.String(),
@@ -113,8 +116,9 @@ export const recipeReign = Type.Object(
     /** When the deletion of this leader's znode was observed; null while it still leads. */
     toMs: orNull(wallMs),
     /**
-     * How the term ended, known only if transactions are observed: the leader's session `expired` or was `closed`, or
-     * its znode was `deleted`. `by` is the deleting session; null if that was the leader's own.
+     * How the leadership ended: the leader's session `expired` or was `closed`, or its znode was `deleted`. This is
+     * known only if the dashboard observes transactions. `by` is the session that deleted the znode; null if the
+     * leader's own session did.
      */
     end: orNull(
       Type.Object(
@@ -137,7 +141,7 @@ export const electionFacts = Type.Object(
     /** Standby candidates, in the order in which they will lead. */
     candidates: Type.Array(recipeParticipant),
     total: Type.Integer(),
-    /** Terms of the leaders observed since `observedSinceMs`, oldest first; the last one is the current leader's. */
+    /** The leaders observed since `observedSinceMs`, oldest first. The last entry is the current leader. */
     lineage: Type.Array(recipeReign),
     observedSinceMs: wallMs,
   },

@@ -1,8 +1,8 @@
 import Type, { type Static } from 'typebox';
 
 /**
- * The right that a route, a message or a command needs. In a team, roles grant rights; a session opened with the
- * printed sign-in URL has all of them unless the URL was created with fewer.
+ * A right that a route, a message or a command needs. Users who sign in get their rights from roles. A session opened
+ * with the printed sign-in URL has all rights, unless the URL was created with fewer.
  */
 export const right = Type.Union([
   /** View the ensemble's state, the tree and znode data, and search them. */

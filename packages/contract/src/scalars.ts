@@ -5,16 +5,16 @@ export const closed = { additionalProperties: false } as const;
 
 export const orNull = <T extends Type.TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
 
-/** 64 bits as text, because JavaScript numbers have only 53. */
+/** A 64-bit value as hex text, because JavaScript numbers are exact only up to 53 bits. */
 export const hex64 = Type.String({ pattern: '^0x[0-9a-f]{1,16}$' });
 
 /** A session's alias or id. Only users who may end sessions get the id, because the id is a credential. */
 export const sessionName = Type.String({ pattern: '^(0x[0-9a-f]{1,16}|s-[0-9a-f]{8})$' });
 
-/** A znode path. The server checks whether it is valid (BADARGUMENTS), not the schema. */
+/** A znode path. The schema checks only its length; the server rejects an invalid path with BADARGUMENTS. */
 export const znodePath = Type.String({ minLength: 1, maxLength: 65_536 });
 
-/** Bytes as base64 text; 1.5 MiB of text hold 1 MiB of data and some slack. */
+/** Bytes as base64 text. The limit of 1.5 MiB of text is enough for a little more than 1 MiB of data. */
 export const base64Bytes = Type.String({ maxLength: 1_572_864, pattern: '^[A-Za-z0-9+/]*={0,2}$' });
 
 /** Milliseconds since 1970 by the server's clock. */

@@ -93,7 +93,10 @@ const subtreeGrowth = Type.Object(
   closed,
 );
 
-/** Growing subtrees, fastest first; null without an observer tap, or until their sizes have been sampled twice. */
+/**
+ * Growing subtrees, fastest first. `subtrees` is null if there is no observer tap, or if the sizes have not been
+ * sampled twice yet.
+ */
 export const growthView = Type.Object(
   { sinceMs: orNull(wallMs), subtrees: orNull(Type.Array(subtreeGrowth)) },
   closed,

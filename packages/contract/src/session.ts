@@ -94,7 +94,9 @@ export const endedSession = Type.Object(
 );
 export type EndedSession = Static<typeof endedSession>;
 
-/** Sessions that owned ephemeral nodes and ended in the last 24 hours or since `sinceMs`, the latest first. */
+/**
+ * Sessions that owned ephemeral nodes and have ended since `sinceMs`, latest first. `sinceMs` is at most 24 hours ago.
+ */
 export const endedSessions = Type.Object({ sinceMs: wallMs, sessions: Type.Array(endedSession) }, closed);
 export type EndedSessions = Static<typeof endedSessions>;
 

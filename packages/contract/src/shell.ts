@@ -41,7 +41,7 @@ export const shellResult = Type.Object(
     cut: orNull(Type.Union([Type.Literal('lines'), Type.Literal('time')])),
     /** Exit code that zkCli.sh would return for this command. */
     exitCode: Type.Integer(),
-    /** ZooKeeper's name of the error. */
+    /** ZooKeeper's name for the error with which the command failed. */
     code: orNull(Type.String()),
     /** Name of the command if it was refused because it needs a terminal; the page then shows an explanation. */
     terminalOnly: orNull(Type.String()),

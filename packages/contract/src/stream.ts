@@ -26,7 +26,10 @@ import type { Right } from './right.ts';
 import { closed, wallMs, znodePath } from './scalars.ts';
 import { txnView } from './txn.ts';
 
-/** Position from which a page resumes the change stream: the id of the server's run, and the last change received. */
+/**
+ * Position from which a page resumes the change stream. `stream` identifies the current run of the server process, and
+ * `seq` is the number of the last change that the page received.
+ */
 export const since = Type.Object(
   { stream: Type.String({ maxLength: 64 }), seq: Type.Integer({ minimum: 0 }) },
   closed,
@@ -65,7 +68,7 @@ export const lookMessage = Type.Object(
 export const pageMessage = Type.Union([helloMessage, lookMessage]);
 export type PageMessage = Static<typeof pageMessage>;
 
-/** The right each message of a page needs. */
+/** The right that a page needs to send each type of message. */
 export const PAGE_MESSAGE_RIGHTS: { readonly [T in PageMessage['type']]: Right } = {
   hello: 'view',
   look: 'view',
@@ -83,7 +86,10 @@ export const change = Type.Union([
   ),
   /** New states of all data sources. */
   Type.Object({ kind: Type.Literal('means'), means: Type.Array(meansView) }, closed),
-  /** Committed transactions from the observer tap; `left` counts those of this interval that are not in `txns`. */
+  /**
+   * Committed transactions from the observer tap. If there are too many for one message, `left` is the number of
+   * transactions that were omitted from `txns`.
+   */
   Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, closed),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, closed),

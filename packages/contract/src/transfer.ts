@@ -144,7 +144,10 @@ export const uploadResult = Type.Object(
     format: Type.Optional(importFormat),
     /** Number of lines or entries that are skipped because they cannot be read; the import plan lists them. */
     unreadable: Type.Optional(Type.Integer()),
-    /** The first problems found: ignored or changed contents, then skipped entries. The import plan lists them all. */
+    /**
+     * The first few problems in the file. Ignored or converted contents are listed before skipped entries. The import
+     * plan lists all problems.
+     */
     findings: Type.Optional(Type.Array(importFinding)),
   },
   closed,
@@ -152,12 +155,14 @@ export const uploadResult = Type.Object(
 export type UploadResult = Static<typeof uploadResult>;
 
 /**
- * Starts an `importPlan` job, the dry run of an import. `target` replaces the root path of the file.
- * The job's `counts`: create, change, same, conflict (the existing node is ephemeral or of another kind, which cannot
- * be changed), skipped (ephemeral nodes), failed (unreadable entries). Parents that exist neither in the file nor in
- * the ensemble are created too.
- * The job's items: all entries except `same`. For an unreadable line, `detail` has `BAD_UPLOAD`, the line number and an
- * `IMPORT_FAILURES` code.
+ * Starts an `importPlan` job, the dry run of an import. `target` replaces the root path of the file. Parents that exist
+ * neither in the file nor in the ensemble are created too.
+ *
+ * The job's `counts` are: create, change, same, conflict, skipped (ephemeral nodes), failed (unreadable entries). A
+ * conflict is an existing node that cannot be changed, because it is ephemeral or of another kind.
+ *
+ * The job lists every entry as an item, except those counted as `same`. For an unreadable line, the item's `detail` has
+ * `BAD_UPLOAD`, the line number and an `IMPORT_FAILURES` code.
  */
 export const importPlanBody = Type.Object(
   { upload: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), target: Type.Optional(znodePath) },
@@ -165,7 +170,10 @@ export const importPlanBody = Type.Object(
 );
 export type ImportPlanBody = Static<typeof importPlanBody>;
 
-/** Starts an `import` job from a finished plan. Its `counts` are: created, changed, same, kept, skipped, failed. */
+/**
+ * Starts an `import` job from a finished plan. Its `counts` are: created, changed, same, kept (the existing node
+ * differs but was not overwritten), skipped, failed.
+ */
 export const importBody = Type.Object(
   {
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),

@@ -44,7 +44,7 @@ export const txnsPage = Type.Object(
     txns: Type.Array(txnView),
     /** Whether there are more transactions: after the last one if `from` is given, otherwise before the first one. */
     more: Type.Boolean(),
-    /** The oldest transaction in the history; null if it is empty. */
+    /** Zxid of the oldest transaction in the history; null if the history is empty. */
     keptFrom: orNull(hex64),
   },
   closed,

@@ -59,8 +59,8 @@ function named(names: Iterable<string>, zxidOf: (name: string) => Zxid | null): 
     const zxid = zxidOf(name);
     if (zxid !== null) files.push({ name, zxid });
   }
-  // If two snapshots have the same zxid, sort the compressed one as the older. It must have been written by Apache,
-  // because this server does not compress snapshots.
+  // If two snapshots have the same zxid, treat the compressed one as older. Apache must have written it, because this
+  // server does not compress snapshots.
   return files.sort((a, b) => a.zxid - b.zxid || (a.name < b.name ? 1 : -1));
 }
 

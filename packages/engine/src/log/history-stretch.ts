@@ -22,8 +22,8 @@ export interface HistoryRange {
 }
 
 /**
- * Collects the transactions that a learner lacks while the logs are read, oldest first. The result is empty if it
- * would be too large, if the log does not reach back far enough, or if the log may have a gap.
+ * Collects the transactions that a learner lacks. The caller reads the logs, oldest first, and passes each entry to
+ * `take`. The result is empty if it would be too large, or if the log does not reach back far enough or may have a gap.
  *
  * A SNAP sync leaves a gap in the log. Within an epoch, the zxid counters reveal the gap. Between epochs or at the
  * end of the log, the only sign is a snapshot whose zxid matches no log entry.

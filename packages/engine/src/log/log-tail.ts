@@ -4,17 +4,17 @@ import { END_OF_RECORD, RECORD_OVERHEAD_BYTES } from './txn-record.ts';
 /** A disk writes this many bytes completely or not at all. */
 export const SECTOR_BYTES = 512;
 /**
- * Maximum size of a group commit, and therefore of the data that a crash can leave unsynced. If the file has data
- * further than this past a damaged record, that record must once have been durable.
+ * Maximum size of a group commit, and therefore of the data that a crash can leave unsynced. If more than this many
+ * bytes of data follow a damaged record, that record must once have been durable.
  */
 export const UNSYNCED_LIMIT_BYTES = 8 * 1024 * 1024;
-/** A longer record counts as damaged. Far above any usable jute.maxbuffer. */
+/** A record whose entry is longer than this counts as damaged. The limit is far above any usable jute.maxbuffer. */
 const ENTRY_BYTES_MAX = 256 * 1024 * 1024;
 /** Size of the checksum and length fields that start each log record. */
 export const RECORD_HEAD_BYTES = 12;
 /**
- * Size of the upper half of a record's checksum field. These bytes are zero in every record, so they are no sign of an
- * unwritten sector.
+ * Size of the upper half of a record's checksum field. These bytes are zero in every record, so zeros here do not
+ * indicate an unwritten sector.
  */
 const SILENT_BYTES = 4;
 /** Size of a TxnHeader. */
@@ -59,7 +59,7 @@ export function lastNonZero(bytes: Uint8Array): number {
   return lastNonZeroByte(bytes, 0, lead + word * 4);
 }
 
-/** The part of a log file that does not parse as a record, from its first byte to the end of the file. */
+/** The end of a log file, starting at the first byte that does not parse as a record. */
 export interface LogTail {
   /** Content of the tail without its trailing zeros. */
   readonly bytes: Uint8Array;
@@ -125,14 +125,14 @@ function isRecordOfOtherLength(bytes: Uint8Array): boolean {
 /**
  * Distinguishes an interrupted write from corruption.
  *
- * 1. Records are written in groups (group commit), and none is acknowledged until its whole group is durable. So only
- *    the remains of an interrupted group may be truncated.
- * 2. Each sector of a group is either written or still zeros. So a damaged record of that group contains a sector of
- *    zeros, or the file ends inside the record.
- * 3. A group has at most `UNSYNCED_LIMIT_BYTES`. If there is data further past the damage than that, the damage is in
- *    an older, durable group.
- * 4. Even without a lost sector, a write may have stopped at any byte. Accept that only if no complete record follows
- *    and the tail is not a complete record with a wrong length field.
+ * 1. Records are written in groups (group commit), and no record is acknowledged until its whole group is durable. So
+ *    only the remains of an interrupted group may be truncated.
+ * 2. Each sector of an interrupted group is either written or still zeros. So a damaged record of that group contains a
+ *    sector of zeros, or the file ends inside the record.
+ * 3. A group has at most `UNSYNCED_LIMIT_BYTES`. If more data than that follows the damaged record, the record belongs
+ *    to an older, durable group.
+ * 4. A write may also stop at any byte and leave no sector of zeros. Such a tail counts as an interrupted write only if
+ *    no complete record follows, and the tail is not a complete record with a wrong length field.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;

@@ -2,8 +2,8 @@ import type { Zxid } from '@vivarium/jute';
 import { logFiles, SNAPSHOT_TEMPORARY_PREFIX, snapshotFiles, snapshotName } from './file-names.ts';
 
 /**
- * Name of the marker file. It has the prefix of temporary files, so that Vivarium versions that do not know the marker
- * delete it at startup.
+ * Name of the marker file described at `Replacement`. The name has the prefix of temporary files, so older Vivarium
+ * versions, which do not know the marker, delete it at startup.
  */
 export const REPLACEMENT_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}history`;
 
@@ -29,8 +29,9 @@ export function replacementText({ zxid, held }: Replacement): string {
 }
 
 /**
- * Returns the zxid to which the directory must be truncated before any write; null unless a replacement was
- * interrupted. `text` is the content of the marker file, null if there is none.
+ * If a history replacement (see `Replacement`) was interrupted, returns the zxid to which the directory must be
+ * truncated before any write. Otherwise returns null. `text` is the content of the marker file, or null if that file
+ * does not exist.
  */
 export function unfinishedCut(names: readonly string[], text: string | null): Zxid | null {
   const [, zxidHex = '', heldHex = ''] = /^([0-9a-f]{1,14}) ([0-9a-f]{1,14})\n$/.exec(text ?? '') ?? [];

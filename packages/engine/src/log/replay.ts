@@ -28,9 +28,9 @@ export class Replay {
   /** Number of transactions applied. */
   replayed = 0;
   /**
-   * Zxids of unreadable snapshots. A zxid is removed from this set when replay reaches it in the log. If one remains,
-   * that snapshot was received from another member: the log has a gap there, and the entries before the gap may belong
-   * to another history.
+   * Zxids of unreadable snapshots. A zxid is removed from this set when replay reaches it in the log. If a zxid is
+   * still here after replay, its snapshot was received from another member. The log then has a gap at that zxid, and
+   * the entries before the gap may belong to another history.
    */
   readonly missed = new Set<Zxid>();
   private readonly tree: DataTree;

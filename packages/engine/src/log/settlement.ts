@@ -76,9 +76,11 @@ export interface Rebuilt {
 }
 
 /**
- * True if the recovered state is exactly the state at `zxid`. Recovery may end at an older state, because a SNAP sync
- * leaves a gap in the log. A zxid with counter 0 (start of an epoch) is never logged; it stands for the state before
- * the epoch's first transaction.
+ * True if the recovered state is exactly the state at `zxid`. Recovery can end before `zxid`, because a SNAP sync
+ * leaves a gap in the log.
+ *
+ * A zxid with counter 0 (the start of an epoch) is never logged. Such a zxid counts as reached if the first skipped
+ * record is the first transaction of that epoch.
  */
 export function isRebuilt(zxid: Zxid, { lastZxid, beyond }: Rebuilt): boolean {
   return lastZxid === zxid || (counterOf(zxid) === 0 && beyond === zxid + 1);
