@@ -46,8 +46,8 @@ export interface TreeObserverOptions {
   readonly open: () => ZooKeeper;
   readonly onChange: (change: TreeChange) => void;
   /**
-   * Time without a connection after which a new session is opened. Servers whose data were wiped or restored
-   * silently refuse clients that have seen later zxids, so the old session would wait forever. Default: 60 s.
+   * Time without a connection after which a new session is opened. Default: 60 s. A server whose data were wiped or
+   * restored silently refuses clients that have seen later zxids, so the old session would never reconnect.
    */
   readonly freshAfterMs?: number;
 }

@@ -31,7 +31,10 @@ async function serverIn(name: string): Promise<RunningServer> {
   return server;
 }
 
-/** Creates an observer behind a proxy and another client, and records what the observer reports. */
+/**
+ * Creates an observer that connects through a proxy, and a second client that connects directly. Records the changes
+ * that the observer reports.
+ */
 async function rig({ old = false, freshAfterMs = 30_000 } = {}) {
   const server = await serverIn('one');
   const proxy = await CuttingProxy.before(server.clientPort as number);

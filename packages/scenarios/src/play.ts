@@ -26,7 +26,10 @@ export interface Player {
   die(): Promise<void>;
 }
 
-/** One run of a scenario: its clients, the events (facts) that they reported, and those that the run waits for. */
+/**
+ * One run of a scenario. It starts the clients, logs the events (facts) that they report, and waits for expected
+ * events.
+ */
 export class Play {
   readonly log: FactLog;
   readonly signal: AbortSignal;

@@ -1,6 +1,6 @@
 import { MultiError, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 
-/** Deletes per request: few enough for a request of 1 MiB even with very long paths. */
+/** Maximum number of deletes per request. It keeps a request below 1 MiB even with very long paths. */
 const DELETES_MAX = 500;
 const READS_IN_FLIGHT = 500;
 /** Largest number of attempts if other clients change the tree while it is deleted. */

@@ -14,7 +14,7 @@ let member: OnMember;
 let demo: Demo;
 let budget: WriteBudget;
 let listeners: Set<() => void>;
-/** While true, new waits end only when their signal aborts. */
+/** While true, a new call of the stage's `wait` ends only when its signal aborts. */
 let timeStands: boolean;
 
 class StageWithClock extends EnsembleStage {
@@ -94,7 +94,8 @@ describe('the demo', () => {
     );
     expect((await client.getChildren('/')).children.sort()).toEqual([DEMO_ROOT.slice(1), 'zookeeper']);
     expect(demo.writesPerSecond()).toBeLessThanOrEqual(10);
-    // The rate limiter must have counted every transaction on the server, except this client's session and node.
+    // The rate limiter must have counted every transaction on the server, except the two that created this client's
+    // session and `/last`.
     const { stat } = await client.create('/last');
     expect(stat.czxid % 2 ** 32).toBeLessThanOrEqual(budget.total + 2);
     await client.close();

@@ -21,7 +21,7 @@ export interface Command {
   readonly leastWords: number;
   /** True for a command that zkCli.sh does not have. `help` omits it, to match the output of zkCli.sh. */
   readonly isOurs?: boolean;
-  /** Deprecated syntax in which a further word asks for a watch, such as `get path watch`. */
+  /** Usage text of the deprecated syntax in which an extra argument sets a watch, such as `get path [watch]`. */
   readonly deprecated?: string;
   /**
    * Runs the command.
@@ -73,7 +73,7 @@ export class CommandCall {
     return this.world.zk;
   }
 
-  /** Options for every request of the command, which cancel it when the caller stops waiting. */
+  /** Options to pass to every request of the command, so that the request is cancelled when `signal` aborts. */
   get request(): CallOptions {
     return this.signal === null ? {} : { signal: this.signal };
   }

@@ -22,8 +22,8 @@ export function javaDate(ms: number, timeZone: string | null): string {
 }
 
 /**
- * Returns the short name of the zone. Each locale has names only for its own zones, so try several; like Java, fall
- * back to the offset.
+ * Returns the short name of the time zone. A locale has short names only for the zones of its region, so several
+ * locales are tried. If no locale has a name, returns the UTC offset, as Java does.
  */
 function zoneName(ms: number, timeZone: string | null): string {
   let offset = 'UTC';

@@ -10,7 +10,7 @@ export interface OptionSpec {
 
 export interface OptionSet {
   readonly options: readonly OptionSpec[];
-  /** Whether the options exclude each other: at most one may be given, or exactly one (`required`). */
+  /** Set if the options exclude each other. `optional` allows at most one of them; `required` demands exactly one. */
   readonly choice?: 'optional' | 'required';
 }
 
@@ -21,9 +21,9 @@ export interface ParsedOptions {
 }
 
 /**
- * Parses options like Apache's shell, which uses commons-cli. Options may stand anywhere in the line, with several
- * letters after one dash, and a value after a space, an equals sign or nothing. `--` ends the options. A negative
- * number is a value if an option expects one.
+ * Parses options like Apache's shell, which uses commons-cli. Options may appear anywhere in the line, and several
+ * letters may share one dash. A value follows its option directly, or after a space or an equals sign. `--` ends the
+ * options. A negative number is a value if an option expects one.
  *
  * @throws ShellError with the message of commons-cli
  */

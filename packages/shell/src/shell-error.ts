@@ -2,7 +2,7 @@
 export class ShellError extends Error {
   override readonly name = 'ShellError';
   readonly exitCode: number;
-  /** ZooKeeper's constant (NONODE, …), or TERMINAL_ONLY for an unavailable command; null if the line is invalid. */
+  /** Name of the ZooKeeper error (NONODE, …), or TERMINAL_ONLY for an unavailable command; null for an invalid line. */
   readonly code: string | null;
   /** Explains `code` and suggests what to try. Not part of the message, because zkCli.sh prints no such text. */
   readonly meaning: string | null;

@@ -12,7 +12,7 @@ const HISTORY_SHOWN = 10;
 
 export interface ShellOptions {
   /**
-   * Creates a client that connects only on `connect`.
+   * Creates a client that is not connected yet.
    *
    * @throws TypeError for an invalid connect string
    */
@@ -41,7 +41,7 @@ export interface Outcome {
   readonly exitCode: number;
   /** Error message as it was printed; null on success. */
   readonly error: string | null;
-  /** ZooKeeper's constant (NONODE, …), or TERMINAL_ONLY for an unavailable command; null if the line is invalid. */
+  /** Name of the ZooKeeper error (NONODE, …), or TERMINAL_ONLY for an unavailable command; null for an invalid line. */
   readonly code: string | null;
   /** Explanation of the code and what to try. The shell does not print it, because zkCli.sh prints no such text. */
   readonly meaning: string | null;
@@ -158,7 +158,8 @@ export class Shell {
   }
 
   /**
-   * Determines what a line would do; null for an empty line or an unknown command. For `redo`, plans the repeated line.
+   * Describes what a line would do, but does not run it. For `redo`, describes the repeated line. Returns null for an
+   * empty line or an unknown command.
    */
   plan(line: string): Plan | null {
     let planned = line;

@@ -6,8 +6,8 @@ import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@viv
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lineText, Shell } from '../src/index.ts';
 
-// Each text file is one session. A line after "> " is typed; the lines below are the output, with "! " before standard
-// error, followed by the exit code unless it is 0.
+// Each text file is the transcript of one session. Input lines start with "> ". The output follows each input line;
+// lines on standard error start with "! ". The exit code is last, and is omitted if it is 0.
 
 const folder = new URL('./transcripts/', import.meta.url);
 let data: string;

@@ -12,7 +12,7 @@ const FRESH_MINUTES = 10;
 const PINNED_MINUTES = 12;
 
 const PINNED_EACH = 10;
-/** Runs that are skipped because too little happens in them, as "voters+observers seed". */
+/** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
 const IDLE = new Set(['5+1 6']);
 
 /** Returns the runs that use the same seeds at every commit. */

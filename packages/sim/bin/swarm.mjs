@@ -1,5 +1,5 @@
-// `npm run sim -- --ci`: simulates pinned and fresh seeds on all cores. The whole check fails if they contain too
-// little traffic or too few faults to prove anything.
+// `npm run sim -- --ci`: runs simulations on all cores, with fixed (pinned) and newly derived (fresh) seeds. The whole
+// check fails if the runs contain too little traffic or too few faults to prove anything.
 import { execFileSync, fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -7,8 +7,8 @@ import { freshRun, pinnedRuns } from './swarm-seeds.mjs';
 
 const FRESH = 200;
 /**
- * Fresh runs in which too little happens are replaced, but at most this many. If there are more, the simulator itself
- * has a problem.
+ * Maximum number of fresh runs that are replaced because too little happens in them. If there are more such runs, the
+ * simulator itself has a problem.
  */
 const REPLACED_MAX = 20;
 const REPEATED = 20;

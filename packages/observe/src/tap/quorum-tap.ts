@@ -25,7 +25,10 @@ const IDLE_MS = 1_000;
 const TICK_MS = 500;
 /** How long to retry at the fast rate after losing the leader. */
 const BUSY_FOR_MS = 30_000;
-/** Minimum time between commit events within an epoch. They are only drawn on the timeline, so a sample is enough. */
+/**
+ * Minimum time between two commit events of the same epoch. The events only feed the timeline, so it is enough to emit
+ * a sample.
+ */
 const TELL_MS = 50;
 /** Maximum size of a packet from the leader. Far above the limit that members apply themselves. */
 const PACKET_BYTES_MAX = 64 * 1024 * 1024;
@@ -77,7 +80,7 @@ export class QuorumTap {
   private copies = 0;
   /** True if catching up needs a full sync (SNAP), but `COPY_INTERVAL_MS` has not passed since the last one. */
   private needsCopy = false;
-  /** Leader that closed the connection during the last full sync (SNAP); null if that sync completed. */
+  /** Address of the leader that closed the connection during the last full sync (SNAP); null if that sync completed. */
   private cutOffAt: string | null = null;
 
   constructor(options: QuorumTapOptions) {
@@ -115,7 +118,10 @@ export class QuorumTap {
     this.tellMeans({ name: 'off' });
   }
 
-  /** Reconnects when the leader changes; a partitioned old leader may never close the connection. */
+  /**
+   * Reconnects to the new leader. The tap closes the old connection itself, because a partitioned old leader may never
+   * close it.
+   */
   leaderChanged(id: number): void {
     this.busyUntilMs = this.clock.nowMs() + BUSY_FOR_MS;
     // A full sync may be unnecessary: the new leader's log may still have all the transactions that we lack.
@@ -153,7 +159,8 @@ export class QuorumTap {
       if (!this.running) break;
       const attempt = await this.converse(target);
       if (attempt.outcome === 'streamed') return attempt;
-      // Prefer to report a lost connection (from a leader) over a refused one, which is normal for a follower.
+      // Once a connection was lost, keep that result for the report: only a leader accepts connections. A refused
+      // connection is normal for a follower.
       if (said.outcome !== 'lost') said = attempt;
     }
     return said;

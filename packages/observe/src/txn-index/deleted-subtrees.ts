@@ -20,8 +20,8 @@ export class DeletedSubtrees {
   readonly #bySession = new Map<bigint, Deletion[]>();
 
   /**
-   * Records a deletion and merges into it the session's immediately preceding deletions below `path`. Returns their row
-   * positions (`joined`) and the total number of deleted descendants (`below`).
+   * Records a deletion. If the session deleted descendants of `path` immediately before, those deletions are merged
+   * into this one. Returns their row positions (`joined`) and the total number of deleted descendants (`below`).
    */
   add(
     session: bigint,

@@ -40,8 +40,12 @@ export interface IndexedOp {
   /** Bit mask of `RowFlag` values. */
   readonly flags: number;
   /**
-   * New version for `setData` and `reconfig`; number of ephemerals for `closeSession`, of merged descendants for
-   * `delete`, and of missed transactions for `unseen`; otherwise 0.
+   * A number whose meaning depends on `op`:
+   * - `setData`, `reconfig`: the new version
+   * - `closeSession`: the number of ephemerals of the session
+   * - `delete`: the number of descendants in the same recursive delete
+   * - `unseen`: the number of missed transactions
+   * - any other operation: 0
    */
   readonly note: number;
 }
@@ -55,7 +59,7 @@ export interface TreeBefore {
 /** The cxid of a `closeSession` that the server issued itself, on expiry. */
 const NOBODY_ASKED = 0;
 
-/** Returns what a transaction changed; nothing for a failed one. */
+/** Returns the changes that a transaction made. The list is empty for a failed transaction. */
 export function indexedOps(txn: TxnEntry, tree: TreeBefore): IndexedOp[] {
   const { header, body } = txn;
   if (body.type === OpCode.createSession) return [{ op: 'createSession', path: null, flags: 0, note: 0 }];

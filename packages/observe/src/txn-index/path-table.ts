@@ -1,6 +1,9 @@
 /** Id of the root path `/`, which every table contains. */
 const ROOT = 0;
-/** Maximum depth of the trie, to limit the entries per path. Deeper segments are stored together as one name. */
+/**
+ * Maximum depth of the trie, which limits the number of entries that one path can add. The segments from this depth on
+ * are stored together as one name.
+ */
 const LEVELS_MAX = 32;
 const SLASH = 0x2f;
 
@@ -8,7 +11,7 @@ const SLASH = 0x2f;
 export class PathTable {
   /** Parent of each path. A parent always comes before its children. */
   #parents: Uint32Array;
-  /** End of each name in `#names`; it starts where the one before ends. */
+  /** Offset in `#names` at which each name ends. A name starts at the end of the previous name. */
   #ends: Uint32Array;
   #names: Uint8Array;
   #count: number;
@@ -59,7 +62,10 @@ export class PathTable {
     return this.#parents[id] as number;
   }
 
-  /** Returns the id of a path's top-level ancestor. Only for tables that are written to. */
+  /**
+   * Returns the id of a path's top-level ancestor. It builds `#ids` if necessary, so use it only on tables to which
+   * paths are being added.
+   */
   topOf(id: number): number {
     this.#known();
     return this.#tops[id] as number;

@@ -59,7 +59,7 @@ export class TxnIndex {
     this.#lastMs = Math.max(current.toMs, parts.at(-1)?.head.toMs ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Opens the index and deletes damaged segment files. `cut` deals with the gaps that this leaves. */
+  /** Opens the index and deletes damaged segment files. Call `cut` afterwards to handle the resulting gaps. */
   static async open(options: TxnIndexOptions): Promise<TxnIndex> {
     const { directory } = options;
     await mkdir(directory, { recursive: true, mode: 0o700 });
@@ -70,7 +70,7 @@ export class TxnIndex {
     for (const name of names) {
       const found = await readPart(directory, name);
       const isWhole = found?.head.rows === SEGMENT_ROWS;
-      // Only the newest segment can be incomplete. It continues to grow.
+      // Only the newest segment may be incomplete. Load its rows, because new rows will be appended to it.
       const rows = found === null || isWhole ? null : await readRows(directory, name, true);
       if (found === null || (!isWhole && (rows === null || name !== names.at(-1)))) {
         await rm(join(directory, name), { force: true });
@@ -116,8 +116,8 @@ export class TxnIndex {
   }
 
   /**
-   * Returns which sessions wrote to which top-level subtrees, ordered by first write. Covers every segment that
-   * overlaps the time range.
+   * Lists the sessions and the top-level subtrees that they wrote to, ordered by first write. The list covers whole
+   * segments, so it may include writes outside the time range.
    */
   writers(fromMs: number, toMs: number): (Writer & { readonly position: number })[] {
     const lists = [...this.#parts, { base: this.#base, head: this.#current }];
@@ -175,7 +175,8 @@ export class TxnIndex {
     const position = this.#base + this.#current.rows;
     const { joined, below } = this.#deleted.add(session, op.path, position, timeMs);
     for (const each of joined) {
-      // Flag only rows of the current segment. Earlier segments may be on disk, so their deletes stay separate.
+      // Flag only rows of the current segment. Earlier segments may already be on disk, so deletes in them remain
+      // separate rows without the `joined` flag.
       const row = each - this.#base;
       if (row >= 0) this.#current.flags[row] = (this.#current.flags[row] as number) | RowFlag.joined;
     }

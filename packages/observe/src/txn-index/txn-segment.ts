@@ -14,7 +14,7 @@ const WRITERS_MAX = 5_000;
 export interface Writer {
   readonly session: bigint;
   readonly top: string;
-  /** Row of its first write in this segment. */
+  /** Row of the session's first write to the subtree in this segment. */
   readonly row: number;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -27,7 +27,7 @@ export interface SegmentHead {
   /** Earliest and latest time of its rows. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Last indexed zxid when the segment was written. It has no row if that transaction changed nothing. */
+  /** Last indexed zxid when the segment was written. If that transaction changed nothing, no row has this zxid. */
   readonly lastZxid: number;
   readonly sessions: number;
   readonly paths: number;
@@ -84,7 +84,7 @@ export class TxnSegment {
     }));
   }
 
-  /** Appends a row. Only for a segment that is not full. */
+  /** Appends a row. The segment must not be full. */
   add(zxid: number, timeMs: number, sessionId: bigint, { op, path, flags, note }: IndexedOp): void {
     const row = this.rows;
     const session = this.#sessionOf(sessionId);
@@ -267,7 +267,10 @@ function taker(buffer: ArrayBufferLike): <T>(type: ColumnType<T>, length: number
   };
 }
 
-/** Packs a session index and a path id into one key. It fits in 53 bits, as the index is below SEGMENT_ROWS. */
+/**
+ * Packs a session index and a path id into one key. The key fits in 53 bits, because the session index is below
+ * SEGMENT_ROWS.
+ */
 function pairOf(session: number, path: number): number {
   return session * 0x1_0000_0000 + path;
 }

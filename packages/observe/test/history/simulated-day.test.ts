@@ -11,7 +11,7 @@ import { IndexFeed } from '../../src/txn-index/index-feed.ts';
 import { TxnIndex } from '../../src/txn-index/txn-index.ts';
 import { Entries } from '../entries.ts';
 
-/** `npm run release-check` simulates whole days with other seeds. */
+/** By default the test simulates one hour. `npm run release-check` simulates whole days with other seeds. */
 const { VIVARIUM_DAY_HOURS: hours = '1', VIVARIUM_DAY_SEED: seed = '1' } = process.env;
 const HOURS = Number(hours);
 const HOUR_MS = 3_600_000;
@@ -42,7 +42,7 @@ function randomFrom(start: number): (below: number) => number {
   };
 }
 
-/** Creates writes like those of the demo: a queue, locks, groups whose members come and go, configurations, and the canary. */
+/** Yields writes like those of the demo: queue, locks, group membership, configurations and canary. */
 function* demoWrites(entries: Entries): Generator<ReturnType<Entries['create']>, never> {
   const random = randomFrom(Number(seed));
   const versions = new Map<string, number>();
@@ -68,7 +68,7 @@ function* demoWrites(entries: Entries): Generator<ReturnType<Entries['create']>,
   }
 }
 
-/** Memory in use after a garbage collection, also outside of the heap. */
+/** Returns the bytes in use after a garbage collection, including memory outside the heap. */
 function memoryUsed(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();

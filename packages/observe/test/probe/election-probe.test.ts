@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ElectionProbe } from '../../src/index.ts';
 import { ManualClock } from '../manual-clock.ts';
 
-/** Longer than the silence that the probe tolerates. */
+/** Longer than the time that the probe waits for an answer before it reports a failure. */
 const SILENCE_MS = 10_000;
 /** Address of members that are never reached, because the test ends before a connection could be established. */
 const NOBODY = { host: '127.0.0.1', electionPort: 1 };

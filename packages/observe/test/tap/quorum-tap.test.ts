@@ -20,7 +20,7 @@ function packetBytes(type: number, zxid: Zxid, data: Uint8Array | null = null): 
   return writer.copy();
 }
 
-/** Greets a tap, starts to send the whole tree, and closes the connection. */
+/** Acts as a leader that answers the tap's handshake, starts a full sync (SNAP) and then closes the connection. */
 function cutOff(socket: Socket): void {
   socket.on('error', () => undefined);
   socket.once('data', () => {

@@ -56,7 +56,10 @@ export function broker(root: string, id: number): Actor {
   };
 }
 
-/** Returns a function that re-elects the partition leaders while this broker is the controller. Runs never overlap. */
+/**
+ * Returns a function that re-elects the partition leaders if this broker is the controller. If it is called during a
+ * re-election, the next one starts after the current one has finished.
+ */
 function settling(part: Part, root: string, ids: Group, fail: (error: unknown) => void) {
   let epoch: number | null = null;
   let isWanted = false;

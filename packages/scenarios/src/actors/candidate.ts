@@ -1,7 +1,7 @@
 import { type CandidateState, LeaderElection } from '@vivarium/client';
 import { type Actor, untilAborted } from './part.ts';
 
-/** Joins an election as `master-…` and leads or stands by until it is told to stop. */
+/** Joins an election with a `master-…` node, then leads or stands by until the actor is stopped. */
 export function candidate(path: string): Actor {
   return async (part) => {
     const election = new LeaderElection(part.client, path, { id: part.name, layout: 'master' });

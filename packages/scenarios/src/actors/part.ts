@@ -13,7 +13,7 @@ export interface Part {
   readonly name: string;
   readonly client: ZooKeeper;
   readonly stage: Stage;
-  /** Aborts when the actor must stop: it then undoes what it started and resolves. */
+  /** Aborts when the actor must stop. The actor then undoes what it started and resolves. */
   readonly signal: AbortSignal;
   tell(what: FactKind, details?: FactDetails): void;
 }
@@ -21,7 +21,7 @@ export interface Part {
 /** Runs until the signal aborts or its work is done; rejects with SessionLostError if its session ends. */
 export type Actor = (part: Part) => Promise<void>;
 
-/** Resolves when the signal aborts; rejects when `lost` does. */
+/** Resolves when the signal aborts. Rejects if `lost` rejects first. */
 export function untilAborted(signal: AbortSignal, lost: Promise<never>): Promise<void> {
   const aborted = new Promise<void>((resolve) => {
     signal.addEventListener('abort', () => resolve(), { once: true });

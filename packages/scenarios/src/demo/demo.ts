@@ -12,7 +12,10 @@ const LARGE_WRITES_PER_SECOND = 15;
 
 export interface DemoOptions {
   readonly stage: Stage;
-  /** Environment of the client that removes demo data. It writes even during a pause, since the user asked for it. */
+  /**
+   * Environment of the client that removes demo data. That client writes even while the demo is paused, because the
+   * user asked for the removal.
+   */
   readonly sweeping: Stage;
   /** Write rate limiter that all demo clients share. */
   readonly budget: WriteBudget;
@@ -108,7 +111,7 @@ export class Demo {
     return this.options.budget.limit;
   }
 
-  /** Switches all clients on; with `small`, only those of actors that are not large. */
+  /** Switches all clients on. If `which` is `small`, skips the actors with `isLarge`. */
   start(which: 'all' | 'small' = 'all'): void {
     for (const { actor, members } of this.troupes.values())
       if (which === 'all' || actor.isLarge !== true) for (const member of members) member.on();

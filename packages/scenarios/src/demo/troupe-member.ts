@@ -43,7 +43,7 @@ export class TroupeMember {
     return this.running;
   }
 
-  /** Session id in hexadecimal ("0x…"); null without a session. */
+  /** Session id in hexadecimal ("0x…"); null if the client has no session. */
   get sessionId(): string | null {
     const state = this.onStage?.performer.client.state;
     return state !== undefined && 'sessionId' in state ? state.sessionId : null;

@@ -14,7 +14,7 @@ const TABLES = {
   orders: { blocks: 100, parts: 20 },
 };
 const LOGS = 60;
-/** The server that has fallen behind, and the entries that wait in its queue. */
+/** The server that has fallen behind. `waiting` is the number of entries in its replication queue. */
 const SLOW = { shard: '03', replica: 'ch-07', table: 'orders', waiting: 6_214 };
 const DDL_QUERIES = 58;
 

@@ -69,7 +69,10 @@ function walPath(host: string, n: number): string {
   return `/replication/rs/${server}/${PEER}/${encodeURIComponent(server)}.${1_733_000_000_000 + n * 3_600_000}`;
 }
 
-/** Encodes the message Master of ZooKeeper.proto: field 1 is the ServerName, whose field 1 is the host. */
+/**
+ * Encodes HBase's protobuf message `Master` (ZooKeeper.proto). Its field 1 is a `ServerName`, whose field 1 is the
+ * host.
+ */
 function masterData(host: string): string {
   const name = `${host}.example`;
   return `PBUF\n${String.fromCharCode(name.length + 2)}\n${String.fromCharCode(name.length)}${name}`;

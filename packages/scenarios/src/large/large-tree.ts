@@ -1,16 +1,16 @@
 import { type NodeData, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { removeTree } from '../remove-tree.ts';
 
-/** Creates per request. With short data, one request of this size takes the ensemble a few ms. */
+/** Maximum number of creates per request. With short data, the ensemble needs a few ms for such a request. */
 const CREATES_MAX = 1_000;
-/** Data bytes per request, below the limit of 1 MiB for a whole request. A single larger node gets its own request. */
+/** Maximum bytes per request, below ZooKeeper's limit of 1 MiB. A larger node is sent in a request of its own. */
 const BYTES_MAX = 400_000;
-/** Estimated bytes of a create without its path and data. */
+/** Estimated size of a create operation, not counting its path and data. */
 const CREATE_BYTES = 60;
 
 /**
- * The demo starts the data of each root that it creates outside `/demo` with this text. It never changes or deletes a
- * root without this text.
+ * Prefix of the data of each root that the demo creates outside `/demo`. The demo never changes or deletes a root that
+ * lacks this prefix.
  */
 const MARK = 'Created by the demo of Vivarium. "Remove demo data" deletes it.';
 const INCOMPLETE = `${MARK} Not complete yet.`;

@@ -75,7 +75,7 @@ async function work(part: Part, root: string, { everyMs, write }: ServiceDuties)
       await transaction.commit({ signal });
     } catch (error) {
       if (signal.aborted) return;
-      // Ignore a MultiError: somebody has deleted one of the nodes, and the next write uses other nodes.
+      // A MultiError means that somebody has deleted one of the nodes. Ignore it: the next write uses other nodes.
       if (!(error instanceof MultiError) && !isOutcomeUnknown(error)) throw error;
     }
   }

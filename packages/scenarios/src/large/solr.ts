@@ -6,7 +6,7 @@ import { serviceClient } from './service-client.ts';
 const ROOT = '/solr';
 const NODES = numbers(6, 1).map((n) => `solr-${n}.example:8983_solr`);
 const SHARDS = ['shard1', 'shard2', 'shard3', 'shard4'];
-/** Names of the Solr collections. Each has four shards, which makes 19 znodes. */
+/** Names of the Solr collections. Each has four shards and 17 persistent znodes. */
 const COLLECTIONS = ['products', ...numbers(205, 1).map((n) => `shop-${n}`)];
 /** A collection with so many replicas that its state nearly reaches ZooKeeper's limit for one node. */
 const LARGE = { collection: 'products', replicas: 4_150 };
@@ -31,7 +31,7 @@ export function largeSolr(): DemoActor {
       ],
       role: ['/overseer_elect/leader', JSON.stringify({ id })],
       everyMs: 8_000,
-      // A replica recovers: its state changes.
+      // Simulate the recovery of a replica: rewrite the state of its collection.
       write(transaction, root, count) {
         const name = leads[count % leads.length] as string;
         transaction.setData(`${root}/collections/${name}/state.json`, stateData(name, SHARDS.length));

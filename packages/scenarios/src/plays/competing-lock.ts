@@ -32,8 +32,8 @@ export async function competingLock(play: Play, root: string): Promise<void> {
 }
 
 /**
- * Checks that only one worker holds the lock at a time, from its `holds` to its `released` or `died`, and that fencing
- * tokens grow.
+ * Checks that only one worker holds the lock at a time, and that fencing tokens increase. A worker holds the lock from
+ * its `holds` event to its `released` or `died` event.
  */
 function checkHolders(play: Play): void {
   let holder: string | null = null;

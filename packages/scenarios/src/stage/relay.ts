@@ -1,7 +1,7 @@
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { isStranger } from '@vivarium/client';
 
-/** Servers of a connect string without a chroot. */
+/** Host and port of each server in a connect string. A chroot is not included. */
 export type Servers = readonly { readonly host: string; readonly port: number }[];
 
 /**

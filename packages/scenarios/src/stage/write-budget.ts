@@ -2,8 +2,8 @@ const WINDOW_MS = 1_000;
 const RATE_OVER_MS = 10_000;
 
 /**
- * Rate limiter for writes, with a sliding window of one second; admits them in request order. The caller provides the
- * clock: `nowMs` is monotonic, and `after` is a one-shot timer in ms.
+ * Rate limiter for writes, with a sliding window of one second. Writes are admitted in the order of their requests. The
+ * caller provides the clock: `nowMs` is monotonic, and `after` is a one-shot timer in ms.
  */
 export class WriteBudget {
   private perSecond: number;
@@ -27,7 +27,10 @@ export class WriteBudget {
     return this.isHeld;
   }
 
-  /** Resolves when a write may start; with `evenPaused` also during a pause. Rejects with the signal's reason. */
+  /**
+   * Resolves when a write may start. With `evenPaused`, the write may start while the limiter is paused. If the signal
+   * aborts, rejects with its reason.
+   */
   take(signal?: AbortSignal, evenPaused = false): Promise<void> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted === true) return reject(signal.reason);

@@ -187,8 +187,8 @@ const addauth: Command = {
     try {
       await call.zk.addAuth(scheme, call.words[2] ?? '', call.request);
     } catch (error) {
-      // Ignore failed authentication: it ends the session, which the shell reports itself. Apache's shell does not wait
-      // for the reply at all.
+      // Ignore a failed authentication here. It ends the session, and the shell reports that separately. Apache's shell
+      // does not wait for the reply at all.
       if (!(error instanceof ZooKeeperError)) throw error;
     }
     return { scheme };

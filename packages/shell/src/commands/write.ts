@@ -176,7 +176,7 @@ const setAcl: Command = {
   },
 };
 
-/** Sets the ACL of `root` and all nodes below it. Prints errors for single nodes and continues. */
+/** Sets the ACL of `root` and all nodes below it. If that fails for a node, prints the error and continues. */
 async function setAclBelow(call: CommandCall, root: string, acl: readonly Acl[]) {
   const refused: string[] = [];
   let count = 0;

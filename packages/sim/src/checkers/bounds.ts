@@ -38,8 +38,8 @@ export function checkLimits(
 }
 
 /**
- * Checks for leaks (I32) once all requests are answered and no client is active: whatever a member still holds then, it
- * would hold forever.
+ * Checks for leaks (I32). Call it when all requests are answered and no client is active: anything that a member still
+ * holds beyond the counts in `guests` would never be released.
  */
 export function checkQuiet(
   sid: number,

@@ -19,7 +19,8 @@ export interface Evidence {
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly Sighting[];
   /**
-   * True for a standalone member, whose reads are linearizable. In an ensemble only a read after a sync is.
+   * True for a standalone member, whose reads are all linearizable. In an ensemble, a read is linearizable only after a
+   * sync.
    */
   readonly isAlone: boolean;
 }

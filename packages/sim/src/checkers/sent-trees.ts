@@ -12,8 +12,9 @@ interface SentTree {
 }
 
 /**
- * Checks recovery (I28) of a member that received a snapshot older than the end of its log. After a crash at any moment
- * it must recover that snapshot or its earlier state, and never replay its own log on top of the snapshot.
+ * Checks recovery (I28) of a member that received a snapshot older than the end of its log. Whenever the member
+ * crashes, it must recover either that snapshot or the state that it had before. It must never replay its own log on
+ * top of the snapshot.
  */
 export class SentTrees {
   private readonly judge: Judge;

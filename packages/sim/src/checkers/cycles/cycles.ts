@@ -62,7 +62,7 @@ class CycleCheck {
     if (call.type === 'multi') {
       if (reply.result.type !== 'multi') return;
       // A multi can create a znode, delete it and create it again. Both znodes have the same czxid, but only the last
-      // can be read. So go through the parts backwards, and skip those on a new znode that a later part deletes.
+      // can be read. So iterate backwards, and skip operations on a new znode that the multi deletes later.
       const deleted = new Set<string>();
       for (const [at, outcome] of [...reply.result.results.entries()].reverse()) {
         const part = call.ops[at] as OneCall;
@@ -152,8 +152,8 @@ class CycleCheck {
   }
 
   /**
-   * Adds edges for real-time order. Each reply gets a helper node, and these form a chain, which keeps the number of
-   * edges proportional to the number of operations.
+   * Adds edges for real-time order. Each reply gets a helper node, and the helper nodes are chained in time order. This
+   * keeps the number of edges proportional to the number of operations.
    */
   private relateTimes(): void {
     const { graph } = this;

@@ -1,4 +1,4 @@
-/** A graph of which operation must precede which. */
+/** A directed graph of operations. An edge from A to B means that A must precede B. */
 export class OrderGraph {
   private readonly edges: number[][] = [];
 

@@ -112,13 +112,14 @@ export class CommittedLog {
   }
 
   /**
-   * Checks a member that restarts with an epoch on disk. It must have the history with which that epoch started,
-   * because the epoch lets it win an election against members that have more transactions.
+   * Checks a member that restarts with an epoch on disk. The member must have the history with which that epoch
+   * started, because the epoch lets it win an election against members that have more transactions.
    *
-   * If the epoch never had an established leader, entries first committed in a later epoch may be missing:
+   * If the epoch never had an established leader (`wasLed` is false), the member may lack entries that were first
+   * committed in a later epoch. This is safe for these reasons:
    * 1. The epoch started with the history of its intended leader, which includes everything committed until then.
-   * 2. A later leader may still commit other proposals.
-   * 3. A quorum has then stored that leader's epoch, so the older epoch cannot win an election.
+   * 2. Only a later leader can commit other proposals.
+   * 3. By then a quorum has stored that leader's epoch, so the older epoch cannot win an election.
    */
   mayLead(sid: number, epoch: number, wasLed: boolean): void {
     const newest = wasLed ? Number.POSITIVE_INFINITY : epoch;
@@ -141,7 +142,7 @@ export class CommittedLog {
     }
   }
 
-  /** Call when a leader makes its first proposal of an epoch, without waiting for learners to receive it. */
+  /** Call as soon as a leader makes its first proposal of an epoch, even if no learner has received it yet. */
   broadcastBegan(sid: number, epoch: number): void {
     this.judge.looked('I9');
     const { compared } = this.log(sid);
@@ -151,9 +152,10 @@ export class CommittedLog {
   }
 
   /**
-   * Call when a learner's log was truncated after `zxid`. `holders` returns the number of voters that have an entry on
-   * disk. A leader may tell the learner to truncate a transaction that the leader has proposed again, and commit it
-   * while the truncation runs. That is allowed if a quorum without this learner has the transaction.
+   * Call when a learner's log was truncated after `zxid`. `holders` counts the voters that have a given entry on disk.
+   *
+   * The truncation may remove a committed transaction only if a quorum of other voters has it. This can happen when the
+   * leader has proposed the transaction again and commits it while the learner is still truncating.
    */
   truncated(
     sid: number,

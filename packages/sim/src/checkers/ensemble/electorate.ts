@@ -10,8 +10,9 @@ interface Term {
 }
 
 /**
- * Tracks which servers vote at each zxid. A committed reconfig changes the voters. So does a new leader that announces
- * a newer configuration: a crash can lose the log entry of a proposed reconfig but keep its configuration file.
+ * Tracks which servers vote at each zxid. The voters change when a reconfig is committed, or when a new leader
+ * announces a newer configuration. The second case exists because a crash can lose the log entry of a proposed reconfig
+ * but keep its configuration file.
  */
 export class Electorate {
   /** True if reconfiguration is enabled. A server may then connect as a follower although it is not a voter. */
@@ -42,7 +43,7 @@ export class Electorate {
     const { body } = readEntry(new ByteReader(entry));
     if (body.type !== OpCode.reconfig) return;
     const term = readTerm(zxid, body.data);
-    // If a leader has already announced this configuration, replace its entry with one that starts at this zxid.
+    // If a leader has already announced this configuration, `terms` has it. Replace it, so that it starts at this zxid.
     if (term.version === this.latest.version) this.terms.pop();
     this.terms.push(term);
   }

@@ -94,8 +94,8 @@ export class EnsembleChecks {
     if (view !== null) this.look(sid, view);
     const part = this.parts.get(sid);
     if (step.storing !== null && this.treeSent.get(sid) === step.storing) {
-      // This is the leader's snapshot, which a learner stores at once. A snapshot of the learner's own tree would have
-      // a different zxid.
+      // The member is storing the snapshot that its leader sent, which a learner does at once. A snapshot of the
+      // learner's own tree would have a different zxid.
       this.treeSent.delete(sid);
       this.log.replaced(sid, step.storing);
       this.treeTaken(sid, step.storing);
@@ -153,7 +153,7 @@ export class EnsembleChecks {
 
   private readonly quorumOf = ({ zxid }: Logged): number => this.electorate.quorumAt(zxid);
 
-  /** Counts the voters that have this log entry on disk, except the one with the server id `without`. */
+  /** Counts the voters that have this log entry on disk. The voter whose server id is `without` is not counted. */
   private holders(logged: Logged, without: number | null): number {
     let count = 0;
     for (const sid of this.electorate.votersAt(logged.zxid)) {

@@ -122,7 +122,7 @@ export class LinkWatch {
   }
 
   private reachedLearner({ type, zxid }: Packet): void {
-    // The acknowledgement of NEWLEADER covers everything before it.
+    // Only proposals after NEWLEADER need an ACK of their own. The ACK of NEWLEADER covers the earlier ones.
     if (type === PacketType.proposal && this.down.seen.has(PacketType.newLeader))
       this.unacknowledged.push(zxid);
     else if (type === PacketType.commit || type === PacketType.inform)

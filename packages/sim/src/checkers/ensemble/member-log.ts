@@ -30,8 +30,8 @@ export class MemberLog {
   /** Zxids of the snapshots received from leaders. After each, the log may have a gap or uncommitted entries. */
   private readonly bases: Zxid[] = [];
   /**
-   * Log entries after the newest received snapshot that are not truncated yet. If the member restarts before the
-   * truncation, it finds them on disk.
+   * Log entries whose zxid is above that of the newest received snapshot, and that are not truncated yet. If the member
+   * restarts before the truncation, it finds them on disk.
    */
   private excess: readonly Logged[] = [];
   /** Last zxid up to which the log equals the agreed history. */

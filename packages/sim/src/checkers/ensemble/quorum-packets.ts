@@ -62,8 +62,8 @@ function readPacket(bytes: Uint8Array, at: number, end: number): Packet {
 }
 
 /**
- * Returns the end of a packet: type i32, zxid i64, data with its length, a list of (scheme, id). Null if it
- * is incomplete.
+ * Returns the offset at which the packet at `from` ends; null if the packet is incomplete. A packet consists of its
+ * type (i32), its zxid (i64), length-prefixed data and a list of (scheme, id) pairs.
  */
 function endOfPacket(bytes: Uint8Array, from: number): number | null {
   const i32 = (at: number): number | null =>

@@ -108,7 +108,7 @@ function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
   return byPath;
 }
 
-/** False for calls that say nothing about a register, such as unanswered reads and session errors. */
+/** False for calls that reveal nothing about a register, such as unanswered reads and calls with a session error. */
 function mattersTo(call: Call, reply: Outcome | null): boolean {
   if (ELSE.has(call.type)) return false;
   if (reply !== null) return reply.err !== ErrorCode.sessionExpired && reply.err !== ErrorCode.sessionMoved;

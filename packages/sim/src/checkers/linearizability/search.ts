@@ -6,7 +6,10 @@ export type Verdict = 'linearizable' | 'violation' | 'timeout';
 interface Mark {
   readonly operation: RegisterOperation;
   readonly index: number;
-  /** The matching end mark of a start mark. Null in end marks, and if the operation never returned. */
+  /**
+   * For the start of an operation, the entry for its end. Null if this entry is an end, or if the operation never
+   * returned.
+   */
   end: Mark | null;
   readonly isStart: boolean;
   previous: Mark | null;
@@ -14,10 +17,11 @@ interface Mark {
 }
 
 /**
- * Searches for an order of the operations in which a single register returns all the recorded results and each
- * operation takes effect between its invocation and its return. Uses no other information such as zxids, sessions or
- * logs. An operation with an unknown result may take effect at any time after its invocation, or never; it is only
- * tried where no answered one fits. This is Wing and Gong's algorithm, with Lowe's cache of tried states.
+ * Searches for an order of the operations in which a single register returns all the recorded results. Each operation
+ * must take effect between its invocation and its return. The search does not use zxids, sessions or logs.
+ *
+ * An operation with an unknown result may take effect at any time after its invocation, or never. It is tried only
+ * where no answered operation fits. This is Wing and Gong's algorithm, with Lowe's cache of tried states.
  */
 export function search(history: readonly RegisterOperation[], stepsMax: number): Verdict {
   const head = listOf(history, true);

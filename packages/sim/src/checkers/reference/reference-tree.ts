@@ -4,7 +4,7 @@ import { TraceHash } from '../../run/trace-hash.ts';
 const NO_ZXID = 0 as Zxid;
 const NOBODY = 0n as SessionId;
 
-/** A znode in its simplest form. */
+/** A znode of the reference model. */
 export interface ReferenceNode {
   value: string;
   /** The only client that the znode's ACL allows; null if it is open to all. */
@@ -42,7 +42,7 @@ export class ReferenceTree {
 
   constructor() {
     const root = bare();
-    // The initial nodes of a tree do not count as created children.
+    // The initial child `zookeeper` does not count as created, so the root's cversion (`made + removed`) starts at -1.
     root.removed = -1;
     root.children.add('zookeeper');
     this.nodes.set('', root);

@@ -4,8 +4,8 @@ import type { SessionRecord } from '../../history/history.ts';
 import type { Judge } from '../judge.ts';
 
 /**
- * Checks one session over all its connections: the zxids of replies never decrease (I20), replies come in the
- * order of the requests, and none shows a state before an acknowledged write of this session (I21).
+ * Checks one session over all its connections. The zxids of replies must never decrease (I20). Replies must arrive in
+ * the order of the requests, and no reply may show a state older than an acknowledged write of this session (I21).
  */
 export function checkSessionOrder(session: SessionRecord, judge: Judge): void {
   let seen = 0 as Zxid;

@@ -13,7 +13,7 @@ export interface Difference {
  */
 export function outcomeDifference(expected: Outcome, found: Outcome): Difference | null {
   if (expected.err !== found.err) {
-    // A client without access must not be able to tell -102 (no permission) from -101 (no node).
+    // If either error is -102 (no permission), the difference concerns ACLs and violates I30.
     const invariant = expected.err === -102 || found.err === -102 ? 'I30' : 'I17';
     return { invariant, message: `error ${found.err} instead of ${expected.err}` };
   }

@@ -36,7 +36,7 @@ export function checkSyncedReads(operations: readonly Operation[], judge: Judge)
   }
 }
 
-/** A read is combined with a sync only if it follows within this many requests. */
+/** Maximum number of requests from a sync to a read for `syncedReads` to combine the two. */
 const NEAR = 8;
 
 /** Combines each read with the sync before it, as one operation that starts when the sync was requested. */

@@ -11,8 +11,8 @@ interface Armed {
   /** True if the watch was set while the znode did not exist. */
   readonly isExists: boolean;
   /**
-   * True if the client has the path both as a data watch and as a watch for its creation, because an ACL hid the event
-   * of the earlier one. A member restores the two separately, as Apache does, so each may fire.
+   * True if the client holds both a data watch and an exists watch on the path. This happens if an ACL hid the event
+   * that fired the earlier watch. A member restores the two watches separately, as Apache does, so each may fire.
    */
   readonly isInBothLists: boolean;
   /** The watch reports only changes after this zxid. */
@@ -22,8 +22,8 @@ interface Armed {
   /** True if the watch was set or restored on the current connection. */
   isCurrent: boolean;
   /**
-   * True if the watch may have fired for a change that the client cannot see, so that the client does not know whether
-   * it is still set.
+   * True if the watch may have fired for a change that an ACL hides from the client. The client then cannot know
+   * whether the watch is still set.
    */
   isVague: boolean;
 }
@@ -86,7 +86,7 @@ class WatchChecker {
     if (reply.err !== ErrorCode.ok && !isExists) return;
     const kind = call.type === 'getChildren' ? 'children' : 'data';
     const key = `${kind} ${call.path}`;
-    // Setting a watch again has no effect, unless the old one is not restored yet.
+    // Setting a watch again has no effect, unless the old watch is not restored yet or may have fired (`isVague`).
     const before = this.armed.get(key);
     if (before?.isCurrent === true && !before.isVague) return;
     const due = this.effects.next(kind, call.path, zxid);
@@ -151,7 +151,7 @@ class WatchChecker {
       if (this.isHidden(armed)) armed.isVague = true;
       if (armed.isVague) continue;
       const missed = armed.due !== null && armed.due.zxid <= zxid;
-      // A watch for the creation of a znode cannot detect that it was created and deleted while disconnected.
+      // An exists watch cannot detect a znode that was created and deleted again while the client was disconnected.
       if (missed && !(armed.isExists && this.isAbsentAt(armed.path, zxid))) {
         this.armed.delete(key);
         this.report(

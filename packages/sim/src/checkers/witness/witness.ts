@@ -150,7 +150,10 @@ class Witness {
     this.write(operation, operation.call, { header, body, digest: null });
   }
 
-  /** True for a transaction of the simulated administrator: a reconfig or error in a session that no client used. */
+  /**
+   * True if the simulated administrator caused the transaction: it is a reconfig or an error, and no client used its
+   * session.
+   */
   private isOfOperator(session: SessionId, type: number): boolean {
     const mayBe = type === OpCode.reconfig || type === OpCode.error;
     return mayBe && !this.testimony.operations.some((each) => each.session === session);
