@@ -1,7 +1,8 @@
-import { ErrorCode, parentOf } from '@vivarium/jute';
+import { ErrorCode, parentOf, type Stat } from '@vivarium/jute';
 import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
+import { deleteIf } from './own-node.ts';
 import { hasCode, type RecipeOptions, within } from './term.ts';
 
 /** A barrier between processes that is closed while its znode exists, like Curator's DistributedBarrier. */
@@ -34,13 +35,14 @@ export class Barrier {
   /** Opens the barrier, so that all waiting processes continue; does nothing if it is already open. */
   lift(options: RecipeOptions = {}): Promise<void> {
     const { client, path } = this;
-    return within(client, options, async (term) => {
-      try {
-        await term.repeat((call) => client.delete(path, call));
-      } catch (error) {
-        if (!hasCode(error, ErrorCode.noNode)) throw error;
-      }
-    });
+    // Delete only the node that is found first, so that a retry cannot lift a barrier that was raised again.
+    let first: Stat | undefined;
+    return within(client, options, (term) =>
+      deleteIf(term, path, (stat) => {
+        first ??= stat;
+        return stat.czxid === first.czxid;
+      }),
+    );
   }
 
   /** Resolves when the barrier is open. */

@@ -5,6 +5,7 @@ import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
 import { childOf, ensurePath } from './ensure-path.ts';
+import { deleteIf, isOwnedBy } from './own-node.ts';
 import { SessionLostError } from './recipe-error.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 import { TreeCache } from './tree-cache.ts';
@@ -115,7 +116,7 @@ export class Membership {
       await this.make(term);
       return;
     }
-    const isOurs = stat.ephemeralOwner === this.session();
+    const isOurs = isOwnedBy(this.client, stat);
     const state: MembershipState = isOurs
       ? { name: 'joined', czxid: stat.czxid }
       : { name: 'waiting', owner: stat.ephemeralOwner };
@@ -142,26 +143,17 @@ export class Membership {
     }
   }
 
-  /** Deletes the node if this session owns it. Syncs first, because our create may still be in progress. */
+  /** Deletes the node if this session owns it. */
   private async takeAway(): Promise<void> {
     const { client, path } = this;
     const term = new Term(client);
     try {
-      await term.repeat((call) => client.sync(path, call));
-      const stat = await term.repeat((call) => client.exists(path, call));
-      if (stat?.ephemeralOwner !== this.session()) return;
-      await term.repeat((call) => client.delete(path, call));
+      await deleteIf(term, path, (stat) => isOwnedBy(client, stat));
     } catch (error) {
-      const isGone = hasCode(error, ErrorCode.noNode) || error instanceof SessionLostError;
-      if (!isGone && this.current.name !== 'lost') throw error;
+      if (!(error instanceof SessionLostError) && this.current.name !== 'lost') throw error;
     } finally {
       term.end();
     }
-  }
-
-  private session(): bigint | null {
-    const { state } = this.client;
-    return 'sessionId' in state ? BigInt(state.sessionId) : null;
   }
 
   private become(state: MembershipState): void {

@@ -6,6 +6,7 @@ import { ZooKeeperError } from '../zookeeper-error.ts';
 import { childOf, ensurePath } from './ensure-path.ts';
 import { inOrder } from './line.ts';
 import { Lock } from './lock.ts';
+import { deleteIf, isOwnedBy } from './own-node.ts';
 import { unwrapItems, wrapItems } from './queue-envelope.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 
@@ -264,7 +265,7 @@ export class WorkQueue {
         } else if (error instanceof ZooKeeperError && error.outcomeUnknown) {
           await term.repeat((call) => client.sync(claimPath, call));
           const stat = await term.repeat((call) => client.exists(claimPath, call));
-          if (stat !== null) return stat.ephemeralOwner === this.session() ? stat.czxid : null;
+          if (stat !== null) return isOwnedBy(this.client, stat) ? stat.czxid : null;
         } else if (!hasCode(error, ErrorCode.connectionLoss)) throw error;
       }
     }
@@ -287,12 +288,8 @@ export class WorkQueue {
    * Deletes the claim node if its czxid is still `token`. A later claim may have reused the path, for example for the
    * next item of the same queue node.
    */
-  private async release(term: Term, claimPath: string, token: number): Promise<void> {
-    const { client } = this;
-    await term.repeat(async (call) => {
-      const claim = await client.exists(claimPath, call);
-      if (claim?.czxid === token) await client.delete(claimPath, call).catch(absent);
-    });
+  private release(term: Term, claimPath: string, token: number): Promise<void> {
+    return deleteIf(term, claimPath, (claim) => claim.czxid === token);
   }
 
   /** Removes the item and its claim in one transaction, so that a finished item never stays in the queue unclaimed. */
@@ -334,20 +331,9 @@ export class WorkQueue {
   private dropClaim(claimPath: string): void {
     const { client } = this;
     const term = new Term(client);
-    term
-      .repeat((call) => client.exists(claimPath, call))
-      .then((stat) =>
-        stat === null || stat.ephemeralOwner !== this.session()
-          ? undefined
-          : term.repeat((call) => client.delete(claimPath, call)),
-      )
+    deleteIf(term, claimPath, (claim) => isOwnedBy(client, claim))
       .catch(() => undefined)
       .finally(() => term.end());
-  }
-
-  private session(): bigint | null {
-    const { state } = this.client;
-    return 'sessionId' in state ? BigInt(state.sessionId) : null;
   }
 
   /**

@@ -69,6 +69,24 @@ describe('a group', () => {
     await second.leave();
     expect(await (await rig.client()).exists('/group/same')).toBeNull();
   });
+
+  it('keeps the node of the next member with the same id when the reply to leaving is lost', async () => {
+    const relay = await rig.relay();
+    const first = new Membership(await rig.client(relay.connectString), '/group', 'same');
+    await first.joined();
+    const other = await rig.client();
+    const second = new Membership(other, '/group', 'same');
+    const lost = relay.loseNextReply();
+    const left = first.leave();
+    await lost;
+    relay.cut();
+    await second.joined();
+    const before = await other.exists('/group/same');
+    relay.heal();
+    await left;
+    expect(before).not.toBeNull();
+    expect(await other.exists('/group/same')).toEqual(before);
+  });
 });
 
 describe('a configuration', () => {
@@ -114,5 +132,20 @@ describe('a counter and a barrier', () => {
     const passed = b.passed();
     await a.lift();
     await passed;
+  });
+
+  it('keep a barrier that was raised again while the reply to lifting it was lost', async () => {
+    const relay = await rig.relay();
+    const other = await rig.client();
+    const [a, b] = [new Barrier(await rig.client(relay.connectString), '/gate'), new Barrier(other, '/gate')];
+    await a.raise();
+    const lost = relay.loseNextReply();
+    const lifted = a.lift();
+    await lost;
+    relay.cut();
+    await b.raise();
+    relay.heal();
+    await lifted;
+    expect(await other.exists('/gate')).not.toBeNull();
   });
 });
