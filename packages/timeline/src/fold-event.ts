@@ -1,6 +1,6 @@
 import { type EnsembleView, type MemberView, unknownMember } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
-import type { MemberStatus, TimelineEvent } from './event.ts';
+import type { FailureKind, MemberStatus, TimelineEvent } from './event.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { probed, tapped } from './fold-probe.ts';
@@ -24,13 +24,20 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
   return failovers === next.failovers ? next : { ...next, failovers };
 }
 
+/** Poll failures that occur during a start or an election. The result of such a poll may arrive after both are over. */
+const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unreachable'];
+
 /**
- * Whether the event comes from the election probe or observer tap and is about an embedded member. Such events are
- * ignored, because an embedded member reports the same facts sooner.
+ * Whether the event is an outside observation of an embedded member that the member's own events supersede. Such events
+ * are ignored, because they arrive later and may be stale.
  */
-function isToldBetter({ members }: EnsembleView, { type, means, member }: TimelineEvent): boolean {
-  if (type === 'meansChanged' || means === undefined || means === 'status-poll') return false;
-  return members.some(({ id, thread }) => id === member && thread !== null);
+function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean {
+  const member = members.find(({ id }) => id === event.member);
+  if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
+  if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
+  const isServing = member.mode !== null && member.mode !== 'looking';
+  if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;
+  return event.means !== undefined && event.means !== 'status-poll';
 }
 
 function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
@@ -149,8 +156,6 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     }
     case 'modeChanged': {
       const isPolled = event.reason.code === 'statusPoll';
-      // Ignore the polled mode of an embedded member: it reports its mode directly, and the poll may be stale.
-      if (isPolled && member.thread !== null) return member;
       if (isStopped(member) || (isPolled && member.phase === 'election')) return member;
       return { ...member, mode: event.mode, asOfMs: event.wallMs, failure: null };
     }

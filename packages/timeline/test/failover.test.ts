@@ -253,6 +253,28 @@ describe('a recorded failover', () => {
     expect(story.last && electionMsOf(story.last)).toBeNull();
   });
 
+  it.each(['not-serving', 'refused', 'unreachable'] as const)(
+    'is not created by a poll that fails as "%s" during the election and is reported after it',
+    (kind) => {
+      const story = Story.serving();
+      const before = story.view;
+      const polled = because({ code: 'statusPoll' });
+      story.at(150, 3, { type: 'modeChanged', mode: 'looking', ...polled });
+      story.at(150, 3, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
+      expect(story.view).toBe(before);
+    },
+  );
+
+  it('shows once when an embedded member began to serve, although a poll reports it again', () => {
+    const story = Story.serving().thread(200, 3, 'killed').look(201, 1, 2).look(202, 2, 2);
+    story.establish(250, 2, 2, [1], [4]);
+    story.at(300, 2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
+    const marks = story.view.failovers.at(-1)?.marks ?? [];
+    expect(marks.filter(({ kind, member }) => kind === 'serving' && member === 2)).toMatchObject([
+      { tMs: 50 },
+    ]);
+  });
+
   it('is not created when only a follower stops', () => {
     const story = Story.serving();
     const before = story.view.failovers.length;
