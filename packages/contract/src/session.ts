@@ -133,7 +133,7 @@ export type FindSessionsBody = Static<typeof findSessionsBody>;
 export const foundSessions = Type.Object({ aliases: Type.Array(Type.String()) }, closed);
 export type FoundSessions = Static<typeof foundSessions>;
 
-/** What would happen if a session ended. */
+/** The predicted consequences of ending a session. */
 export const blastRadius = Type.Object(
   {
     session: sessionView,

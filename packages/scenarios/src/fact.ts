@@ -32,7 +32,7 @@ export interface Fact {
   readonly path: string | null;
   /** Related fencing token or zxid. */
   readonly zxid: number | null;
-  /** What the event refers to: the node ahead in line, a queue item, a configuration version or a group member. */
+  /** The subject of the event: the node ahead in line, a queue item, a configuration version or a group member. */
   readonly about: string | null;
 }
 

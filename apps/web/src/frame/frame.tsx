@@ -59,7 +59,7 @@ export function Frame() {
       <header className={css.top} data-band={isLoud}>
         <div className={css.logo}>
           <Logo isDark={isDark} />
-          <span className={css.word}>Vivarium</span>
+          <span className="unseen-on-phone">Vivarium</span>
         </div>
         <TopBar />
       </header>

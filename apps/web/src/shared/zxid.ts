@@ -9,12 +9,6 @@ export function counterOfHex(zxid: string): number {
   return Number(BigInt(zxid) & 0xffff_ffffn);
 }
 
-/** The last transaction that changed a znode's data or its list of children. */
-export function lastChangeOf({ mzxid, pzxid }: Pick<StatView, 'mzxid' | 'pzxid'>): bigint {
-  const [data, children] = [BigInt(mzxid), BigInt(pzxid)];
-  return data > children ? data : children;
-}
-
 /** Whether `stat` describes a later state of a path than `other` does. */
 export function isNewerStat(stat: StatView, other: StatView): boolean {
   if (stat.czxid !== other.czxid) return BigInt(stat.czxid) > BigInt(other.czxid);

@@ -55,7 +55,7 @@ export type Role = 'viewer' | 'editor' | 'operator' | 'admin';
 /** One rule of the section `access:`. */
 export interface DeclaredAccess {
   readonly role: Role;
-  /** Who gets the role, for example `user:ada@example.com`, `group:sre`, `local:ada` or `token:ci`. */
+  /** The user, group or token that gets the role, for example `user:ada@example.com`, `group:sre`, `local:ada` or `token:ci`. */
   readonly to: readonly string[];
   /** Ensembles that the rule applies to: names, tags such as `tag:PROD`, or `*`. */
   readonly on: readonly string[];

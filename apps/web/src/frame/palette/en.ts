@@ -1,4 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
+import { many } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -13,7 +14,7 @@ export const en = {
   linkCopied: 'Link copied',
   keys: 'Keyboard shortcuts',
   none: 'No results. Paths begin with /.',
-  rows: ({ n }) => (Number(n) === 1 ? '1 row' : `${n} rows`),
+  rows: ({ n }) => many(n, 'row', 'rows'),
   does: 'Enter runs the selection, Tab completes a path, Esc closes',
   'keys.title': 'Keyboard shortcuts',
   'keys.everywhere': 'Everywhere',

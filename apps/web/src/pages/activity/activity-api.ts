@@ -7,7 +7,7 @@ import type {
   FoldQuery,
   WritesQuery,
 } from '@vivarium/contract';
-import { get, post } from '../../shared/wire/call.ts';
+import { get, post, queryText } from '../../shared/wire/call.ts';
 
 /** API client for the Activity page. Calls reject with `ApiFault`. */
 export const activityApi = {
@@ -19,8 +19,3 @@ export const activityApi = {
     get<ActivityWrites>(`/api/activity/writes${queryText(query)}`, signal),
   alias: (id: string) => post<AliasResult>('/api/activity/alias', { id }),
 };
-
-function queryText(query: object): string {
-  const pairs = Object.entries(query).filter(([, value]) => value !== undefined);
-  return `?${pairs.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`).join('&')}`;
-}

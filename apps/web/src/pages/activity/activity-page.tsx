@@ -67,7 +67,7 @@ export function ActivityPage() {
             <>
               <Button look="quiet" onClick={() => void copy()}>
                 <Link2 size={14} strokeWidth={1.75} aria-hidden="true" />
-                <span className={css.toolText}>{at('copyLink')}</span>
+                <span className="unseen-on-phone">{at('copyLink')}</span>
               </Button>
               <Button
                 look="quiet"
@@ -77,7 +77,7 @@ export function ActivityPage() {
                 }
               >
                 <Download size={14} strokeWidth={1.75} aria-hidden="true" />
-                <span className={css.toolText}>{at('export')}</span>
+                <span className="unseen-on-phone">{at('export')}</span>
               </Button>
               <Button look="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
                 {at(areUnfolded ? 'fold' : 'unfold')}

@@ -1,5 +1,5 @@
 import type { AuditCheck, AuditPage, AuditQuery } from '@vivarium/contract';
-import { get } from '../../shared/wire/call.ts';
+import { get, queryText } from '../../shared/wire/call.ts';
 
 /** API client for the audit log. Calls reject with `ApiFault`. */
 export const auditApi = {
@@ -7,8 +7,3 @@ export const auditApi = {
     get<AuditPage>(`/api/audit${queryText(query)}`, signal),
   check: () => get<AuditCheck>('/api/audit/check'),
 };
-
-function queryText(query: AuditQuery): string {
-  const pairs = Object.entries(query).map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`);
-  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
-}

@@ -7,7 +7,6 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
 import { faultOf } from '../../shared/wire/call.ts';
-import css from './audit.module.css';
 import { auditApi } from './audit-api.ts';
 import { useAuditTexts } from './en.ts';
 import { exportLines } from './export-file.ts';
@@ -41,11 +40,11 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
         onClick={() => void run('check', async () => setCheck(await auditApi.check()))}
       >
         <ShieldCheck size={14} strokeWidth={1.75} aria-hidden="true" />
-        <span className={css.toolText}>{at(busy === 'check' ? 'checking' : 'check')}</span>
+        <span className="unseen-on-phone">{at(busy === 'check' ? 'checking' : 'check')}</span>
       </Button>
       <Button disabled={busy !== null} onClick={() => void run('export', save)}>
         <Download size={14} strokeWidth={1.75} aria-hidden="true" />
-        <span className={css.toolText}>{at(busy === 'export' ? 'exporting' : 'export')}</span>
+        <span className="unseen-on-phone">{at(busy === 'export' ? 'exporting' : 'export')}</span>
       </Button>
       {check === null ? null : <CheckDialog check={check} onClose={() => setCheck(null)} />}
     </>

@@ -15,7 +15,7 @@ export const en = {
   seen: ({ command, ms }) => `polled with ${command} every ${ms}; messages between members are not visible`,
   well: 'Configuration OK',
   'margin.none': 'Cannot lose another voter.',
-  'margin.some': ({ n }) => `Can lose ${n} more ${Number(n) === 1 ? 'voter' : 'voters'}.`,
+  'margin.some': ({ n }) => `Can lose ${many(n, 'more voter', 'more voters')}.`,
   'reason.silent': ({ name, cause }) => `${name} does not answer: ${cause}`,
   'reason.killed': ({ name }) => `${name} is not running.`,
   'reason.paused': ({ name }) => `${name} is paused.`,

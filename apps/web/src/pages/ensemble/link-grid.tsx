@@ -25,7 +25,7 @@ export function LinkGrid({ ensemble, onControl }: LinkGridProps) {
   return (
     <div className={css.grid}>
       <table>
-        <caption>{t('links.title')}</caption>
+        <caption className="unseen">{t('links.title')}</caption>
         <thead>
           <tr>
             <td />

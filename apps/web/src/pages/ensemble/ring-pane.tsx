@@ -62,7 +62,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
           {canCut ? (
             <Button aria-pressed={isCutting} onClick={() => setCutting(!isCutting)} className={css.tool}>
               <Scissors size={14} strokeWidth={1.75} aria-hidden="true" />
-              <span className={css.toolText}>{t('links.tool')}</span>
+              <span className="unseen-on-phone">{t('links.tool')}</span>
             </Button>
           ) : null}
           {ensemble.embedded ? (
@@ -78,7 +78,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
               ) : (
                 <Pause size={14} strokeWidth={1.75} aria-hidden="true" />
               )}
-              <span className={css.toolText}>{t(isPaused ? 'motion.resume' : 'motion.pause')}</span>
+              <span className="unseen-on-phone">{t(isPaused ? 'motion.resume' : 'motion.pause')}</span>
             </Button>
           ) : null}
         </>

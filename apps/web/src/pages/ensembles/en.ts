@@ -9,7 +9,7 @@ export const en = {
   'head.soon': ({ name }) => `${name} needs attention soon`,
   'head.for': ({ time }) => ` for ${time}.`,
   'head.end': '.',
-  'head.more': ({ n }) => ` ${count(n)} more ${Number(n) === 1 ? 'needs' : 'need'} attention.`,
+  'head.more': ({ n }) => ` ${many(n, 'more needs', 'more need')} attention.`,
   'head.well': ({ n }) =>
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
   'head.none': 'No ensemble yet',

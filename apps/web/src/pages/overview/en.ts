@@ -5,8 +5,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
   healthy: 'Healthy. ',
-  attention: ({ n }) =>
-    Number(n) === 1 ? '1 thing needs attention. ' : `${count(n)} things need attention. `,
+  attention: ({ n }) => `${many(n, 'thing needs', 'things need')} attention. `,
   applications: 'Applications',
   caption: 'each plant is a top-level path',
   'caption.below': ({ path }) => `each plant is a path, most are children of ${path}`,
@@ -34,7 +33,7 @@ export const en = {
   ttl: 'TTL',
   holds: 'first in line',
   session: ({ session }) => `session ${session}`,
-  children: ({ n }) => (Number(n) === 1 ? '1 child' : `${count(n)} children`),
+  children: ({ n }) => many(n, 'child', 'children'),
   closed: 'no permission to list its children',
   'closed.open': 'No permission to read. Open its ACL.',
   clients: ({ n }) => (Number(n) === 0 ? 'No clients online.' : `${many(n, 'client', 'clients')} online.`),
@@ -64,7 +63,7 @@ export const en = {
   'does.queue': ({ n }) => (Number(n) === 0 ? 'The queue is empty.' : `${many(n, 'item', 'items')} waiting.`),
   'does.queue.claimed': ({ n, claimed }) =>
     `${many(n, 'item', 'items')} in the queue, ${count(claimed)} in progress.`,
-  'does.group': ({ n }) => (Number(n) === 1 ? '1 member is online.' : `${count(n)} members are online.`),
+  'does.group': ({ n }) => `${many(n, 'member is', 'members are')} online.`,
   'does.configuration': ({ version }) => `Version ${version}.`,
   try: 'Try it',
   take: 'Take a lock',

@@ -16,7 +16,7 @@ export const en = {
   opened: 'Last opened',
   find: 'Find an ensemble by name, host or tag',
   needAttention: 'Need attention',
-  attentionCount: ({ n }) => `${count(n)} ${Number(n) === 1 ? 'needs' : 'need'} attention`,
+  attentionCount: ({ n }) => `${many(n, 'needs', 'need')} attention`,
   well: 'Healthy',
   here: 'you are here',
   noneFound: 'No ensemble matches.',

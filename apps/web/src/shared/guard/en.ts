@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count } from '../i18n/plural.ts';
+import { count, many } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -26,8 +26,7 @@ export const en = {
   'own.longer': '15 more minutes',
   'unlock.title': 'Unlock writes for 15 minutes',
   'unlock.until': ({ time }) => `Only for you, until ${time}.`,
-  'unlock.clients': ({ n }) =>
-    Number(n) === 1 ? '1 client is using this ensemble.' : `${count(n)} clients are using this ensemble.`,
+  'unlock.clients': ({ n }) => `${many(n, 'client is', 'clients are')} using this ensemble.`,
   'unlock.reason': ({ n }) => `Reason, kept in the audit log; at least ${n} characters`,
   'unlock.ticket': 'Ticket, optional',
   'unlock.name': ({ name }) => `Type ${name} to confirm`,

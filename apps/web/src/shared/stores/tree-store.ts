@@ -4,7 +4,7 @@ import { lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { api } from '../wire/api.ts';
 import { faultOf } from '../wire/call.ts';
-import { lastChangeOf } from '../zxid.ts';
+import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
 import { live } from './live.ts';
 import { Session } from './session.ts';
@@ -224,7 +224,7 @@ export class TreeStore {
     // A response still in flight may predate this change and would overwrite it.
     if (now === undefined || this.#queries.isFetching({ queryKey }) > 0) return;
     const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
-    if (!isSame || lastChangeOf(stat) < lastChangeOf(now.stat)) return;
+    if (!isSame || isNewerStat(now.stat, stat)) return;
     const readAtMs = Date.now() + live.get().skewMs;
     this.#queries.setQueryData<NodeView>(queryKey, { ...now, data, stat, readAtMs });
     clearTimeout(this.#rereading);

@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { base64OfBytes, bytesOfBase64, bytesOfText, hexLines } from '../../../src/shared/wire/bytes.ts';
+import {
+  base64OfBytes,
+  bytesOfBase64,
+  bytesOfText,
+  hexLines,
+  textOfBytes,
+} from '../../../src/shared/wire/bytes.ts';
 
 describe('byte conversion', () => {
   it('restores any bytes from base64', () => {
@@ -17,5 +23,13 @@ describe('byte conversion', () => {
       { offset: '00000008', hex: '49 01', ascii: 'I.' },
     ]);
     expect(hexLines(new Uint8Array(1_000), 3).length).toBe(3);
+  });
+});
+
+describe('bytes', () => {
+  it('are shown as text only if they are UTF-8', () => {
+    expect(textOfBytes(new TextEncoder().encode('中文 ☂'))).toBe('中文 ☂');
+    expect(textOfBytes(new Uint8Array([0xff, 0xfe]))).toBeNull();
+    expect(textOfBytes(new Uint8Array())).toBe('');
   });
 });
