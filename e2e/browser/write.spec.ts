@@ -198,7 +198,7 @@ test('a quota is set after confirming its protected prefix, and bars show its us
   expect(await other.exists('/zookeeper/quota/limited/zookeeper_limits')).not.toBeNull();
   await quota.getByTestId('protected').getByRole('textbox').fill('/zookeeper');
   await quota.getByRole('button', { name: 'Remove quota' }).click();
-  await expect(quota).toContainText('No quota here or above.');
+  await expect(quota).toContainText('No quota on this node or its ancestors.');
 });
 
 test('writing in locked mode is off until the connection’s name is typed', async ({

@@ -118,8 +118,8 @@ describe('log replay', () => {
       const first = makeZxid(2, 1);
       replay.accept(entry(first, { type: OpCode.createSession, timeoutMs: 1 }), 'log.200000001', 16);
       expect(() => replay.accept(entry(first + 1, body), 'log.200000001', 99)).toThrow(missing);
-      // With a snapshot, the same entry is accepted: the snapshot may already contain later transactions.
-      const above = replayOf(makeZxid(1, 9)).replay;
+      // A replay from a snapshot accepts the same entry, because the snapshot may already contain later transactions.
+    const above = replayOf(makeZxid(1, 9)).replay;
       above.accept(entry(first, body), 'log.200000001', 16);
       expect(above.replayed).toBe(1);
     });

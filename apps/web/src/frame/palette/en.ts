@@ -14,7 +14,7 @@ export const en = {
   linkCopied: 'Link copied',
   keys: 'Keyboard shortcuts',
   none: 'No results. Paths begin with /.',
-  rows: ({ n }) => many(n, 'row', 'rows'),
+  rows: ({ n }) => many(n, 'result', 'results'),
   does: 'Enter runs the selection, Tab completes a path, Esc closes',
   'keys.title': 'Keyboard shortcuts',
   'keys.everywhere': 'Everywhere',

@@ -13,7 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   linkCopied: '链接已复制',
   keys: '快捷键',
   none: '没有结果。路径以 / 开头。',
-  rows: ({ n }) => `${n} 行`,
+  rows: ({ n }) => `${n} 个结果`,
   does: 'Enter 执行，Tab 补全路径，Esc 关闭',
   'keys.title': '快捷键一览',
   'keys.everywhere': '任何页面',

@@ -14,7 +14,7 @@ export const en = {
   'range.caption': ({ day }) => `${day}, earliest first`,
   reading: 'Reading the history…',
   noTap:
-    'Without the observer tap, writes of other clients are only counted. Elections, members, sessions and actions taken in Vivarium are still listed.',
+    'Writes by other clients are counted but not listed. Listing them needs the observer tap, which receives every transaction as a ZooKeeper observer does. Elections, member and session events, and actions taken in Vivarium are still listed.',
   setUp: 'Set up the tap',
   quiet: ({ from, to }) => `Nothing but ordinary writes between ${from} and ${to}`,
   'quiet.live': 'Nothing but ordinary writes in the last 15 minutes',
@@ -75,7 +75,7 @@ export const en = {
   'group.closeSession': 'disconnected',
   hiddenPath: 'a znode that this connection may not read',
   hiddenPaths: 'Znodes that this connection may not read',
-  'why.first': ({ top }) => `First write of this client below ${top} in 24 hours`,
+  'why.first': ({ top }) => `This client’s first write under ${top} in 24 hours`,
   'why.more': ({ n, time }) => `${count(n)} more like this until ${time}`,
   removed: ({ n }) => `${many(n, 'ephemeral znode', 'ephemeral znodes')} removed`,
   version: ({ n }) => `version ${n}`,

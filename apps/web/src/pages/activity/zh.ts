@@ -12,8 +12,9 @@ export const zh: Record<keyof typeof en, Message> = {
   last: '最近 15 分钟',
   'range.caption': ({ day }) => `${day}，按时间顺序`,
   reading: '正在读取记录…',
-  noTap: '没有 observer 订阅时，其他客户端的写入只统计次数。选举、成员、会话和在 Vivarium 中的操作仍会列出。',
-  setUp: '设置 tap',
+  noTap:
+    '其他客户端的写入只统计次数，不逐条列出。要列出它们，需要 observer 订阅：它像 ZooKeeper 的 observer 一样接收每个事务。选举、成员、会话和在 Vivarium 中的操作仍会列出。',
+  setUp: '设置 observer 订阅',
   quiet: ({ from, to }) => `${from} 到 ${to} 之间只有普通写入`,
   'quiet.live': '最近 15 分钟只有普通写入',
   'quiet.none': ({ from, to }) => `${from} 到 ${to} 之间没有任何活动`,

@@ -64,7 +64,7 @@ export const en = {
   after: 'After',
   lookup: 'Looking for the data in the history…',
   kept: 'Data taken from the node’s history; it matches the SHA-256 in this record.',
-  notKept: 'The node’s history lacks the old or the new data.',
+  notKept: 'The data from before or after this change is missing from the node’s history.',
   binary: 'These bytes are not UTF-8 text.',
   undo: 'Undo',
   noUndo: 'This cannot be undone.',

@@ -11,7 +11,7 @@ export const en = {
   connections: ({ n }) => `${many(n, 'client', 'clients')}`,
   uptime: ({ span }) => `serving for ${span}`,
   answer: 'answers in',
-  'answer.what': 'How long srvr took to answer during the last 30 s; all members on one scale',
+  'answer.what': 'Response time to the srvr command over the last 30 s. All members’ charts use one scale.',
   seen: ({ command, ms }) => `polled with ${command} every ${ms}; messages between members are not visible`,
   well: 'Configuration OK',
   'margin.none': 'Cannot lose another voter.',
@@ -36,7 +36,7 @@ export const en = {
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
-    `The configurations disagree on server ${sid}: ${by} has ${theirs}, versus ${ours} on ${seers}.`,
+    `The configurations disagree on server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.noLine': 'no entry',
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,

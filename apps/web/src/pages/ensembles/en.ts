@@ -7,15 +7,15 @@ export const en = {
   'head.unknown': ({ name }) => `${name} does not answer`,
   'head.attention': ({ name }) => `${name} needs attention`,
   'head.soon': ({ name }) => `${name} needs attention soon`,
-  'head.for': ({ time }) => ` for ${time}.`,
+  'head.for': ({ time }) => ` (for the last ${time}).`,
   'head.end': '.',
-  'head.more': ({ n }) => ` ${many(n, 'more needs', 'more need')} attention.`,
+  'head.more': ({ n }) => ` ${many(n, 'more ensemble needs', 'more ensembles need')} attention.`,
   'head.well': ({ n }) =>
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
   'head.none': 'No ensemble yet',
   'head.reading': 'Reading the ensembles…',
   well: ({ n, all, members }) =>
-    `${count(n)} of ${many(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${many(members, 'member', 'members')}`,
+    `${count(n)} of ${many(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${many(members, 'member', 'members')} in total`,
 
   tag: 'Tag',
   allTags: 'All',

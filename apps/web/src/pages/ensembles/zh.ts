@@ -9,7 +9,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'head.soon': ({ name }) => `${name} 即将需要处理`,
   'head.for': ({ time }) => `，已持续 ${time}。`,
   'head.end': '。',
-  'head.more': ({ n }) => `另有 ${count(n)} 个需要处理。`,
+  'head.more': ({ n }) => `另有 ${count(n)} 个集群需要处理。`,
   'head.well': ({ n }) => (Number(n) === 1 ? '集群正常。' : `${count(n)} 个集群全部正常。`),
   'head.none': '还没有集群',
   'head.reading': '正在读取集群…',

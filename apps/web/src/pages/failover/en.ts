@@ -14,7 +14,7 @@ export const en = {
   open: 'Open a file',
   opened: ({ name }) => `From the file ${name}`,
   close: 'Close the file',
-  keys: 'Space plays, ← → step by event, Shift ← → by phase',
+  keys: 'Space: play; ← →: step by event; Shift ← →: by phase',
   folded: ({ took }) => `${took} without changes`,
   sessions: 'sessions',
   sessionsBack: ({ n, took }) => `${n} reconnected, the last after ${took}`,

@@ -54,7 +54,7 @@ export const en = {
     `Vivarium is not monitoring server ${ids}. If this does not change within a minute, connect to the ensemble again with the address of that server.`,
   stopsWrites: 'Not possible now: the ensemble would lose its quorum, and all writes would stop.',
   even: ({ voters, fewer }) =>
-    `${voters} voters tolerate no more failures than ${fewer}. An odd number is better. An observer has no vote.`,
+    `${voters} voters tolerate no more failures than ${fewer}. Use an odd number of voters; observers do not count.`,
   leaderLeaves: ({ old }) =>
     `Server ${old} is the leader. Hand over leadership on the Ensemble page first, so that clients stay connected.`,
   noConfiguration: 'The configuration of the ensemble cannot be read, so no change can be planned.',

@@ -53,7 +53,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `Vivarium 没有监控服务器 ${ids}。如果一分钟后仍然如此，请用该服务器的地址重新连接集群。`,
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
-    `${voters} 个投票成员能容忍的故障并不比 ${fewer} 个多。建议使用奇数个；observer 没有投票权。`,
+    `${voters} 个投票成员能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
   leaderLeaves: ({ old }) =>
     `服务器 ${old} 是 leader。请先在“集群”页移交 leader 角色，这样客户端会保持连接。`,
   noConfiguration: '无法读取集群的配置，因此不能规划变更。',

@@ -28,7 +28,7 @@ export const en = {
   restart: ({ name }) => `${name} restart`,
   step: ({ span }) =>
     `Each point covers ${span}: the average for durations and sizes, the maximum for requests and connections.`,
-  keys: 'Left and Right move the cursor. Drag or + zooms in, a double click or − zooms out.',
+  keys: 'Press ← or → to move the cursor. To zoom in, drag or press +. To zoom out, double-click or press −.',
 
   'ask.pace': 'Is it keeping up?',
   'ask.slow': 'Who is slow?',

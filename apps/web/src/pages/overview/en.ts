@@ -8,7 +8,7 @@ export const en = {
   attention: ({ n }) => `${many(n, 'thing needs', 'things need')} attention. `,
   applications: 'Applications',
   caption: 'each plant is a top-level path',
-  'caption.below': ({ path }) => `each plant is a path, most are children of ${path}`,
+  'caption.below': ({ path }) => `each plant is a path; most are under ${path}`,
   view: 'View',
   'view.plants': 'Plants',
   'view.list': 'List',
@@ -89,7 +89,7 @@ export const en = {
   'app.servers.unknown': 'number of servers unknown',
   'app.tables': ({ n }) => many(n, 'replicated table', 'replicated tables'),
   'app.tables.read': ({ n }) => `the first ${many(n, 'replicated table', 'replicated tables')}`,
-  'app.replicas': ({ all, where }) => `${many(all, 'replica', 'replicas')} of ${where} active`,
+  'app.replicas': ({ all, where }) => `${many(all, 'replica', 'replicas')} active in ${where}`,
   'app.replicas.inactive': ({ n, all, where }) =>
     `${count(n)} of ${many(all, 'replica', 'replicas')} inactive in ${where}`,
   'app.replicas.unknown': ({ where }) => `state of the replicas of ${where} unknown`,

@@ -20,7 +20,7 @@ export const en = {
   measure: 'Measure',
   hits: 'Results',
   sizes: 'Largest nodes and subtrees',
-  hint: 'Results appear as they are found. You can stop the search; its results stay in Jobs.',
+  hint: 'Results appear as they are found. If you stop the search, the results so far are kept under “Jobs”.',
   sizesHint:
     'Lists the znodes with the most data, the largest subtrees and the znodes with the most children below a path.',
   none: 'No results.',

@@ -75,7 +75,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'ended.closed': '已关闭',
   'ended.expired': '已过期',
   'ended.held': ({ n }) => `持有过 ${n} 个临时节点`,
-  'ended.back': '客户端已恢复',
+  'ended.back': '客户端已有新会话',
   back: '关闭详情（Esc）',
   gone: ({ alias }) => `${alias} 已不存在：已关闭或已过期。`,
   detail: '影响范围',

@@ -4,7 +4,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 /** Texts of the zkCli page. Commands and their output are the same in every language. */
 export const en = {
   title: 'zkCli',
-  caption: 'zkCli.sh commands, run in a session of this page',
+  caption: 'zkCli.sh commands, run in this page’s own session',
   log: 'Commands and output',
   line: 'Command',
   prompt: 'Command, as in zkCli.sh',
@@ -33,7 +33,7 @@ export const en = {
   cutTime: ({ read, write }) =>
     `Stopped. On this page a command may run for ${read} s, or ${write} s if it writes; what it has written stays. Delete large subtrees on the Tree page, or use vivarium cli.`,
   terminalOnly: ({ command }) =>
-    `${command} only works in a terminal. This page closes its session when idle.`,
+    `${command} only works in a terminal. This page opens its session automatically and closes it when idle.`,
   sessionAnew:
     'The previous session of this page has ended. Its identities (addauth) and watches do not carry over to the new session.',
   watch: 'Watch',
@@ -57,7 +57,7 @@ export const en = {
   'help.delquota': 'remove a quota',
   'help.get': 'the data of a node; -s with its stat, -w watch once',
   'help.getAcl': 'the ACL of a node',
-  'help.getAllChildrenNumber': 'how many nodes are below',
+  'help.getAllChildrenNumber': 'count all descendants of a node',
   'help.getEphemerals': 'ephemeral nodes of this session',
   'help.help': 'this list',
   'help.history': 'recent commands with their numbers',

@@ -30,7 +30,7 @@ export const zh: Record<keyof typeof en, Message> = {
   cutLines: ({ n }) => `只显示前 ${n} 行。请缩小范围，或使用 vivarium cli。`,
   cutTime: ({ read, write }) =>
     `已停止。在此页面上，命令最多运行 ${read} 秒，写入命令最多 ${write} 秒；已写入的内容会保留。要删除大型子树，请使用“节点树”页面或 vivarium cli。`,
-  terminalOnly: ({ command }) => `${command} 只能在终端中使用。此页面空闲时会自动关闭会话。`,
+  terminalOnly: ({ command }) => `${command} 只能在终端中使用。此页面会自动建立会话，并在空闲时关闭。`,
   sessionAnew: '此页面之前的会话已结束。新会话没有之前的身份和 watch。',
   watch: 'Watch',
   review: '按原样执行',

@@ -192,7 +192,7 @@ export const en = {
   'review.folded': '$ unchanged lines',
   'review.label': 'What will change',
   'editor.unwritable': ({ view }) => `Some characters do not exist in ${view}, so the text cannot be saved.`,
-  'editor.tooLarge': 'Over the limit of 1 MiB: members refuse it by default.',
+  'editor.tooLarge': 'Over the limit of 1 MiB: by default, members refuse data this large.',
   'conflict.base': 'Before your edit',
   'conflict.theirs': 'Their change',
   'conflict.mine': 'Your change',
@@ -230,7 +230,7 @@ export const en = {
   'watches.blind': ({ member, word, cause }) => `Member ${member} does not answer ${word}: ${cause}`,
   'watches.cost': 'Watches are read once when this tab opens, because wchc is costly for the members.',
   'watches.again': 'Refresh',
-  'quota.none': 'No quota here or above.',
+  'quota.none': 'No quota on this node or its ancestors.',
   'quota.here': 'The quota is set on this node.',
   'quota.above': ({ path }) => `The quota is set on ${path}. ZooKeeper allows one quota per branch.`,
   'quota.note':
@@ -292,7 +292,7 @@ export const en = {
   'delete.will': ({ n }) => `${many(n, 'znode', 'znodes')} will be deleted.`,
   'delete.all': ({ n, path }) => `Deleted ${many(n, 'znode', 'znodes')}: ${path}`,
   'delete.again': 'Count again',
-  'delete.hidden': 'Some children cannot be listed. The delete stops there.',
+  'delete.hidden': 'Some children cannot be listed, so they and their ancestors will not be deleted.',
   'delete.undoable': 'This can be undone, except for ephemeral nodes.',
   'delete.notUndoable':
     'This cannot be undone: there is too much data to keep, or some of it cannot be read. Export the subtree first.',

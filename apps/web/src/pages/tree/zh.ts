@@ -286,7 +286,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'delete.will': ({ n }) => `将删除 ${count(n)} 个节点。`,
   'delete.all': ({ n, path }) => `已删除 ${count(n)} 个节点：${path}`,
   'delete.again': '重新统计',
-  'delete.hidden': '有些子节点无权列出，删除会在那里停下。',
+  'delete.hidden': '有些子节点无权列出，因此它们及其上级节点不会被删除。',
   'delete.undoable': '可以撤销，但临时节点除外。',
   'delete.notUndoable': '无法撤销：数据超出可保留的量，或部分无权读取。请先导出。',
   'delete.ephemerals': ({ n, owners }) =>

@@ -42,7 +42,7 @@ export const en = {
   and: ({ n }) => `and ${n} more`,
   herd: ({ n, path }) =>
     `Thundering herd: one change of ${path} wakes ${many(n, 'session', 'sessions')} at once.`,
-  herdAdvice: 'Have each client watch only the node before its own, as the recipes do.',
+  herdAdvice: 'In a lock or election, have each client watch only the node just before its own.',
 } satisfies Catalogue;
 
 export const useWatchTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

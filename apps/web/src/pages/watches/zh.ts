@@ -38,5 +38,5 @@ export const zh: Record<keyof typeof en, Message> = {
   cut: ({ shown, total }) => `显示 ${total} 项中的 ${shown} 项。筛选以查看其余。`,
   and: ({ n }) => `另有 ${n} 个`,
   herd: ({ n, path }) => `惊群：${path} 的一次变化会同时唤醒 ${n} 个会话。`,
-  herdAdvice: '请让每个客户端只对排在自己前面的节点设置 watch，标准用法正是如此。',
+  herdAdvice: '在锁或选举中，请让每个客户端只对排在自己前一位的节点设置 watch。',
 };

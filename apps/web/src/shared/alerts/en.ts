@@ -17,7 +17,7 @@ export const en = {
   'rule.member-silent': ({ time }) => `A member does not answer for ${time}`,
   'rule.leader-changes': ({ limit }) => `More than ${limit} leader changes in 10 min`,
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
-  'rule.fsync': ({ time, limit }) => `Writing the transaction log takes more than ${limit} ms for ${time}`,
+  'rule.fsync': ({ time, limit }) => `Average fsync time stays above ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
   'rule.lag': ({ time, limit }) =>
     `A member is more than ${count(limit)} transactions behind, and the lag has been growing for ${time}`,

@@ -22,21 +22,21 @@ export const en = {
   'off.alone': 'A single server has neither an election port nor a quorum port.',
   'off.sslQuorum':
     'The members use TLS among themselves (sslQuorum), which the election probe and the observer tap do not support.',
-  'off.chroot': 'Off with a chroot, because the tap would see the whole tree.',
+  'off.chroot': 'Off because this connection has a chroot: the observer tap would see the whole tree.',
   'off.old': 'Off on ZooKeeper 3.4: the election probe and the observer tap need the protocols of 3.5.',
   'off.counted':
     'Off on ZooKeeper older than 3.5.4: those versions wrongly count an observer towards the quorum for a new epoch (ZOOKEEPER-2959).',
   'waiting.copy': ({ minutes }) =>
     `Next full sync in ${minutes} min. Full syncs are spaced out, because the leader reads its whole tree for each.`,
   'waiting.cutOff': ({ minutes }) =>
-    `The leader closed the connection during the last full sync. It may need a higher initLimit for a tree of this size. Next attempt in ${minutes} min.`,
-  cost: 'Cost for each server: one idle session, and about every 6 s one srvr or mntr, which writes a line to its log. During an election these commands are sent every 50 ms.',
+    `The leader closed the connection during the last full sync. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
+  cost: 'Load on each server: one idle session, and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',
   every: ({ ms }) => `time resolution ${ms} ms`,
   everyBusy: ({ ms, busy }) => `resolution ${ms} ms (election: ${busy} ms)`,
   what: 'Connected ensemble',
-  embedded: 'Members inside this process. You can also stop them and cut their links.',
+  embedded: 'The members run inside Vivarium. You can stop them and cut the network links between them.',
   connected:
-    'Members that run outside this process. You can read and write, but not stop them or cut their links.',
+    'The members run outside Vivarium. You can read and write znodes, but not stop members or cut the network links between them.',
   label: 'Name',
   addresses: 'Members',
   session: 'Session',
@@ -85,7 +85,7 @@ export const en = {
   'storage.all': 'Total',
   'storage.free': ({ size }) => `${size} free on this disk`,
   guard: 'Safe mode',
-  guardCaption: 'when writes are sent',
+  guardCaption: 'confirm or block writes',
   prefixes: 'Protected prefixes: a write there must be confirmed',
   guardChange: 'Change the mode here, or in the top bar of any page:',
   'session.connected': 'open',

@@ -19,7 +19,7 @@ export const en = {
   switchAll: ({ actor }) => `Run ${actor}`,
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
-  simulated: 'simulated: only its znodes exist',
+  simulated: 'simulated: only znodes, no real software',
   removing: 'removing its data',
   trouble: 'waiting until it can write again',
   taken: ({ path }) => `blocked: ${path} exists and is not demo data`,
@@ -46,7 +46,7 @@ export const en = {
   'remove.begun': 'Removing the demo data',
 
   textbook: 'Try an example',
-  'textbook.caption': 'uses its own nodes',
+  'textbook.caption': 'uses znodes below /demo',
   play: 'Run',
   playing: 'Running…',
   'state.running': 'running',

@@ -42,7 +42,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'remove.begun': '正在删除演示数据',
 
   textbook: '示例演示',
-  'textbook.caption': '在独立节点上运行',
+  'textbook.caption': '使用 /demo 下的节点',
   play: '运行',
   playing: '运行中…',
   'state.running': '运行中',

@@ -59,7 +59,7 @@ export const en = {
   'why.leader-changes': 'Each leader change interrupts all writes.',
   'why.outstanding': 'This member’s clients wait longer than usual.',
   'why.fsync': 'This member’s slow disk delays writes.',
-  'why.open-files': 'At 100 % the member accepts no more clients.',
+  'why.open-files': 'When its file descriptors run out, the member accepts no more clients.',
   'why.lag': 'This member’s clients read stale data.',
   'why.znodes': 'Restarts and snapshots take longer.',
   'why.certificate': 'Clients and members refuse TLS connections with an expired certificate.',

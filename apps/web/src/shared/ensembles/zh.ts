@@ -54,7 +54,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.leader-changes': '每次 leader 变更都会中断所有写入。',
   'why.outstanding': '该成员的客户端等待时间变长。',
   'why.fsync': '该成员的磁盘较慢，拖慢了写入。',
-  'why.open-files': '达到 100 % 后不再接受新的客户端。',
+  'why.open-files': '文件描述符用尽后，该成员不再接受新的客户端。',
   'why.lag': '该成员的客户端读到旧数据。',
   'why.znodes': '重启和快照耗时变长。',
   'why.certificate': '到期后，客户端和成员会拒绝它的 TLS 连接。',

@@ -25,7 +25,8 @@ export const en = {
   refused: ({ member, word }) => `${member} blocks ${word}. To allow it, set this in zoo.cfg:`,
   refusedByKeeper: ({ member, word }) =>
     `${member} blocks ${word}. To allow it, set this in <keeper_server>:`,
-  byAdminServer: ({ word, url }) => `${word} is not allowed as a four-letter command. Answered by ${url}`,
+  byAdminServer: ({ word, url }) =>
+    `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
   blind: 'Commands without an answer',
   noEvents: 'No events of this member since the page was opened.',

@@ -24,7 +24,7 @@ export const zh: Record<keyof typeof en, Message> = {
   copied: '已复制',
   refused: ({ member, word }) => `${member} 不允许 ${word}。如需允许，请在 zoo.cfg 中写入：`,
   refusedByKeeper: ({ member, word }) => `${member} 不允许 ${word}。如需允许，请在 <keeper_server> 中写入：`,
-  byAdminServer: ({ word, url }) => `四字命令 ${word} 不被允许，由 ${url} 应答`,
+  byAdminServer: ({ word, url }) => `四字命令 ${word} 不被允许，此应答来自 AdminServer：${url}`,
   silent: ({ member, word, cause }) => `${member} 没有应答 ${word}：${cause}`,
   blind: '没有应答的命令',
   noEvents: '打开页面以来，该成员没有发生任何事件。',

@@ -52,7 +52,7 @@ export const en = {
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':
-    'Running jobs continue. To sign in again, open the old link: Vivarium then prints a new one in its terminal.',
+    'Running jobs continue. To sign in again, reopen the sign-in link that you used. Vivarium then prints a new one in its terminal.',
   'person.since': ({ time, way }) =>
     `Signed in since ${time}, ${way}. Running jobs continue after you sign out.`,
   'person.password': 'with a local account',

@@ -120,7 +120,7 @@ export const en = {
     detail === 'looking' ? `${member} is electing a leader` : `${member} is now ${detail}`,
   'event.sessionOpened': 'the dashboard’s ZooKeeper session opened',
   'event.sessionLost': 'the dashboard’s ZooKeeper session was lost',
-  'event.changesMissed': 'changes may have been missed, reading again',
+  'event.changesMissed': 'changes may have been missed; reloading the znodes',
 
   'event.eventsThinned': ({ n }) => `${many(n, 'more change', 'more changes')} in that second, not listed`,
 

@@ -115,7 +115,7 @@ export const zh = {
     detail === 'looking' ? `${member} 正在选举 leader` : `${member} 现为 ${detail}`,
   'event.sessionOpened': '仪表盘的 ZooKeeper 会话已建立',
   'event.sessionLost': '仪表盘的 ZooKeeper 会话已丢失',
-  'event.changesMissed': '可能漏掉了变更，正在重新读取',
+  'event.changesMissed': '可能漏掉了变更，正在重新读取节点',
 
   'event.eventsThinned': ({ n }) => `该秒内另有 ${count(n)} 个变更未列出`,
 

@@ -34,7 +34,7 @@ export const en = {
   'says.waiting': 'The ensemble does not answer. The job continues when the ensemble answers again.',
   'says.interrupted': 'Vivarium stopped while this job was running.',
   'says.atMost': ({ n }) =>
-    `Vivarium was killed, so up to ${many(n, 'znode', 'znodes')} may have changed. Undo reverts only those that did.`,
+    `The job may have changed up to ${many(n, 'znode', 'znodes')} before Vivarium was killed. Undo reverts only the actual changes.`,
   'says.partial': ({ n }) =>
     `${many(n, 'znode was', 'znodes were')} not processed. The list gives the reasons.`,
   'says.leftOut': ({ n }) => `${many(n, 'entry is', 'entries are')} left out. The list gives the reasons.`,

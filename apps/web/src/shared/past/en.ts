@@ -10,9 +10,9 @@ export const en = {
   before: 'Previous change',
   after: 'Next change',
   'before.none': 'No earlier change is recorded here',
-  'after.none': 'Nothing has changed here since',
+  'after.none': 'No later change is recorded here',
   'members.epoch': ({ epoch }) => `epoch ${epoch} at that time`,
-  'members.unknown': 'Not known: Vivarium has no record of who led then.',
+  'members.unknown': 'Not known: Vivarium has no record of the leader at that time.',
   'members.down': 'no answer',
   live: 'Go live',
   reading: 'Reading the past state…',
@@ -23,7 +23,7 @@ export const en = {
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Earlier states are not known',
   'noTap.why':
-    'Without the observer tap, Vivarium knows only its own changes. This is the live tree; changes made here are in Audit.',
+    'Recording them needs the observer tap (--tap), so this is the live tree. Audit lists the changes made through Vivarium.',
   'noTap.audit': 'Open Audit',
 } satisfies Catalogue;
 

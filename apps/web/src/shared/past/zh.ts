@@ -10,7 +10,7 @@ export const zh: Record<keyof typeof en, Message> = {
   before: '上一次更改',
   after: '下一次更改',
   'before.none': '这里没有更早的更改记录',
-  'after.none': '此后这里没有更改',
+  'after.none': '这里没有更晚的更改记录',
   'members.epoch': ({ epoch }) => `当时，epoch ${epoch}`,
   'members.unknown': '未知：Vivarium 没有当时由谁担任 leader 的记录。',
   'members.down': '无应答',
@@ -23,6 +23,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'gap.why': 'Vivarium 的历史中缺少当时的事务。',
   'noTap.title': '无法得知更早的状态',
   'noTap.why':
-    '没有 observer 订阅时，Vivarium 只知道自己所做的更改。这里是实时的树；在此所做的更改见“审计”。',
+    '记录历史状态需要 observer 订阅（--tap），因此这里显示的是实时的树。通过 Vivarium 所做的更改见“审计”。',
   'noTap.audit': '打开审计',
 };

@@ -28,15 +28,17 @@ export const en = {
   'finding.BASE64': ({ line }) => `Line ${line}: data is not base64`,
   'finding.ACL': ({ line }) => `Line ${line}: its ACL cannot be read`,
   'finding.REPEATED': ({ line }) => `Line ${line}: duplicate path; the first entry is used`,
-  'finding.HIDDEN_VALUE': ({ line }) => `Line ${line}: hidden by zkui; export as administrator`,
+  'finding.HIDDEN_VALUE': ({ line }) => `Line ${line}: zkui hid the value; export as a zkui administrator`,
   'finding.PARENT': ({ line }) => `Line ${line}: skipped because an ancestor was skipped`,
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
     `Unknown field “${about}” is ignored (first at line ${line}).`,
   'finding.LIST': ({ line, about, times }) =>
     `Line ${line}: the list at ${about} is stored as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
   'finding.DELETES': ({ line }) => `Lines that delete nodes are ignored (first at line ${line}).`,
-  'finding.SYSTEM_NODES': ({ times }) => `ZooKeeper's own nodes below /zookeeper are left out: ${times}.`,
-  'finding.NOT_EXPORTED': ({ times }) => `Nodes that the export could not read are missing: ${times}.`,
+  'finding.SYSTEM_NODES': ({ times }) =>
+    `${many(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
+  'finding.NOT_EXPORTED': ({ times }) =>
+    `The file lacks ${many(times, 'node', 'nodes')} that the export could not read.`,
   'file.SYNTAX': ({ line }) => `Unknown format, or damaged at line ${line}.`,
   'file.FIELD': ({ line }) => `A field is missing or wrong at line ${line}.`,
   'file.LIST': ({ line }) => `Line ${line}: list items have no names, so they cannot become znodes.`,

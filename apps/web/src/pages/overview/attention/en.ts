@@ -13,7 +13,7 @@ export const en = {
   'memberDown.losable': ({ n }) =>
     Number(n) === 0
       ? 'If one more voter fails, nothing can be written.'
-      : `Writes continue until ${many(Number(n) + 1, 'more voter fails', 'more voters fail')}.`,
+      : `Writes still work, but they stop if ${many(Number(n) + 1, 'more voter fails', 'more voters fail')}.`,
   'memberDown.next': ({ name }) => `Open ${name}`,
   'memberBehind.title': ({ name, n }) => `${name} is ${many(n, 'transaction', 'transactions')} behind`,
   'memberBehind.text': ({ span }) =>
@@ -52,7 +52,7 @@ export const en = {
   'manyConnections.next': 'Show sessions',
   'largeZnode.title': ({ name, size }) => `${name} is ${size}`,
   'largeZnode.text': ({ limit }) =>
-    `ZooKeeper refuses more than ${limit} (jute.maxbuffer), so larger writes to this znode will fail. Store less in one znode.`,
+    `ZooKeeper rejects writes larger than ${limit} (jute.maxbuffer), and this znode is near that limit. Store less in one znode.`,
   'largeZnode.list.title': ({ name, size }) => `The child names of ${name} total ${size}`,
   'largeZnode.list.text': ({ limit }) =>
     `Above ${limit} (jute.maxbuffer) nobody can list the children. Delete some children, or spread them over several parents.`,

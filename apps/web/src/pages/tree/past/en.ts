@@ -22,7 +22,7 @@ export const en = {
   changed: ({ n }) => `${count(n)} changed`,
   added: ({ n }) => `${count(n)} added`,
   node: 'Znode',
-  'node.version': ({ version, age }) => `version ${version}, data set ${age} earlier`,
+  'node.version': ({ version, age }) => `version ${version}, written ${age} earlier`,
   'node.parts': 'Znode details',
   'node.then': ({ time }) => `At ${time}`,
   'node.absent': ({ time }) => `This znode did not exist at ${time}.`,
