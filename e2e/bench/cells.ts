@@ -4,13 +4,13 @@ import type { Operation } from './load/job.ts';
 export interface Cell {
   readonly name: string;
   readonly unit: string;
-  /** Whether more or less is better; decides on which side of the goal the ratio must be. */
+  /** Whether a higher or a lower result is better. This decides whether `goal` is a minimum or a maximum. */
   readonly better: 'higher' | 'lower';
-  /** Required ratio of our result to Apache's; null if the row is only informative. */
+  /** Required ratio of our result to Apache's; null if this benchmark row has no required ratio. */
   readonly goal: number | null;
   /** Absolute upper limit of our own result, for rows that have no required ratio. */
   readonly most?: number;
-  /** Quantile of the repetitions that is compared; the median when absent. */
+  /** Quantile of the repeated measurements that is used as this row's result. Default: the median. */
   readonly quantile?: number;
 }
 
@@ -135,7 +135,7 @@ export const HAND_OVER_CELL: Cell = {
   most: HAND_OVER_MS_MAX,
 };
 
-/** CPU time of the simulator. Apache has nothing to compare it with. */
+/** CPU time that the simulator needs. There is no comparison with Apache, which has no simulator. */
 export const SIMULATION_CELL: Cell = {
   ...other('10 simulated minutes of five members, all checkers on', 'CPU s', 'lower', null),
   most: SIMULATION_CPU_SECONDS_MAX,

@@ -123,7 +123,7 @@ function shownOf({ unit }: ClientCell, values: readonly number[]): string {
   return `${middle} ${unit} (${least} to ${most})`;
 }
 
-/** Measures one figure of one client in a fresh process. */
+/** Runs one measurement of one client in a fresh process. */
 function measureOne(job: ClientJob, server: RunningServer): Promise<number> {
   const child = fork(entry, [], { execArgv: [...process.execArgv, '--expose-gc'] });
   const figure = new Promise<number>((resolve, reject) => {

@@ -15,7 +15,7 @@ const BUILD_TIMEOUT_MS = 900_000;
 export interface InstalledClients {
   readonly folder: string;
   readonly names: readonly OtherName[];
-  /** Reasons why clients are missing, printed below the table. */
+  /** Reasons why clients could not be installed. They are printed below the table of results. */
   readonly missing: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export async function installClients(): Promise<InstalledClients> {
   return { folder, names, missing };
 }
 
-/** Returns null if the installed client can be loaded, otherwise the reason. */
+/** Installs a client package and tries to load it. Returns null on success, otherwise the reason for the failure. */
 async function install(name: OtherName, folder: string): Promise<string | null> {
   try {
     const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', `${name}@${PINNED[name]}`];

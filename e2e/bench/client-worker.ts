@@ -1,6 +1,6 @@
 import { type ClientName, driverOf } from './client-drivers.ts';
 
-// A process that measures one client: it receives its job from the parent and returns one figure.
+// Child process that benchmarks one client. It receives its job from the parent and returns one measurement.
 
 export interface ClientJob {
   readonly client: ClientName;
@@ -10,9 +10,12 @@ export interface ClientJob {
   /** Path of an existing node. */
   readonly path: string;
   readonly cell: 'get' | 'set' | 'memory';
-  /** Number of requests kept in flight; when measuring memory, the number sent before the first measurement. */
+  /**
+   * For a speed measurement, the number of requests kept in flight. For a memory measurement, the number of requests
+   * sent before memory is first read.
+   */
   readonly requests: number;
-  /** Only when measuring memory: number of requests added after the first measurement. */
+  /** Used only to measure memory: the number of additional requests sent after memory is first read. */
   readonly further: number;
   readonly warmUpMs: number;
   readonly durationMs: number;

@@ -33,7 +33,7 @@ export class Figures {
     entry.of[target].push(value);
   }
 
-  /** Formats all cells as a Markdown table. */
+  /** Formats the results of all benchmark rows as a Markdown table. */
   table(): string {
     const rows = [...this.#values.values()].map(({ cell, of }) => row(cell, of));
     return [
@@ -43,7 +43,7 @@ export class Figures {
     ].join('\n');
   }
 
-  /** Returns the names of the cells that miss their goal. */
+  /** Returns the names of the benchmark rows that miss their goal. */
   missed(): string[] {
     return [...this.#values.values()]
       .filter(({ cell, of }) => verdict(cell, of) === 'NOT REACHED')

@@ -4,7 +4,10 @@ import type { Figures } from './figures.ts';
 
 const MEMBERS = 5;
 const MINUTES = 10;
-/** Minimum number of client operations in a run; with fewer, the run does not show what the checkers cost. */
+/**
+ * Minimum number of client operations in a simulator run. With fewer operations, checking their results would be too
+ * small a part of the measured CPU time.
+ */
 const OPERATIONS_MIN = 1_600;
 const US_PER_SECOND = 1e6;
 

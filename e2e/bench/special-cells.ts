@@ -53,7 +53,7 @@ export async function measureSessions(
       }));
       const opened = await generators.run(jobs);
       figures.note(SPECIAL_CELLS.sessions(count, server.ports.length), target, opened.perSecond);
-      // Only the first round shows the memory of a session; later rounds reuse memory that the process already has.
+      // Measure memory per session only in the first repetition: later ones reuse memory that is already allocated.
       if (repetition === 0) {
         await settled();
         figures.note(SPECIAL_CELLS.sessionMemory(count), target, (memberKiB(server) - before) / count);

@@ -7,7 +7,7 @@ export interface Subject {
   readonly ports: readonly number[];
   readonly pids: readonly (number | undefined)[];
   readonly startedInMs: number;
-  /** Null for a single server. */
+  /** The ensemble that is measured; null if a single server is measured. */
   readonly ensemble: Ensemble | null;
   /** Stops all members and starts them again with the same data. */
   restart(): Promise<Subject>;

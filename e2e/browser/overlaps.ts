@@ -49,7 +49,7 @@ export function overlappingNames(page: Page): Promise<string[]> {
       ].map(([cx, cy]) => new DOMPoint(cx, cy));
       return { text: element.textContent, corners };
     };
-    /** Two boxes do not overlap if a line along one of their sides separates them. */
+    /** Whether two boxes do not overlap. They are apart if a line along one side of either box separates them. */
     const areApart = (a: Box, b: Box): boolean =>
       [a, b].some(({ corners }) =>
         corners.some((from, at) => {

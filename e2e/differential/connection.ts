@@ -21,7 +21,7 @@ export class Connection {
     };
     socket.on('close', gone);
     socket.on('end', gone);
-    // Treat a reset like a normal close; frames received before it still count.
+    // Treat a TCP reset like a normal close. Frames received before it can still be read.
     socket.on('error', gone);
   }
 

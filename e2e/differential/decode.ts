@@ -26,11 +26,11 @@ export interface Masks {
   /** Converts a zxid of this server to the numbering of the reference server (Apache's). */
   zxid(value: number): number;
   /**
-   * Maps a session id to a name that is the same on both servers. The name consists of the client's index (`slot`) and
+   * Maps a session id to a name that is the same on both compared servers. The name consists of the client's index and
    * the session's serial number.
    */
   owner(value: bigint): string;
-  /** Returns the wall clock time, ms. Only timestamps within `RUN_MS` of it are masked. */
+  /** Returns the current time, ms. Only timestamps within `RUN_MS` of this time are replaced by a placeholder. */
   nowMs(): number;
 }
 

@@ -22,7 +22,7 @@ export interface DifferentialOptions {
 export interface DifferentialResult {
   readonly steps: number;
   readonly differences: readonly string[];
-  /** How often each known difference (exceptions.ts) had to be ignored. */
+  /** Number of times that each known difference between the servers (see exceptions.ts) was ignored. */
   readonly excepted: ReadonlyMap<string, number>;
   /** Number of requests per op code and error. Shows that the script reached the intended cases. */
   readonly coverage: ReadonlyMap<string, number>;

@@ -15,7 +15,7 @@ import type { Step } from './step.ts';
  */
 export interface Exception {
   readonly rule: string;
-  /** Rewrites a frame of the outcome of `step` so that the difference disappears. */
+  /** Normalizes a frame that a server sent in response to `step`, so that both servers' frames compare equal. */
   readonly rewrite: (frame: Frame, step: Step) => Frame;
 }
 

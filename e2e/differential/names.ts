@@ -26,7 +26,7 @@ const ODD_PATHS = [
   '/absent',
 ] as const;
 /**
- * Paths that the script never writes. Invalid data in them would crash the thread in which Apache applies transactions.
+ * Paths that the script never writes, because invalid data there would crash Apache's thread that applies transactions.
  */
 const READ_ONLY_PATHS = [
   '/zookeeper/quota',
@@ -39,7 +39,7 @@ const MAX_DEPTH = 4;
 /** Picks paths for the script: mostly existing ones, some new and some invalid ones. */
 export class Names {
   readonly #random: Random;
-  /** Znodes that exist according to Apache's replies. Insertion order makes the random picks repeatable. */
+  /** Znodes that exist according to Apache's replies. A Set keeps insertion order, so seeded picks are repeatable. */
   readonly #known = new Set<string>();
 
   constructor(random: Random) {
@@ -94,7 +94,10 @@ export class Names {
     ])();
   }
 
-  /** Remembers the paths created in a reply. Drops the oldest ones when the set grows too large. */
+  /**
+   * Remembers the paths of the znodes that a reply reports as created. Forgets the oldest paths when there are too
+   * many.
+   */
   learn(type: number, outcome: Outcome): void {
     const reply = outcome.frames.at(-1);
     if (type === OpCode.multi || (type >= OpCode.create && type <= OpCode.createTTL)) this.#collect(reply, 0);

@@ -5,11 +5,11 @@ import type { Outcome } from './step.ts';
 
 const SUPER = 'root:root';
 /**
- * Interval between checks for empty containers. One day in effect disables the check, which could otherwise delete a
- * container between any two steps.
+ * Interval between checks for empty containers, ms. It is set to one day so that the check never runs. Otherwise the
+ * check could delete a container between any two test steps.
  */
 const SWEEP_MS = '86400000';
-/** Settings of both servers, in addition to those of the harness. */
+/** Extra zoo.cfg settings for both Apache's server and the server under test, on top of the harness defaults. */
 const CONFIG = {
   extendedTypesEnabled: 'true',
   enforceQuota: 'true',

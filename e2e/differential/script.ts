@@ -121,7 +121,7 @@ export class Script {
       slot.watched.clear();
       slot.attached = !outcome.closed;
       if (slot.attached && step.attach.as === 'new') slot.session = true;
-      // If the server refuses a session's own password, the session has expired.
+      // If the server refuses to resume a session despite the correct password, the session has expired.
       if (outcome.closed && step.attach.as === 'same') slot.session = false;
       return;
     }
@@ -137,8 +137,8 @@ export class Script {
   }
 
   /**
-   * Returns an `exists` request for a znode that the client may read. On other znodes the versions disagree: 3.8.0 does
-   * not check the read permission, but later versions do (DIVERGENCE.md).
+   * Returns an `exists` request for a znode that the client may read. Unreadable znodes are avoided, because Apache
+   * 3.8.0 does not check the read permission for `exists`, but later versions do (DIVERGENCE.md).
    */
   #exists(at: number): Step {
     const slot = this.#slots[at] as SlotPlan;
@@ -255,8 +255,8 @@ export class Script {
   }
 
   /**
-   * Returns false if the path already has another watch mode on this connection. 3.8 keeps one mode per path and
-   * connection, 3.9 keeps all (DIVERGENCE.md), so the script does not mix them.
+   * Returns false if this connection already watches the path in another mode, such as one-shot or persistent. The
+   * script never mixes modes: 3.8 keeps one mode per path and connection, but 3.9 keeps all (DIVERGENCE.md).
    */
   #watchable(slot: SlotPlan, kind: WatchKind, path: string): boolean {
     // Never watch "", an alias of the root: Apache stores such a watch but never fires it.
@@ -335,8 +335,8 @@ export class Script {
   }
 
   /**
-   * Returns a checkWatches or removeWatches request. Avoids watcher types 4 and 5, which 3.8 lacks. For a persistent
-   * watch, also avoids types 1 (children) and 2 (data): 3.8 removes that half of it, but 3.9 does not (DIVERGENCE.md).
+   * Returns a checkWatches or removeWatches request. Avoids watcher types 4 and 5, which 3.8 lacks. Persistent watches
+   * get only type 3 (any): types 1 and 2 remove part of such a watch in 3.8, but not in 3.9 (DIVERGENCE.md).
    */
   #watcherType(slot: SlotPlan): Plan {
     const op = this.#random.pick([OpCode.checkWatches, OpCode.removeWatches]);
@@ -425,7 +425,7 @@ export class Script {
     return fixed(OpCode.multi, encodeMulti(parts), `quota ${limits}: ${parts.map((p) => p.text).join('; ')}`);
   }
 
-  /** Returns a request that no normal client sends. Omits check, deleteContainer and createSession (DIVERGENCE.md). */
+  /** Returns an abnormal request, but never check, deleteContainer or createSession (see DIVERGENCE.md). */
   #odd(): Plan {
     return this.#random.weighted<() => Plan>([
       [2, () => fixed(OpCode.sasl, encode(saslToken, { token: text.encode('x') }), 'sasl')],
@@ -455,12 +455,12 @@ export class Script {
     const sound = plan.body((zxid) => zxid as never);
     if (sound.length === 0) return plan;
     const at = this.#random.below(sound.length);
-    // Never change a byte of an `ONLY_CUT` request: that could set or remove a watch without the script knowing.
+    // Only truncate the `ONLY_CUT` request types. A changed byte could set or remove a watch that we do not track.
     if (ONLY_CUT.has(plan.type) || this.#random.oneIn(2)) {
       return fixed(plan.type, sound.slice(0, at), `${plan.text}, cut to ${at} of ${sound.length}`);
     }
     const changed = sound.slice();
-    // Leave the high bit clear in requests with lists: Apache reads a negative count as an empty list (DIVERGENCE.md).
+    // In requests with lists, use only bytes below 0x80: Apache reads a negative list length as empty (DIVERGENCE.md).
     const value = this.#random.pick(
       WITH_LISTS.has(plan.type) ? [0, 1, 0x7f, 0x2f] : [0, 1, 0x7f, 0x80, 0xff, 0x2f],
     );

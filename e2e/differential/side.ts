@@ -47,7 +47,7 @@ const QUIET: ReadonlySet<number> = new Set([
   OpCode.addWatch,
 ]);
 
-/** One of the two compared servers: its connections, and the masks that normalize its replies. */
+/** One of the two servers in a differential test, with its connections and the functions that normalize replies. */
 export class Side {
   readonly name: string;
   readonly port: number;
@@ -79,7 +79,10 @@ export class Side {
     return value <= 0 ? value : value - (this.#ahead.findLast(({ from }) => value >= from)?.by ?? 0);
   }
 
-  /** Records the current zxid offset from the reference server, for later comparisons. Call after a difference. */
+  /**
+   * Records the current offset between this server's zxids and those of `reference`, for later comparisons. Call it
+   * after the two servers have answered differently.
+   */
   alignWith(reference: Side): void {
     const by = this.lastZxid - reference.lastZxid;
     if (by !== this.#ahead.at(-1)?.by) this.#ahead.push({ from: this.lastZxid + 1, by });
@@ -125,8 +128,9 @@ export class Side {
   }
 
   /**
-   * Pings each connection to collect all frames that the step caused on it. This works because a server replies in
-   * order on each connection, and sends a write's watch events before the write's reply.
+   * Pings each connection and collects the frames that arrive before the ping's reply. These are all the frames that
+   * the last request caused, because a server replies in order on each connection, and sends a write's watch events
+   * before the write's reply.
    */
   async #fence(acting: number, type: number, frames: unknown[], quiet: boolean): Promise<Outcome> {
     const others = new Map<number, { frames: unknown[]; closed: boolean }>();
@@ -163,8 +167,8 @@ export class Side {
     connection.send(frame(this.#connectBody(slot, attach, short)));
     const answer = await connection.next();
     const frames = [this.#connectAnswer(at, slot, attach, answer)];
-    // If the server refuses the session, it closes the connection after its reply. `#fence` waits for that, so that
-    // both servers are in the same state.
+    // If the server refuses the session, it closes the connection after its reply. `#fence` waits for the close, so
+    // that both compared servers end up in the same state.
     slot.connection = connection;
     return this.#fence(at, OpCode.createSession, frames, false);
   }

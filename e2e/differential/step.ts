@@ -2,7 +2,7 @@ import type { Zxid } from '@vivarium/jute';
 
 /** The kind of session that a connect request asks for. */
 export type Attach =
-  /** A new session. The script uses a timeout long enough that a stall of the machine does not expire it. */
+  /** Opens a new session. Scripts choose a long timeout, so that the session survives a stall of the machine. */
   | { readonly as: 'new'; readonly timeoutMs: number }
   /** Resumes this client's own session with the correct password. */
   | { readonly as: 'same' }
@@ -24,7 +24,7 @@ export type Step =
        * numbering of the server that gets the body.
        */
       readonly body: (relativeZxid: (zxid: number) => Zxid) => Uint8Array;
-      /** Path that this request reads, so that the script learns whether the client has read permission there. */
+      /** Path whose read permission this request tests. The reply shows the script whether it may read that path. */
       readonly probes?: string;
       /** Description for reports. */
       readonly text: string;
@@ -43,10 +43,10 @@ export type Step =
 
 /** The comparable result of a step on one server. */
 export interface Outcome {
-  /** Frames received by the client that performed the step, in order, decoded and masked. */
+  /** Decoded frames that the step's own client received, in order. Zxids, times and owners are masked. */
   readonly frames: readonly unknown[];
   readonly closed: boolean;
-  /** For each other client, by slot number: the frames it received, in order, and whether it was disconnected. */
+  /** What the other clients observed, by client number (`slot`): their frames in order, and any disconnect. */
   readonly others: ReadonlyMap<number, { readonly frames: readonly unknown[]; readonly closed: boolean }>;
 }
 

@@ -7,7 +7,8 @@ const OPS = 20_000;
 const MAX_DIFFERENCES = 20;
 
 /**
- * Runs one random script on Apache's server and ours in lock-step, and compares every reply, event, Stat and close.
+ * Runs the same random script on Apache's server and ours, step by step. Compares every reply, watch event, Stat and
+ * closed connection.
  */
 export const differentialSuite: Suite = {
   name: 'differential',

@@ -123,7 +123,8 @@ class Neighbour {
   }
 
   /**
-   * Reads the last written value and writes a new one. No other client may write here, so every reply is predictable.
+   * Checks that the znode still has the value that this client wrote last, then writes a new value. No other client may
+   * write to this znode, so every reply is predictable.
    */
   async works(): Promise<void> {
     const { data, stat } = getDataResponse.read(await this.#ask(OpCode.getData, GET));

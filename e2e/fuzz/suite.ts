@@ -5,7 +5,7 @@ import { fuzzServer } from './on-server.ts';
 const SEED = 1;
 const FRAMES = 200_000;
 
-/** Sends mutated frames to a real process and checks that another client can work normally at the same time. */
+/** Sends mutated frames to a real server process, and checks that it keeps serving a well-behaved client meanwhile. */
 export const fuzzSuite: Suite = {
   name: 'fuzz',
   async run(report) {

@@ -21,8 +21,8 @@ function killGroup(pid: number): void {
 }
 
 /**
- * Spawns a process as the leader of its own group. The whole group is killed when this process exits, whatever the
- * reason, so a failed test leaves no server behind.
+ * Spawns a child in a new process group. The whole group is killed when the current process exits for any reason, so a
+ * failed test leaves no server behind.
  */
 export function spawnGroup(
   file: string,
@@ -59,8 +59,8 @@ export interface RunOptions {
 }
 
 /**
- * Runs a command and resolves with its output, whatever its exit code. After `timeoutMs` (default two minutes) it
- * kills the command's group and rejects with the output so far.
+ * Runs a command and resolves with its output, whatever its exit code. After `timeoutMs` (default: two minutes), kills
+ * the command's process group and rejects with the output so far.
  */
 export function run(file: string, args: readonly string[], options: RunOptions = {}): Promise<Finished> {
   const timeoutMs = options.timeoutMs ?? 120_000;

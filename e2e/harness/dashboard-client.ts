@@ -93,7 +93,10 @@ export class DashboardClient {
     }
   }
 
-  /** Resolves with the view as soon as `holds` returns true; rejects with the last view after `patienceMs`. */
+  /**
+   * Resolves with the ensemble's state once it satisfies `holds`. After `patienceMs`, rejects and reports the last
+   * state.
+   */
   async until(
     what: string,
     holds: (view: EnsembleView) => boolean,

@@ -23,11 +23,11 @@ export class EnsembleClient {
   #identity: { readonly sessionId: bigint; readonly password: Buffer } | undefined;
   #next: number;
   #isClosed = false;
-  /** Largest zxid of any reply so far; later replies must not show an older state. */
+  /** Highest zxid in any reply so far. Later replies must not have a lower one. */
   lastZxid = 0n;
   /** How often the ensemble reported that the session had expired. */
   expiries = 0;
-  /** Number of connections after the first one. */
+  /** Number of reconnects. Starts at -1, so that the first connection is not counted. */
   reconnects = -1;
 
   constructor(options: EnsembleClientOptions, first = 0) {

@@ -5,7 +5,7 @@ export interface WriteRecord {
   readonly client: number;
   readonly register: string;
   readonly value: string;
-  /** Required version of the register; undefined for an unconditional write. */
+  /** Znode version that the write requires; undefined for an unconditional write. */
   readonly expected: number | undefined;
   readonly invokedMs: number;
   readonly returnedMs: number;
@@ -17,7 +17,7 @@ export interface WriteOutcome {
   readonly zxid: bigint;
   /** Apache's error code; 0 on success. */
   readonly error: number;
-  /** Version of the register after the write; valid only on success. */
+  /** Version of the znode after the write; valid only on success. */
   readonly version: number;
 }
 
@@ -28,7 +28,7 @@ export interface ReadRecord {
   readonly returnedMs: number;
   /** Start time of the sync that this session completed just before the read. Undefined if there was no such sync. */
   readonly syncedMs: number | undefined;
-  /** The last transaction that the server had applied. */
+  /** Zxid of the last transaction that the server had applied when it answered the read. */
   readonly zxid: bigint;
   readonly value: string;
   readonly version: number;
@@ -48,7 +48,7 @@ export class History {
     return this.writes.length + this.reads.length;
   }
 
-  /** Returns the gaps between consecutive acknowledged writes, longest first. */
+  /** Returns the time intervals between consecutive acknowledged writes, longest first. */
   gapsMs(): number[] {
     const at = this.writes.filter((write) => write.outcome?.error === 0).map((write) => write.returnedMs);
     at.sort((a, b) => a - b);
@@ -200,7 +200,7 @@ function checkSessions(history: History, found: string[]): void {
   }
 }
 
-/** Checks that each read returns the last write before the zxid of its reply. */
+/** Checks that each read returns the last write whose zxid is at most the zxid in the read's reply. */
 function checkReads(history: History, placed: ReadonlyMap<string, Placed[]>, found: string[]): void {
   for (const read of history.reads) {
     const due = lastBefore(placed.get(read.register) ?? [], read.zxid + 1n);
@@ -212,7 +212,7 @@ function checkReads(history: History, placed: ReadonlyMap<string, Placed[]>, fou
   }
 }
 
-/** Checks that a conditional write is refused only if the register did not have the expected version. */
+/** Checks that a conditional write is refused only if its znode did not have the expected version. */
 function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, found: string[]): void {
   for (const { outcome, expected, register, value } of history.writes) {
     if (outcome === undefined || outcome.error === 0) continue;
@@ -223,7 +223,8 @@ function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, 
     const writes = placed.get(register) ?? [];
     const before = lastBefore(writes, outcome.zxid);
     const after = writes.find((write) => write.zxid > outcome.zxid);
-    // If the versions before and after the refusal are not consecutive, an unobserved write may lie between them.
+    // If the writes before and after the refused one have non-consecutive versions, an unobserved write may lie
+    // between.
     const isCertain = before !== undefined && after?.version === before.version + 1;
     if (isCertain && before.version === expected) {
       found.push(`"${value}" was refused at ${hex(outcome.zxid)}, but the version was ${expected}`);
@@ -231,7 +232,7 @@ function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, 
   }
 }
 
-/** Returns the last write below this zxid (binary search). */
+/** Returns the last write whose zxid is lower than `zxid`, by binary search. */
 function lastBefore(writes: readonly Placed[], zxid: bigint): Placed | undefined {
   let low = 0;
   let high = writes.length;

@@ -27,9 +27,10 @@ const refusedForMs: Readonly<Record<Purpose, number>> = {
 const retryAfterMs = 20;
 
 /**
- * The network between the members of one ensemble: a TCP proxy on loopback for every ordered pair of members and each
- * of their two ports. A link can be cut (connections are reset and refused), delayed, or stalled in one or both
- * directions (like a pulled cable: bytes are held until `heal`, and nothing is reset).
+ * The network between the members of one ensemble. Each ordered pair of members has two TCP proxies on loopback, one
+ * for the quorum port and one for the election port.
+ * A link can be cut, delayed or stalled. A cut link resets and refuses connections. A stalled link is like a pulled
+ * cable: it holds the bytes of one or both directions until `heal` is called, and resets nothing.
  */
 export class EnsembleLinks {
   readonly #real: ReadonlyMap<number, PeerPorts>;
@@ -146,7 +147,7 @@ class Connection {
     this.closed = new Promise((resolve) => near.once('close', () => resolve()));
   }
 
-  /** Connects to the target member. If it refuses for longer than `refusedMs`, resets the incoming connection. */
+  /** Connects to the target member, retrying if it refuses. After `refusedMs`, resets the incoming connection. */
   async dial(port: number, refusedMs: number): Promise<void> {
     const started = performance.now();
     while (!this.#near.destroyed) {
@@ -196,7 +197,7 @@ function dialOnce(port: number): Promise<Socket | undefined> {
   });
 }
 
-/** One direction of a connection. Queues each chunk for the gate's delay, and for as long as the gate is stalled. */
+/** One direction of a proxied connection. Holds each chunk for the injected delay, and while the link is stalled. */
 class Pipe {
   readonly #sink: Socket;
   readonly #gate: Gate;
@@ -231,7 +232,7 @@ class Pipe {
     this.pump();
   }
 
-  /** Sends everything that is due. */
+  /** Forwards the queued chunks whose delay has passed, unless the link is stalled. */
   pump(): void {
     clearTimeout(this.#timer);
     while (!this.#gate.isStalled) {

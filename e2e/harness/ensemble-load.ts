@@ -8,19 +8,19 @@ export interface EnsembleLoadOptions extends EnsembleClientOptions {
   readonly clients: number;
   readonly registers: number;
   /**
-   * Client ports of Apache's members. Reads on these ports are checked as plain reads, even after a sync. The reason is
-   * that Apache's leader answers its own clients' syncs before it has applied the writes that its followers have
-   * acknowledged. The next read may miss those writes. Default: none.
+   * Client ports of the members that run Apache's server. Default: none. On these ports, a read after a sync is not
+   * required to be up to date. Apache's leader can answer a sync before it has applied writes that its followers have
+   * already acknowledged, so the next read may miss those writes.
    */
   readonly apachePorts?: readonly number[];
 }
 
-/** Operation mix of the clients: three sets, two conditional sets, four reads, and one read after a sync. */
+/** Cycle of operations that each client repeats. `swap` is a conditional set; `synced` is a read after a sync. */
 const mix = ['set', 'read', 'swap', 'read', 'set', 'synced', 'read', 'set', 'swap', 'read'] as const;
 
 /**
- * Several clients that read and write a few registers while members fail, each with one request at a time. All
- * results are recorded in `history`.
+ * Runs several clients that read and write a few shared znodes (registers) while members fail. Each client sends one
+ * request at a time. All results are recorded in `history`.
  */
 export class EnsembleLoad {
   readonly history = new History();
@@ -47,7 +47,7 @@ export class EnsembleLoad {
     return this.#clients.reduce((sum, client) => sum + client.reconnects, 0);
   }
 
-  /** Creates the registers and starts all clients. Call it before anything fails. */
+  /** Creates the test znodes (registers) and starts all clients. Call it before injecting any fault. */
   async begin(): Promise<void> {
     const { root, registers } = this.#options;
     const first = this.#clients[0]!;
@@ -96,9 +96,7 @@ export class EnsembleLoad {
     for (const client of this.#clients) client.close();
   }
 
-  /**
-   * Reads every register on each of these members, after a sync there. Rejects if a member does not answer in time.
-   */
+  /** Syncs and reads every test znode (register) on each of `ports`. Rejects if a member does not answer in time. */
   async readAll(ports: readonly number[], timeoutMs = 60_000): Promise<void> {
     const { root, registers, sessionTimeoutMs, silenceMs } = this.#options;
     for (const [index, port] of ports.entries()) {
@@ -120,7 +118,7 @@ export class EnsembleLoad {
     const { root, registers } = this.#options;
     const versions = new Map<string, number>();
     for (let turn = index; !this.#isEnding; turn += 1) {
-      // Consecutive operations use different registers, and several clients share each register.
+      // A client's consecutive operations use different znodes (registers), and several clients share each znode.
       const register = `${root}/${(turn * 7 + index) % registers}`;
       const kind = mix[turn % mix.length]!;
       if (kind === 'set') await this.#write(client, index, register, undefined, versions);
@@ -177,7 +175,7 @@ export class EnsembleLoad {
     const invokedMs = performance.now();
     let isSame = synced;
     const reply = await client.call((current) => {
-      // Record this as a read after a sync only if both used the same connection, and not to an Apache member.
+      // The read counts as synced only if it uses the same connection as the sync and the member is not Apache's.
       isSame = synced && current === session && !apachePorts.includes(current.port);
       return current.read(register);
     });

@@ -26,7 +26,7 @@ export interface EnsembleOptions {
   readonly label?: string;
 }
 
-/** The mode that `srvr` reports; undefined while a member does not serve or does not run. */
+/** The mode that `srvr` reports. A member that is not running or not serving has no mode. */
 export type Mode = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only';
 
 export interface EnsembleMember {
@@ -35,7 +35,9 @@ export interface EnsembleMember {
   readonly isObserver: boolean;
   readonly server: RunningServer;
   mode(): Promise<Mode | undefined>;
-  /** Resolves with the mode as soon as `srvr` reports one; rejects with the end of the log after `timeoutMs`. */
+  /**
+   * Resolves with the mode as soon as `srvr` reports one. After `timeoutMs`, rejects with the last lines of the log.
+   */
   untilServing(timeoutMs?: number): Promise<Mode>;
   /** Deletes the member's transaction logs and snapshots but keeps myid, so it restarts with an empty disk. */
   wipe(): void;
@@ -48,9 +50,11 @@ const pollMs = 10;
 const patienceMs = 1_000;
 
 /**
- * Starts an ensemble on loopback and resolves when every member serves. The voter with the largest sid becomes the
- * leader, because it is among the voters that start first and all data directories are empty. Kills all members if one
- * does not serve in time.
+ * Starts an ensemble on loopback and resolves when every member is serving. If a member is not serving in time, all
+ * members are killed.
+ *
+ * The voter with the largest sid becomes the leader: it is in the quorum that starts first, and all data directories
+ * are empty.
  */
 export async function startEnsemble(options: EnsembleOptions): Promise<Ensemble> {
   const ensemble = await prepareEnsemble(options);
@@ -107,7 +111,7 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
 }
 
 export class Ensemble {
-  /** Voters by sid, then observers. */
+  /** All members: the voters in order of sid, then the observers. */
   readonly members: readonly EnsembleMember[];
   /** Undefined unless the ensemble was created with `proxied`. */
   readonly links: EnsembleLinks | undefined;

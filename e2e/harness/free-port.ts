@@ -9,7 +9,7 @@ const LOWEST = 10_000;
 const HIGHEST = 21_000;
 /** Size of each test worker's own port range. Workers of unit tests and browser tests run at the same time. */
 const EACH_WORKER = 1_000;
-/** Offset of the browser tests' worker numbers; the workers of the unit tests have lower numbers. */
+/** Added to the worker number of a browser test, so that it gets a different port range than unit test workers. */
 const BROWSER_WORKERS_FROM = 7;
 const { VITEST_POOL_ID, TEST_PARALLEL_INDEX } = process.env;
 const worker =
@@ -19,7 +19,7 @@ const worker =
 const lowest = worker === 0 ? LOWEST : LOWEST + (((worker - 1) * EACH_WORKER) % (HIGHEST - LOWEST));
 const highest = worker === 0 ? HIGHEST : lowest + EACH_WORKER;
 
-/** Ports of the range that have not been tried; refilled when it is used up. */
+/** Ports of the range that have not been tried yet. The list is refilled when it is empty. */
 let untried: number[] = [];
 
 /** Returns a free loopback port; rejects if none is free. No port is reused until the whole range has been tried. */

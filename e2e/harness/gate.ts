@@ -1,8 +1,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
 /**
- * A TCP proxy in front of one server. After `hold`, clients can connect but receive nothing until `open`. While open,
- * it forwards all traffic, and closes a client's connection if the server refuses it.
+ * A TCP proxy in front of one server. After `hold`, clients can connect but receive nothing until `open` is called.
+ * Otherwise the proxy forwards all traffic. If the server refuses a connection, the proxy closes the client's side.
  */
 export class Gate {
   readonly #target: number;

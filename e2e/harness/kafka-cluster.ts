@@ -101,7 +101,8 @@ export class KafkaCluster {
   }
 
   /**
-   * Sends numbered records until `stop`, which resolves with the records that all in-sync replicas have acknowledged.
+   * Sends numbered records until `stop` is called. `stop` resolves with the records that all in-sync replicas have
+   * acknowledged.
    */
   produce(topic: string, perSecond: number): { stop(): Promise<ReadonlySet<string>> } {
     const name = 'org.apache.kafka.tools.VerifiableProducer';

@@ -54,8 +54,8 @@ export class LeaderMeter {
     const last = seen.findLast(({ leads, sid }) => leads && sid === first.sid) ?? first;
     const missed = seen.find(({ sid, askedAtMs }) => sid === first.sid && askedAtMs > last.askedAtMs);
     const before = seen.findLast(({ sid, askedAtMs }) => sid === next.sid && askedAtMs < next.askedAtMs);
-    // Use the request time, not the reply time, as the last moment when the old leader was certainly alive: on a busy
-    // machine a reply may be read long after it was sent.
+    // The old leader was certainly alive when its last answered request was sent. Do not use the time of the reply: on
+    // a busy machine a reply may be read long after it was sent.
     const ended = middle(last.askedAtMs, missed?.answeredAtMs ?? last.answeredAtMs);
     const began = middle(before?.askedAtMs ?? next.askedAtMs, next.answeredAtMs);
     return {

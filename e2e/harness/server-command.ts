@@ -14,8 +14,8 @@ const jars = '/usr/share/java';
 const launcher = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 
 /**
- * Class path of Debian's ZooKeeper. Adds a logger that writes to stderr, and parts of Netty that the TLS port needs
- * but the jar's manifest does not list.
+ * Class path of Debian's ZooKeeper. It adds a logger that writes to stderr. It also adds the Netty jars that the TLS
+ * port needs, because the manifest of zookeeper.jar omits them.
  */
 export const apacheClassPath = ['zookeeper', 'slf4j-simple', 'netty-codec', 'netty-resolver']
   .map((name) => `${jars}/${name}.jar`)

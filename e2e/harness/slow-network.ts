@@ -3,7 +3,7 @@ import { Transform } from 'node:stream';
 
 /** A TCP proxy in front of one server that can delay its answers. */
 export class SlowNetwork {
-  /** Delay of each chunk that the server sends, ms. */
+  /** Delay added to each chunk of data that the server sends, ms. */
   latencyMs = 0;
   readonly #server: Server;
   readonly #clients = new Set<Socket>();

@@ -34,7 +34,7 @@ export class Vivarium {
     return Vivarium.up('--no-demo', ...more);
   }
 
-  /** Like `start`, but with the demo running on the embedded ensemble. */
+  /** Starts `vivarium up` with a new data directory. Unlike `start`, it does not turn the demo off. */
   static up(...more: readonly string[]): Promise<Vivarium> {
     return Vivarium.on(0, mkdtempSync(join(tmpdir(), 'vivarium-browser-')), more);
   }
@@ -46,7 +46,7 @@ export class Vivarium {
 
   /** Starts `vivarium up` on a given port and data directory, for example to restart it. Port 0 picks a free one. */
   static on(port: number, dataDir: string, more: readonly string[]): Promise<Vivarium> {
-    // Turn off queries to the default AdminServer port, where a server unrelated to this test may listen.
+    // With an external ensemble, do not query the default AdminServer port: an unrelated server may listen there.
     const isElsewhere = more.includes('--connect') || more.includes('--connect-config');
     const noAdmin = isElsewhere && !more.includes('--admin-port') ? ['--admin-port', '0'] : [];
     const args = [LAUNCHER, 'up', '--port', String(port), '--data', dataDir, ...noAdmin, ...more];
@@ -95,7 +95,7 @@ export class Vivarium {
     return `${this.#cookie.name}=${this.#cookie.value}`;
   }
 
-  /** Opens a separate client session. Its reads see every write that the page has completed. The test must close it. */
+  /** Opens a separate ZooKeeper client, which the test must close. It sees every write that the page has completed. */
   async client(): Promise<ZooKeeper> {
     const client: ZooKeeper = new ZooKeeper(this.members.join(','), {
       // Sync before each read: this client's member may be behind the one that the page writes to.

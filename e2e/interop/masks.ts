@@ -1,6 +1,6 @@
 /**
- * Matches session ids in hexadecimal. Those of server 1 are 0x1 and fourteen more digits, which is longer than any
- * zxid in the tests.
+ * Matches session ids in hexadecimal. The ids that server 1 assigns are 0x1 followed by 14 digits. No zxid in the tests
+ * is that long.
  */
 const sessionId = /\b(?:0x)?1[0-9a-f]{14}\b/g;
 const date = /\b(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2} +\d+ [\d:]{8} (?:[A-Z]{3,4} )?\d{4}\b/g;

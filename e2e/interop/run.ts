@@ -93,7 +93,10 @@ const lanes: readonly (readonly Suite[])[] = [
 /** Suites that only run when named, because they need more time or memory than CI has. */
 const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
 
-/** CI retries a failed suite once and lists the checks that then pass as flaky. Data loss always fails the run. */
+/**
+ * In CI, a failed suite runs a second time, and checks that pass on the second run are listed as flaky. A suite that
+ * found data loss is not repeated and always fails the run.
+ */
 const isRepeated = process.env.CI !== undefined;
 
 async function main(): Promise<number> {

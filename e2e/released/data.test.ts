@@ -50,7 +50,7 @@ beforeAll(async () => {
   vivarium = await Vivarium.on(0, join(folder, 'data'), ['--no-demo']);
   api = await DashboardClient.enter(vivarium);
   await api.until('a connection to the ensemble', ({ client }) => client.state === 'connected');
-  // Wait for the observer tap: only its replica of the tree can identify containers and TTL nodes.
+  // Wait until the dashboard replicates the tree as an observer. Only then can it identify containers and TTL nodes.
   const isTapped = async () =>
     (await api.get<ConnectionView>('/api/connections')).replica?.streaming === true;
   await vi.waitUntil(isTapped, { timeout: 60_000 });

@@ -10,7 +10,7 @@ import { COMMAND_LIST } from '@vivarium/shell';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
-// The interface of the first release. The product may add to it, so never remove anything from this file.
+// The public interface of the first release. Later releases may only extend it, so never remove entries from the JSON.
 import released from './interface.json' with { type: 'json' };
 
 interface ObjectSchema {
@@ -140,8 +140,8 @@ describe('of the first release', () => {
 });
 
 /**
- * Returns the changes that would break requests of the first release: fields that were removed or have become required.
- * In `then`, a `*` marks the fields that the first release already required.
+ * Lists the changes that would break a client of the first release: request fields that were removed or became
+ * required. `then` holds the first release's fields, with a `*` on the required ones.
  */
 function changesOf(
   then: readonly string[],

@@ -17,7 +17,10 @@ function resolvePackages(): void {
     if (!withoutIndex.includes(name)) import.meta.resolve(`@vivarium/${name}`);
 }
 
-/** Compares byte arrays of one class natively; vitest's own comparison needs seconds for a megabyte. */
+/**
+ * Compares two byte arrays with `Buffer.compare` if they have the same class. Vitest's own comparison takes seconds per
+ * megabyte.
+ */
 function equalBytes(a: unknown, b: unknown): boolean | undefined {
   const areBytes = a instanceof Uint8Array && b instanceof Uint8Array && a.constructor === b.constructor;
   return areBytes ? Buffer.compare(a, b) === 0 : undefined;

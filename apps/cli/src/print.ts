@@ -14,7 +14,7 @@ export const logCommand = (args: readonly string[]) => printed('log', args, prin
 /** Runs `vivarium snapshot print FILE`: prints the znodes and sessions of a snapshot, Apache's or ours. */
 export const snapshotCommand = (args: readonly string[]) => printed('snapshot', args, printSnapshot);
 
-/** @throws UsageError, or the error of the file's reader */
+/** Runs `vivarium <name> print FILE`. Throws UsageError for wrong arguments, and passes on errors from `print`. */
 async function printed(name: string, args: readonly string[], print: Print): Promise<number> {
   const [verb, file, ...more] = args;
   if (verb !== 'print' || file === undefined || more.length > 0)

@@ -160,7 +160,7 @@ function snapshotsOf(
 }
 
 /**
- * Returns the zoo.cfg keys of `--set`.
+ * Parses the `--set key=value` options into zoo.cfg settings.
  *
  * @throws UsageError
  */

@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const page = (name: string): string =>
   readFileSync(new URL(`../../../docs/${name}`, import.meta.url), 'utf8');
 
-/** Returns the first code block of a page that contains this text, or else the first such code span. */
+/** Returns the first code block in the docs page `name` that includes `containing`. Falls back to inline code. */
 function example(name: string, containing: string): string {
   const text = page(name);
   const found = [...text.matchAll(/^```\w*\n([\s\S]*?)^```$/gm), ...text.matchAll(/`([^`\n]+)`/g)]

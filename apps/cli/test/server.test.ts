@@ -256,7 +256,8 @@ describe('start-foreground', () => {
       });
     });
     await serving;
-    // Opening a session writes to the log. Some sessions succeed, depending on how much of the file is preallocated.
+    // Open sessions until the log hits the file size limit. Each new session writes to the log, so the number that fit
+    // depends on how much of the file is preallocated.
     const answered: OpenedSession[] = [];
     while (answered.length < 1_000) {
       const session = await openSession(port);

@@ -109,7 +109,7 @@ it.each([
   expect(() => parseUpArguments(['--set', pair])).toThrow(message);
 });
 
-/** Matches the startup output. If the members start slowly, an extra line with the dashboard's URL precedes it. */
+/** Matches the startup output. If the members start slowly, the dashboard's URL is also printed before this text. */
 const STARTED = /^ZooKeeper clients connect to 127\.0\.0\.1:\d+.*\n(?:A demo .*\n)?Vivarium is at .*\n/m;
 
 it('vivarium up prints the address of the page last, and exits cleanly on a signal', async () => {

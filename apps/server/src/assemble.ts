@@ -46,7 +46,7 @@ export interface AssembleOptions
   readonly alerts?: DeclaredAlerts;
   /** Name to show in the list of all ensembles. Default: the label of the connection. */
   readonly title?: string;
-  /** Tag of the ensemble in its configuration file. */
+  /** Label such as PROD or STAGING, from the ensemble's configuration file. */
   readonly tag?: string;
 }
 
@@ -168,7 +168,7 @@ function openSessions(parts: SessionParts): SessionBook {
   });
 }
 
-/** Creates the services that recognise recipes and applications by their znodes. */
+/** Creates the services that recognise recipes (such as locks) and applications (such as Kafka) by their znodes. */
 function openBooks(
   watch: EnsembleWatch,
   observation: Observation,

@@ -5,7 +5,10 @@ import type { DemoSize } from './demo/demo-desk.ts';
 
 /** Options of `vivarium up`. */
 export interface DashboardOptions {
-  /** Port of the page. With 0 the page and the members use any free ports. Default: 8080 or the next free one. */
+  /**
+   * HTTP port of the dashboard. Default: 8080 or the next free port. With 0, the dashboard and the embedded members all
+   * use arbitrary free ports.
+   */
   readonly port?: number;
   /**
    * Whether to listen on all network interfaces. Use it only inside a container whose port is published on the host's
@@ -19,16 +22,18 @@ export interface DashboardOptions {
    * and 1 observer if the directory is new. 1 voter and 0 observers give a standalone server.
    */
   readonly size?: EnsembleSize;
-  /** Client port of the first started member; the others use the next ones. Default: free ports from 2181 on. */
+  /** Client port of the first embedded member; the others use the following ports. Default: free ports from 2181 on. */
   readonly clientPort?: number;
-  /** First port for connections between started members; each uses two. Default: free ports. */
+  /**
+   * Start of the port range for the embedded members' quorum and election ports, two per member. Default: free ports.
+   */
   readonly quorumPort?: number;
   /**
-   * Number of snapshots that each started member keeps, with the logs after them; at least 3. `all` deletes
-   * nothing. Default: 3.
+   * Number of snapshots that each embedded member keeps, together with the logs written after them. The minimum and the
+   * default are 3. With `all`, nothing is deleted.
    */
   readonly keepSnapshots?: number | 'all';
-  /** zoo.cfg keys for all started members, checked by `checkChosenSettings`. */
+  /** zoo.cfg settings for all embedded members. `checkChosenSettings` validates them. */
   readonly settings?: Readonly<Record<string, string>>;
   /**
    * Connect string of an external ensemble: `host:port,host:port/chroot`. If neither this nor `connectConfig` is given,
@@ -57,18 +62,21 @@ export interface DashboardOptions {
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**
-   * Name under which the state of the `connect` ensemble is stored. If missing, the stored state is found by the
-   * ensemble's hosts and tree.
+   * Name under which the dashboard stores its state for the ensemble given in `connect`. If this is not set, the
+   * dashboard finds the stored state by matching the ensemble's hosts and znode tree.
    */
   readonly name?: string;
   /**
-   * Minimum safe mode (write protection): users may choose a stricter one only. If missing, they may choose any, and
-   * the default is `open` for embedded members and `review` for external ones.
+   * Least strict safe mode (write protection) that users may choose. If this is not set, users may choose any mode, and
+   * the default is `open` for an embedded ensemble and `review` for an external one.
    */
   readonly safeMode?: SafeMode;
   /** Paths at and below which writes must be confirmed. `/zookeeper` is always protected in this way. */
   readonly protectedPrefixes?: readonly string[];
-  /** YAML file whose section `alerts:` says which problems are reported, and where. Default: only on the page. */
+  /**
+   * YAML file whose `alerts:` section says which problems trigger an alert and where alerts are sent. By default,
+   * problems are only shown on the page.
+   */
   readonly alertsFile?: string;
   /** Prints lines for the user. Default: standard output. */
   readonly print?: (line: string) => void;

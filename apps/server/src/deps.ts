@@ -33,12 +33,13 @@ import type { ZnodeReader } from './znodes/znode-reader.ts';
 import type { ZnodeWriter } from './znodes/znode-writer.ts';
 
 /**
- * Creates separate stored state for a different ensemble that now answers at the known addresses. Returns a function
- * that switches the dashboard to that state; call it after the request has been answered.
+ * Handles the case that a different ensemble now answers at the configured addresses: creates separate stored state for
+ * the new ensemble. Returns a function that switches the dashboard to that state. Call that function only after the
+ * HTTP response has been sent.
  */
 export type Separate = (tree: TreeSight) => Promise<() => void>;
 
-/** Dependencies of the routes of the server itself. */
+/** Dependencies that all routes share, whether or not they concern an ensemble. */
 export interface ServerDeps extends Omit<Shared, 'may'> {
   /**
    * Checks whether a user has a right on the request's ensemble. If the request names no ensemble, checks the right on
@@ -71,7 +72,7 @@ export interface Deps extends ServerDeps {
   readonly overview: Overview;
   readonly records: Records;
   readonly writer: ZnodeWriter;
-  /** Routes must send every write to the ensemble through this. */
+  /** Every ZooKeeper write that a route makes must go through this object. */
   readonly writes: GuardedWrites;
   /** Returns the current restrictions from the configuration file. */
   readonly rules: () => EnsembleRules;
@@ -98,8 +99,8 @@ export interface Deps extends ServerDeps {
   /** The name of the connection in audit records. */
   readonly connection: string;
   /**
-   * Creates separate stored state when a different ensemble answers at this ensemble's addresses. Null if no other
-   * ensemble can appear at these addresses.
+   * Creates separate stored state for a different ensemble that now answers at this ensemble's addresses. Null if no
+   * other ensemble can appear at these addresses.
    */
   readonly separate: Separate | null;
   /** Returns the disk space that the data folder occupies. */

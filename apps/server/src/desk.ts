@@ -27,16 +27,16 @@ import { ZnodeWriter } from './znodes/znode-writer.ts';
 const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
 
 export interface DeskOptions {
-  /** Folder shared by all ensembles: the audit log, and the key for the aliases of sessions. */
+  /** Folder shared by all ensembles. It holds the audit log and the key for the aliases that replace session ids. */
   readonly dataDir: string;
-  /** State of this ensemble. */
+  /** Name, chroot and storage folders of this ensemble. */
   readonly state: EnsembleState;
   /** Describes an ensemble in a message. Default: its name alone. */
   readonly describe?: (name: string) => string;
   readonly watched: WatchedEnsemble;
   /**
-   * Minimum safe mode (write protection): users may choose a stricter one only. If missing, they may choose any, and
-   * the default is `open` for the embedded ensemble and `review` for external ones.
+   * The least strict write protection (safe mode) that users may choose. If this option is absent, users may choose any
+   * mode, and the default is `open` for the embedded ensemble and `review` for external ones.
    */
   readonly safeMode?: Mode;
   /** Paths that are always protected, in addition to `/zookeeper`. */
@@ -158,7 +158,10 @@ export async function openDesk(options: DeskOptions): Promise<Desk> {
   };
 }
 
-/** Writes an audit record if a job will show or copy masked values and its author may reveal them. */
+/**
+ * Writes an audit record if a job will show or copy masked znode data and the user who started the job has the `reveal`
+ * right.
+ */
 async function recordReading(options: DeskOptions, { spec }: Job): Promise<void> {
   const { kind, path, author } = spec;
   const isLook = READING_KINDS.includes(kind) && options.rules().hidesBelow(path);

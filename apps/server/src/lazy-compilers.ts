@@ -24,9 +24,11 @@ interface Validate {
 type Serialize = (data: unknown) => string;
 
 /**
- * Compiles the schemas of a route at its first request: compiling all of them takes longer than the rest of a
- * start, and most routes are never used. Routes and ensembles that use the same schema object share its compiled
- * function, so all Fastify apps with these compilers must have the same options.
+ * Compiles a route's schemas when the route is first requested. Compiling all schemas up front would take longer than
+ * the rest of startup, and most routes are never used.
+ *
+ * Each schema object is compiled only once, even across routes and ensembles. All Fastify apps that use these compilers
+ * must therefore have the same options.
  */
 export const lazyCompilers: Factory = {
   buildValidator: lazily(ajvCompiler() as unknown as Build<Validate>, (compiled) => {

@@ -13,7 +13,7 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** Media type of a request body that is not JSON. */
     takes?: string;
-    /** Media type of a response without a schema. */
+    /** Media type of the response, for routes that have no response schema. */
     gives?: string;
   }
 }
@@ -63,8 +63,8 @@ export function openApi(routes: readonly DeclaredRoute[]): object {
       schemas: { Fault: fault, PageMessage: pageMessage, ServerMessage: serverMessage },
       securitySchemes: {
         /**
-         * Session cookie. Programs need only this cookie. A client counts as a program if its GET /enter had no
-         * Sec-Fetch-Dest header.
+         * Session cookie. Clients other than browsers need only this cookie. The server treats a client as a browser if
+         * its GET /enter request had a Sec-Fetch-Dest header.
          */
         session: { type: 'apiKey', in: 'cookie', name: 'vivarium-<port>' },
         /** Header that browsers must send in addition to the session cookie. */
@@ -87,14 +87,14 @@ function operationOf(route: DeclaredRoute): object {
   }));
   return {
     operationId: `${method.toLowerCase()}${url.replace(/[^a-z0-9]+(.)?/gi, (_, next = '') => next.toUpperCase())}`,
-    /** The right that the session needs; `open` needs no session. */
+    /** The right that the caller needs. `open` means that no sign-in is required. */
     'x-right': right,
     ...(right === 'open'
       ? { security: [] }
       : { security: [{ session: [] }, { session: [], key: [] }, { token: [] }] }),
     ...(parameters.length === 0 ? {} : { parameters }),
     ...bodyOf(route),
-    /** The right that each message of a page needs. */
+    /** The right that the user needs in order to send each type of WebSocket message. */
     ...(websocket ? { 'x-messages': PAGE_MESSAGE_RIGHTS } : {}),
     responses: {
       ...goodOf(route),

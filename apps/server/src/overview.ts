@@ -10,7 +10,7 @@ import type { EnsembleState } from './state/ensemble-state.ts';
 export interface OverviewPorts extends AttentionPorts {
   readonly audit: AuditLog;
   readonly members: MemberNotices;
-  /** The name of the connection in audit records. */
+  /** Name that identifies this ensemble in audit records. */
   readonly connection: string;
   readonly state: EnsembleState;
   readonly wallMs: () => number;
@@ -32,7 +32,8 @@ export async function openOverview(ports: OverviewPorts): Promise<Overview> {
     hub,
     members,
     dir: state.dir,
-    // Skip configuration znodes inside applications, because they change constantly (a Solr collection's state, say).
+    // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of
+    // a Solr collection is one example.
     recipes: () =>
       recipes
         .latestBelow('/')

@@ -15,7 +15,7 @@ import type { LargestNodesList } from './znodes/largest-nodes.ts';
 /** Dependencies of the services that record an ensemble: activity log, past trees, metrics and alerts. */
 export interface RecordPorts {
   readonly watch: EnsembleWatch;
-  /** Elections, lost quorums and members that stop and return. */
+  /** Reports elections, lost quorums, and members that go down or come back. */
   readonly members: MemberNotices;
   readonly observation: Observation;
   readonly largest: LargestNodesList;
@@ -25,7 +25,7 @@ export interface RecordPorts {
   readonly sources: SessionSources;
   readonly applications: ApplicationBook;
   readonly desk: Desk;
-  /** Folder of the whole dashboard. */
+  /** Data directory of the dashboard, shared by all ensembles. */
   readonly dataDir: string;
   /** Folders of this ensemble. */
   readonly state: EnsembleState;
@@ -34,14 +34,14 @@ export interface RecordPorts {
   readonly tag: string | null;
   /** Alerts declared in the configuration file; null if there is no such file. */
   readonly alerts: DeclaredAlerts | null;
-  /** Returns the address of the page, for links in messages. */
+  /** Returns the dashboard's base URL, for links in alert notifications. */
   readonly pageUrl: () => string;
   readonly wallMs: () => number;
-  /** Logs errors of this program. */
+  /** Logs internal errors of the dashboard. */
   readonly log: (text: string) => void;
 }
 
-/** Dependencies of the activity log, which also lists the problems that alerts report. */
+/** Dependencies of the activity log. They include `onAlert`, because the log also lists alerts. */
 export interface ActivityPorts extends RecordPorts {
   readonly onAlert: Alerts['onAlert'];
 }

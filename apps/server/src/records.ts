@@ -28,7 +28,7 @@ export async function openRecords(ports: RecordPorts): Promise<Records> {
     series,
     alerts,
     async close() {
-      // Close this before `activity`, which must still record the events that closing flushes.
+      // Close `members` first: that flushes its pending events, which `activity` must still record.
       ports.members.close();
       await past.close();
       await activity.close();

@@ -14,7 +14,7 @@ import { lazyCompilers } from './lazy-compilers.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
 
 export interface EnsembleOptions extends AssembleOptions {
-  /** Starts the demo together with the ensemble. With embedded members it can also be started later. Default: off. */
+  /** Demo to start together with the ensemble. Default: none. On embedded members, a demo can also be started later. */
   readonly demo?: boolean | DemoSize;
 }
 
@@ -35,7 +35,7 @@ export class DashboardServer {
   added: AddedEnsembles | null = null;
   readonly #front: Front;
   readonly #home: FastifyInstance;
-  /** The served ensembles by name, in the order in which they were started. */
+  /** The served ensembles by name, in start order unless `arrange` has reordered them. */
   readonly #running = new Map<string, Running>();
   readonly #trustedProxies: readonly string[];
   #port = 0;
@@ -93,8 +93,8 @@ export class DashboardServer {
   }
 
   /**
-   * Starts listening. If the port is taken, rejects with EADDRINUSE; the caller may then try another port. A server
-   * without sign-in must be reachable only over loopback.
+   * Starts listening. If the port is taken, rejects with EADDRINUSE; the caller may then try another port. If no
+   * sign-in is configured, the caller must make sure that the server is reachable only over loopback.
    */
   async listen(port: number, host = '127.0.0.1'): Promise<void> {
     this.#port = await this.#front.listen(host, port);

@@ -33,7 +33,7 @@ export interface Shared {
   readonly printNewUrl: () => void;
   /** Routes that belong to no ensemble. Collected at startup, and added to each ensemble's OpenAPI document. */
   readonly serverRoutes: DeclaredRoute[];
-  /** Folder of the built page; null if there is none (tests of the API). */
+  /** Folder of the built web app; null if no web app is served, as in API tests. */
   readonly webRoot: string | null;
   /** Logs errors of this program. */
   readonly log: (text: string) => void;
@@ -41,7 +41,7 @@ export interface Shared {
   readonly tell: Tell;
 }
 
-/** Reports an event with its facts, which become fields of a JSON line. */
+/** Logs an event. Each entry of `facts` becomes a field of the JSON log line. */
 export type Tell = (event: string, facts: Readonly<Record<string, unknown>>) => void;
 
 export interface SharedOptions {

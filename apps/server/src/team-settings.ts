@@ -1,6 +1,6 @@
 import type { DeclaredTeam } from '@vivarium/host';
 
-/** The configuration of a team. It is read again while the server runs. */
+/** The team's configuration file, which is reloaded while the server runs. */
 export interface TeamSettings {
   /** Returns the last valid configuration. */
   readonly current: () => DeclaredTeam;

@@ -11,7 +11,10 @@ export const CONNECTION_LIMITS = {
   requestTimeout: TRANSFER_TIMEOUT_MS,
   http: { headersTimeout: 15_000 },
 } as const;
-/** Request timeout for shell commands, which may process a whole subtree. Each command also has a shorter timeout. */
+/**
+ * Timeout of the HTTP request that runs a shell command, which may process a whole subtree. The command itself has a
+ * separate, shorter timeout.
+ */
 export const SHELL_TIMEOUT_MS = 150_000;
 /** Timeout for slow requests, such as long polls and those that wait for a member to recover its data directory. */
 export const PATIENT_TIMEOUT_MS = 60_000;

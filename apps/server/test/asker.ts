@@ -19,7 +19,7 @@ export class Asker {
     return new Asker(page.base, { cookie, origin: page.base });
   }
 
-  /** Uses a session that already exists. */
+  /** Creates a client for an existing dashboard login, which `headers` must identify. */
   static of(base: string, headers: Readonly<Record<string, string>>): Asker {
     return new Asker(base, headers);
   }

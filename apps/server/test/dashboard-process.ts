@@ -8,8 +8,8 @@ import type { TestDashboard } from './dashboard.ts';
 const LAUNCHER = fileURLToPath(new URL('../../cli/bin/vivarium.js', import.meta.url));
 
 /**
- * Runs the built dashboard in its own process, connected to the member of a test dashboard, so that a test can kill
- * it.
+ * Runs the built dashboard in its own process, so that a test can kill it. It connects to the ZooKeeper server that a
+ * `TestDashboard` runs.
  */
 export class DashboardProcess {
   readonly asker: Asker;

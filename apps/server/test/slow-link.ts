@@ -1,6 +1,6 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 
-/** A proxy in front of a server that delays all of its replies. */
+/** A TCP proxy that delays every reply from the server behind it. */
 export class SlowLink {
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();

@@ -23,7 +23,7 @@ export interface TeamServerOptions {
 
 const EVERYBODY = ['local:ada', 'group:sre', 'token:ci'];
 
-/** Starts a server for a team, without ensembles, on a free loopback port with a fresh folder. */
+/** Starts a multi-user dashboard server with no ensembles. It uses a free loopback port and a new data folder. */
 export async function startTeamServer({
   signIn = {},
   access = [{ role: 'viewer', to: EVERYBODY, on: ['*'], below: [], line: 1 }],

@@ -6,8 +6,8 @@ const ANSWER_MS = 500;
 const LOOK_MS = 500;
 const SEEN_WITHIN_MS = 120_000;
 /**
- * Number of znodes to create before letting the dashboard's observer tap catch up. If the tap lagged further, it would
- * need a full snapshot.
+ * Number of znodes to create before waiting for the dashboard, which receives transactions as an observer. If it fell
+ * further behind, it would need a full snapshot.
  */
 const BATCH = 50_000;
 
@@ -26,7 +26,7 @@ async function writesBelow({ vivarium }: Stage, path: string): Promise<Page> {
   return (await answer.json()) as Page;
 }
 
-/** Creates children of a znode in batches. After each batch, waits for the dashboard's observer tap to catch up. */
+/** Creates children of a znode in batches. After each batch, waits until the dashboard has recorded the writes. */
 export async function fillSeen(stage: Stage, parent: string, count: number): Promise<void> {
   for (let done = 0; done < count; done += BATCH) {
     await stage.fill(parent, Math.min(BATCH, count - done));
@@ -52,7 +52,7 @@ export async function measureActivity(
   outcomes: Outcomes,
 ): Promise<void> {
   await stage.create('/sought');
-  // Wait for the dashboard's observer tap, which sees a write slightly after the client gets its reply.
+  // Wait until the dashboard has recorded the write, which happens slightly after the client gets its reply.
   await untilSeen(stage, '/sought');
   const took: number[] = [];
   for (let at = 0; at < repetitions; at += 1) {

@@ -33,7 +33,7 @@ export interface BusySizes {
 
 const hotPath = (at: number): string => `${HOT}/k${String(at % HOT_NODES).padStart(3, '0')}`;
 
-/** Returns a source of set requests that cycles through all hot znodes. */
+/** Returns a function that yields setData requests, cycling through the children of `HOT`. */
 function hotSets(): () => Uint8Array {
   const frames = Array.from({ length: HOT_NODES }, (_, at) => setFrame(hotPath(at), Buffer.alloc(100, 120)));
   let at = 0;
@@ -49,7 +49,7 @@ export async function prepareHot(stage: Stage): Promise<void> {
 
 const portOf = (stage: Stage): number => stage.ensemble.members[0]!.server.port;
 
-/** Measures the page while thousands of znodes per second change in the folder that is open and visible. */
+/** Measures the tree page while the znodes visible in it receive thousands of writes per second. */
 export async function measureBusy(stage: Stage, sizes: BusySizes, outcomes: Outcomes): Promise<void> {
   const page = await stage.tree(hotPath(3));
   await page.locator(`[data-path="${hotPath(3)}"]`).waitFor();
@@ -114,7 +114,10 @@ async function received(stage: Stage): Promise<number> {
   return answers.reduce((sum, text) => sum + Number(/^Received: (\d+)$/m.exec(text)?.[1]), 0);
 }
 
-/** Measures the requests per second that the ensemble receives while this many browsers show changing znodes. */
+/**
+ * Measures the requests per second that the ensemble receives while `browsers` browsers show changing znodes. The
+ * benchmark's own writes are not counted.
+ */
 async function askedBy(stage: Stage, browsers: number, sizes: BusySizes): Promise<number> {
   const pages = await openPages(stage, browsers, ['/', HOT]);
   const writer = await PacedWriter.start(portOf(stage), CROWD_PER_SECOND, hotSets());

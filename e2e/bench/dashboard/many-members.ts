@@ -21,7 +21,7 @@ export class ManyMembers {
     this.#target = target;
   }
 
-  /** Starts an ensemble, whose first member leads. Returns its connect string. */
+  /** Starts a simulated ensemble whose first member is the leader. Returns its connect string. */
   async add(members: number): Promise<string> {
     const ports: number[] = [];
     for (let at = 0; at < members; at += 1) ports.push(await this.#listen(at === 0 ? 'leader' : 'follower'));

@@ -11,7 +11,7 @@ interface Told {
 /** Pages per browser. The dashboard limits the WebSockets per login session, so more pages need more browsers. */
 const TABS = 15;
 
-/** Opens this many pages, in as many browsers as they need. */
+/** Opens `count` simulated dashboard pages. Every `TABS` pages share one login session, like the tabs of a browser. */
 export async function openPages(stage: Stage, count: number, open: readonly string[]): Promise<PageSocket[]> {
   const pages: PageSocket[] = [];
   for (let at = 0; at < count; at += 1) {
@@ -21,7 +21,10 @@ export async function openPages(stage: Stage, count: number, open: readonly stri
   return pages;
 }
 
-/** Acts as a page without a browser: requests a ticket, opens the socket and reports the paths that it shows. */
+/**
+ * Simulates a dashboard page without a browser: requests a ticket, opens the WebSocket and tells the server which znode
+ * paths the page shows.
+ */
 export class PageSocket {
   readonly #socket: WebSocket;
   /** Called for each znode change that the dashboard sends. */

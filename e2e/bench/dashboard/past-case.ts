@@ -38,7 +38,7 @@ export async function measurePast(
   while (at < transactions) {
     writer.send(AT_ONCE, write);
     await writer.idle();
-    // Wait for the observer tap: if it lagged far, the leader would disconnect it, leaving a gap in the history.
+    // Let the dashboard catch up. If it lagged far, the leader would disconnect it and its history would have a gap.
     await client.sync('/');
     await untilSeen(stage, client.lastZxid);
     if (at < (moments.length + 0.5) * (transactions / repetitions)) continue;
@@ -70,7 +70,7 @@ export async function measurePast(
   });
 }
 
-/** Waits until the dashboard's observer tap has received this zxid; throws after a minute. */
+/** Waits until the dashboard, as a ZooKeeper observer, has received this zxid. Throws after a minute. */
 async function untilSeen({ vivarium }: Stage, zxid: number): Promise<void> {
   for (let tries = 0; tries < LOOKS_MAX; tries += 1) {
     const headers = { cookie: vivarium.cookieHeader(), origin: vivarium.origin };

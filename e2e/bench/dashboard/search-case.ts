@@ -12,7 +12,7 @@ interface Job {
   readonly state: string;
 }
 
-/** Calls a route of the dashboard with the session of the page. */
+/** Sends a request to the dashboard's API, using the same session cookie as the page. */
 async function call<T>({ vivarium }: Stage, path: string, body?: unknown): Promise<T> {
   const headers = {
     cookie: vivarium.cookieHeader(),

@@ -6,7 +6,10 @@ const GOAL_MS = 300;
 const OPEN_AT_ONCE = 100;
 const ROW = 'tr[data-testid^=session-]';
 const LARGEST_GROUP = '[data-testid=group-others]';
-/** A group counts as expanded once it has this many rows; a collapsed group has fewer on the benchmark's screen. */
+/**
+ * Number of rendered rows at which a group of sessions counts as expanded. A collapsed group shows fewer rows at the
+ * benchmark's screen size.
+ */
 const OPENED_ROWS = 100;
 
 export interface SessionsSizes {

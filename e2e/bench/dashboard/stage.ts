@@ -83,8 +83,8 @@ export class Stage {
   }
 
   /**
-   * Returns the session cookie of browser number `at`. Signs in only on first use, because the dashboard keeps only a
-   * few sessions.
+   * Returns the sign-in cookie of browser number `at`. Each browser signs in once and then reuses its cookie, because
+   * the dashboard keeps only a few sign-in sessions.
    */
   async browserCookie(at: number): Promise<string> {
     this.#cookies[at] ??= await this.#enter();

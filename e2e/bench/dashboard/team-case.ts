@@ -15,7 +15,7 @@ const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', impo
 const ENSEMBLES = 50;
 const MEMBERS = 5;
 const CORE_SHARE_MAX = 1;
-/** Delay before measuring, ms, because the server scans each ensemble for applications right after its start. */
+/** Delay before measuring, ms. It skips the scan of each ensemble's tree that the server runs after starting. */
 const SETTLE_MS = 30_000;
 const ENSEMBLE_MIB_MAX = 5;
 

@@ -10,7 +10,10 @@ const FIRST_ROWS_MS = 300;
 const SLOW_ROWS_MS = 1_000;
 const VALUE_BYTES = 1_000_000;
 const VALUE_MS = 300;
-/** Limit on bytes transferred per byte of data. Sending the data once in base64 takes 1.33; twice exceeds the limit. */
+/**
+ * Maximum ratio of transferred bytes to the size of the znode's data. Sending the data once in base64 gives 1.33, so
+ * this limit detects data that is sent twice.
+ */
 const TWICE = 1.8;
 const PIXEL_MS = 100;
 const PIXEL_PAUSE_MS = 60;
@@ -91,7 +94,7 @@ export async function measurePixels(stage: Stage, sizes: TreeSizes, outcomes: Ou
   const writer = await stage.writer(1);
   const sent = new Map<string, number>();
   for (let at = 0; at < sizes.pixels; at += 1) {
-    // Descending names: each new row appears above the existing ones and stays on the screen.
+    // Use descending names, so that each new row appears above the existing ones and is visible without scrolling.
     const path = `/pixels/a${String(sizes.pixels - at).padStart(6, '0')}`;
     sent.set(path, performance.timeOrigin + performance.now());
     await writer.ask(createFrame(path, null));

@@ -9,8 +9,8 @@ const TIMER_MS = 1;
 /** Backlog of requests above which a fixed-rate generator reports that it cannot keep up. */
 const MAX_BACKLOG = 100_000;
 /**
- * Most requests in flight on one connection at a fixed rate. Reaching it means that the server has stalled for
- * seconds.
+ * Maximum number of unanswered requests per connection when load is sent at a fixed rate. This limit is only reached if
+ * the server stalls for seconds.
  */
 const OPEN_LOOP_WINDOW = 65_536;
 
@@ -34,7 +34,9 @@ function afterMs(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Waits until the parent starts all generators at once. */
+/**
+ * Reports readiness to the parent process and waits for its start signal, so that all load generators start together.
+ */
 function begin(): Promise<void> {
   tell({ type: 'ready' });
   return new Promise((resolve) => process.once('message', () => resolve()));
@@ -133,7 +135,7 @@ async function sessions(job: SessionsJob): Promise<void> {
   done(job.sessions, performance.now() - started);
 }
 
-/** Keeps the held sessions alive until they are released: every 100 ms, the next 1 % of them send a read. */
+/** Keeps the sessions in `held` from expiring: every 100 ms, the next 1 % of them send a read. */
 function keepAlive(): void {
   const frame = getFrame('/zookeeper');
   let turn = 0;

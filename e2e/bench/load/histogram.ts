@@ -1,5 +1,5 @@
 const BUCKETS = 400;
-/** Each bucket is this much wider than the one before, which sets the precision of a percentile. */
+/** Ratio between the widths of adjacent buckets. It determines the precision of a percentile. */
 const GROWTH = 1.05;
 const SMALLEST_US = 1;
 const LOG_GROWTH = Math.log(GROWTH);

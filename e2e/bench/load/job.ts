@@ -61,7 +61,7 @@ export interface FillJob {
 
 export type Job = LoadJob | SessionsJob | WatchJob | ReleaseJob | FillJob;
 
-/** A message from a generator process to the parent. */
+/** A message from a load generator process to its parent process. */
 export type Message =
   | { readonly type: 'ready' }
   | { readonly type: 'armed' }

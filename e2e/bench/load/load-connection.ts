@@ -99,7 +99,7 @@ export class LoadConnection {
     this.onFailure(reason);
   }
 
-  /** Sends `count` requests of the source in one write. */
+  /** Takes `count` requests from `source` and sends them in one socket write. */
   send(count: number, source: RequestSource): void {
     const frames: Uint8Array[] = [];
     let length = 0;

@@ -12,7 +12,7 @@ import {
 } from '@vivarium/jute';
 import type { LoadJob, Operation } from './job.ts';
 
-/** Number of znodes that gets and sets use. */
+/** Number of znodes over which the benchmark spreads its getData and setData requests. */
 export const KEYS = 1_000;
 export const KEY_PARENT = '/bench';
 /** A znode with 100 children. */

@@ -38,7 +38,7 @@ const EQUAL_VALUES =
   /^(watch|wch|leader|lead|ruok|hash|voting_view|zabstate|isro|is_read|.*trace_mask|.tmk|nothing)/;
 /** Commands whose fields are not compared, because they are Java's system properties. */
 const OWN_FIELDS = /^(system_properties|sysp)/;
-/** Commands for which our fields may be a subset: Apache has metrics for components that our server lacks. */
+/** Commands for which our reply may have fewer fields: Apache has metrics for components that our server lacks. */
 const SUBSET = /^(monitor|mntr)/;
 /** Number of restores that are interrupted by a kill. */
 const KILL_ROUNDS = 12;
@@ -257,7 +257,7 @@ async function startFrom(theirs: Asked): Promise<void> {
   }
 }
 
-/** Our follower, Apache's leader and our observer must give the same description of their ensemble. */
+/** Checks that our follower, Apache's leader and our observer all describe their shared ensemble in the same way. */
 async function compareMembers(): Promise<void> {
   const ensemble = await prepareEnsemble({
     members: [subject, reference],

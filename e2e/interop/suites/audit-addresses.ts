@@ -53,7 +53,7 @@ async function addressOfWriter(
     const startedMs = Date.now();
     let write: ActivityWrite | undefined;
     let at = 0;
-    // The dashboard's observer tap may still be connecting, so keep writing until the Activity page shows a write.
+    // The dashboard may not be receiving transactions yet, so keep writing until the Activity page shows a write.
     while (write === undefined || (write.client.address === null && flags.length > 0)) {
       if (Date.now() - startedMs > PATIENCE_MS) break;
       if (write === undefined) await client.create(`${path}-${at++}`, 'x');

@@ -12,7 +12,7 @@ const IN_FLIGHT = 20;
 const SESSION_TIMEOUT_MS = 30_000;
 /** Timeout of each test step; normally the awaited event ends the step sooner. */
 const STEP_DEADLINE_MS = 30_000;
-/** Shortens the start of the JVMs: each restart needs one, and none runs for long. */
+/** JVM options for a fast startup. Each restart launches a new JVM, and no JVM runs for long. */
 const QUICK_JAVA = { JDK_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto' };
 
 /**
@@ -125,15 +125,15 @@ class Survivor {
     const writes = this.#write();
     // Half of the restarts interrupt writes; the others happen after all replies.
     if (random.below(2) === 0) await writes;
-    // If `isHeld`, the proxy keeps the client cut off while other clients change nodes. Otherwise the client keeps
-    // trying to connect to the stopped server.
+    // If `isHeld`, the proxy blocks the client under test while a second client changes nodes. Otherwise the client
+    // under test keeps trying to connect to the stopped server.
     const isHeld = random.below(4) > 0;
     if (isHeld && random.below(2) === 0) this.#gate.hold();
     if (random.below(2) === 0) await server.kill();
     else await server.stop();
     if (isHeld) this.#gate.hold();
-    // Hold the second client's connections at its proxy too. Otherwise its reconnect would fail, and the test would
-    // have to wait for its retry delay.
+    // Make the second client's proxy hold new connections too. Otherwise that client's reconnect would fail, and the
+    // test would have to wait for its retry delay.
     this.#writerGate.hold();
     await away;
     // Keep the client disconnected until the server is ready. While Apache's server loads its data, it accepts
@@ -251,7 +251,9 @@ function lineOf(path: string, data: Uint8Array | null, version: number): string 
   return `${path} ${data === null ? 'null' : Buffer.from(data).toString()} v${version}`;
 }
 
-/** Resolves when the cache matches the expected tree; rejects with both after `STEP_DEADLINE_MS`. */
+/**
+ * Resolves when the cache matches `expected`. After `STEP_DEADLINE_MS`, rejects with an error that shows both trees.
+ */
 function converge(cache: TreeCache, expected: string): Promise<void> {
   const shown = () =>
     cache

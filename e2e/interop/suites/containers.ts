@@ -12,9 +12,9 @@ const text = (path: string): string => readFileSync(join(root, path), 'utf8');
 const READY_MS = 60_000;
 
 /**
- * Runs the Dockerfile's steps and the services of docker-compose.yml with their own commands, but as plain processes.
- * If possible, each service runs in its own network namespace. Then starts the servers in the way that ZooKeeper's
- * official Docker image is started.
+ * Tests the container setup without Docker. Runs the commands of the Dockerfile and of docker-compose.yml as plain
+ * processes, each service in its own network namespace if possible. Then starts the servers as documented for
+ * ZooKeeper's official Docker image.
  */
 export const containersSuite: Suite = { name: 'containers', run: compose };
 
@@ -132,8 +132,8 @@ interface Settings {
 }
 
 /**
- * Returns the addresses and ports to substitute on these hosts. If each process has its own host, the ports stay as in
- * the container and only the folders differ. If the processes share a host, all ports are replaced.
+ * Returns the addresses and ports to substitute in the image's files and commands. If each process has its own host, no
+ * port is replaced. If the processes share a host, all ports are replaced.
  */
 async function settingsFor(names: readonly string[], { members }: Hosts): Promise<Settings> {
   const apart = members.every(({ name }, at) => name === names[at]);
@@ -155,7 +155,7 @@ class Container {
   readonly host: Host;
   readonly #dir: string;
   readonly #settings: Settings;
-  /** The folder that is /vivarium in the image. */
+  /** The local folder that stands in for /vivarium in the Docker image. */
   readonly #image: string;
   #pid = 0;
 

@@ -102,7 +102,7 @@ async function edit(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<v
   expect(Buffer.from(data ?? []).toString()).toBe(text);
 }
 
-/** Compares the modes on the page with those that the members report. A stopped member must have none. */
+/** Checks that the page shows the mode that each member reports, and "no answer" for a stopped member. */
 async function sameModes(page: Page, vivarium: Vivarium, ensemble: Ensemble): Promise<void> {
   await page.goto(`${vivarium.origin}/c/local/ensemble`);
   const theirs = await statusModes(ensemble);

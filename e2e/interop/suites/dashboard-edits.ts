@@ -63,7 +63,7 @@ async function readWith(client: ZooKeeper, path: string): Promise<{ readonly dat
 
 const NODES = 25;
 
-/** Copies, exports, deletes, undoes and imports a subtree. */
+/** Copies, exports and deletes a subtree through the dashboard. Then undoes the deletion and imports the export. */
 export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promise<void> {
   await other.create('/bulk', 'top');
   for (let at = 0; at < NODES; at += 1) await other.create(`/bulk/n${at}`, `value ${at}`);
@@ -105,8 +105,8 @@ async function expectTree(client: ZooKeeper, top: string): Promise<void> {
 }
 
 /**
- * Checks that the session list contains the dashboard's own session. If it has no other session, it must name a member
- * whose sessions could not be read.
+ * Checks that the session list contains the dashboard's own session. If that is the only session, the response must
+ * name a member whose sessions could not be read.
  */
 export async function listsSessions(dashboard: DashboardClient): Promise<void> {
   const { sessions, blind } = await dashboard.get<SessionList>('/api/sessions');

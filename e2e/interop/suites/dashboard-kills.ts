@@ -20,10 +20,10 @@ import { subject } from '../subject.ts';
 
 const isRelease = process.argv.includes('--release');
 const KILLS = isRelease ? 200 : 8;
-/** Upper limit of the random time before a kill; short, so that the kill interrupts writes. */
+/** Maximum random delay before the dashboard is killed. It is short, so that writes are still in progress. */
 const LIFE_MAX_MS = 400;
 const NODES = 1_200;
-/** Number of nodes that are saved in parallel. */
+/** Number of znodes that the test writes to in parallel through the dashboard. */
 const SAVED = 6;
 /** Pause between two saves of a node, long enough to stay below the dashboard's rate limit. */
 const SAVE_PAUSE_MS = 100;

@@ -149,7 +149,8 @@ async function tryAdminServer(): Promise<void> {
     '/etc/zookeeper/conf/zoo.cfg': configPath,
     '/var/lib/zookeeper': dataDir,
   };
-  // Select each example by the address in it, so that no example runs with a port that was not replaced.
+  // Find each example in the manual by the address that it contains. If the manual changes a port, the lookup fails
+  // instead of running the example with a port that was not replaced.
   const curl = (address: string) => shell(cwd, example('server.md', `http://127.0.0.1${address}`), here);
   appendFileSync(configPath, replace(example('server.md', 'httpPort=7000'), here));
   try {

@@ -69,8 +69,8 @@ export async function tryMoveFromApache(): Promise<void> {
 }
 
 /**
- * Runs the manual's ensemble examples on three voters. Member 4 is left out of their configuration until an example
- * replaces member 3 with it.
+ * Runs the manual's maintenance examples on an ensemble of three voters. A fourth server is prepared but not yet in
+ * their configuration; one of the examples replaces member 3 with it.
  */
 export async function tryMaintenance(report: SuiteReport): Promise<void> {
   const ensemble = await prepareEnsemble({
@@ -93,7 +93,7 @@ export async function tryMaintenance(report: SuiteReport): Promise<void> {
   }
 }
 
-/** Runs an example whose first line opens `vivarium cli` at member 1, and whose other lines are typed into it. */
+/** Runs a documented `vivarium cli` session against member 1. The first line is the command; the rest is its input. */
 function typeIntoCli(ensemble: Ensemble, session: string): Promise<string> {
   const { dir, address } = ensemble.member(1).server;
   const here = { 'zk1:2181': address, PASSWORD: SUPER.password, 'vivarium cli': `${vivarium} cli` };

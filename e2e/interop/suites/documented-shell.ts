@@ -73,8 +73,8 @@ export async function withClient(port: number, use: (client: ZooKeeper) => Promi
 }
 
 /**
- * Like `replace`, but throws if a text to replace is missing. Without this check, an example that was edited in the
- * manual could keep its original address and run against it.
+ * Like `replace`, but throws if a text to replace is missing. Otherwise, after an edit of the manual, an example could
+ * run against the address printed in the manual instead of the test's server.
  */
 export function localised(text: string, replaced: Readonly<Record<string, string>>): string {
   for (const from of Object.keys(replaced)) expect(text, from);

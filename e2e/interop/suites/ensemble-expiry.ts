@@ -16,7 +16,7 @@ export async function expireEphemeral(ensemble: Ensemble, root: string): Promise
   for (const { sid, server } of ensemble.members) {
     const session = await RawSession.open(server.port, timeoutMs);
     if (session.timeoutMs !== timeoutMs) throw new Error(`negotiated ${session.timeoutMs} ms`);
-    // The first session is idle while the others are opened, so its timeout starts to run at about this time.
+    // The first session sends nothing after the create below, so its timeout starts at about this time.
     firstHeardMs ??= performance.now();
     const reply = await session.create(`${root}-${sid}`, '', 1);
     if (reply?.error !== 0) throw new Error(`an ephemeral through member ${sid}: ${reply?.error}`);

@@ -15,7 +15,7 @@ const isRelease = process.argv.includes('--release');
 const leastFaults = isRelease ? 600 : 20;
 const leastOperations = isRelease ? 3_000_000 : 50_000;
 const wholeKills = isRelease ? 60 : 6;
-/** Time limit of the fault injection, even if `leastFaults` or `leastOperations` has not been reached. */
+/** Time limit of the fault injection. It stops then even if it has not reached `leastFaults` or `leastOperations`. */
 const latestMs = isRelease ? 3_600_000 : 1_200_000;
 
 const tickTimeMs = 500;

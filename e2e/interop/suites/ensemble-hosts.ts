@@ -19,8 +19,9 @@ export interface Host {
 }
 
 /**
- * Creates a network namespace for each host name, so that all hosts can use the usual ports. A switch in one more
- * namespace connects them. If creating namespaces is not permitted, uses loopback with different ports for each host.
+ * Creates a network namespace for each host name, so that all hosts can use the usual ports. A virtual switch in a
+ * separate namespace connects the hosts. If creating namespaces is not permitted, all hosts use the loopback address
+ * with different ports.
  */
 export async function hostsFor(names: readonly string[]): Promise<Hosts> {
   return (await namespaces(names)) ?? loopback(names);

@@ -33,8 +33,9 @@ function leaderSays(strategy: Strategy, sid: number, said: string): boolean {
 }
 
 /**
- * Restarts one follower and one observer of each server kind twice: slightly behind (DIFF), then far behind with an
- * empty disk (SNAP). Then restarts a leader that has transactions which no other member received (TRUNC).
+ * Tests each way of synchronizing with the leader. For each server implementation, restarts a follower and an observer
+ * twice: first slightly behind (DIFF), then far behind with an empty disk (SNAP). Finally restarts a leader that has
+ * transactions which no other member received (TRUNC).
  */
 export async function rejoin(
   report: SuiteReport,

@@ -21,7 +21,7 @@ const threeMembers: KazooRun = {
     ],
   ],
   pytest: ['-k', 'not Reconfig'],
-  // Each kind of server reads this property from its own environment variable, so set both.
+  // Apache and Vivarium read this property from different environment variables, so set both.
   env: {
     JAVA_TOOL_OPTIONS: '-Dreadonlymode.enabled=true',
     SERVER_JVMFLAGS: '-Dreadonlymode.enabled=true',

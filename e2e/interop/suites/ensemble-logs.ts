@@ -17,7 +17,7 @@ export function tallyComplaints(log: string, into: Map<string, number>): void {
 const ofKills =
   /^(java\.net\.\w+|java\.nio\.channels\.\w+|java\.io\.(IO|EOF)Exception|java\.lang\.Interrupted\w+|EndOfStream\w+|javax\.management\.\w+)$/;
 
-/** Log errors that sometimes appear even with only Apache 3.8.0 members, caused by its races at a leader change. */
+/** Errors that Apache 3.8.0 sometimes logs even in an all-Apache ensemble, because of races at a leader change. */
 const knownOfApache: readonly RegExp[] = [
   // After a member changes its role, the old threads may still use a leader, follower or socket field that is null.
   /NullPointerException in org\.apache\.zookeeper\.server\.quorum\./,
@@ -28,7 +28,8 @@ const knownOfApache: readonly RegExp[] = [
   /ERROR .*Learner - (Unexpected exception, retries exceeded|Failed connect to)/,
   // An election connection was closed at once: the other member was killed, or both had connected to each other.
   /ERROR .*QuorumCnxManager - Failed to send last message\. Shutting down thread/,
-  // The log thread may still write a transaction of the previous epoch; the next start then logs this error.
+  // After a leader change, the log thread may still write a transaction of the previous epoch. The member then logs
+  // this error at its next start.
   /ERROR .*FileTxnSnapLog - #\(highestZxid\) > #\(next log\)/,
   // A member was killed while it wrote to its log.
   /ERROR .*persistence\.Util - Last transaction was partial/,

@@ -17,7 +17,7 @@ import { compareTrees, tell } from './ensemble-trees.ts';
 
 interface Scenario {
   readonly name: string;
-  /** The voters by sid; the last one becomes the first leader. */
+  /** The kind of server for each voter, in order of sid. The last voter wins the first election. */
   readonly voters: readonly ServerKind[];
   readonly observers: readonly ServerKind[];
 }
@@ -25,7 +25,7 @@ interface Scenario {
 const theirs: ServerKind = 'apache';
 const ours: ServerKind = subject;
 
-/** Baseline with only Apache's members. Errors that they log do not count against the mixed ensembles. */
+/** Baseline with only Apache's members. Errors that are logged in this scenario are ignored in the mixed scenarios. */
 const reference: Scenario = { name: '3 theirs', voters: [theirs, theirs, theirs], observers: [theirs] };
 
 const scenarios: readonly Scenario[] = [
@@ -50,8 +50,8 @@ async function mixAll(report: SuiteReport): Promise<void> {
     const complaints = async () => newComplaints(usual, await new Mix(program, report, scenario).run());
     let fresh = await complaints();
     if (fresh.length > 0) {
-      // Run again, and keep only the errors that are logged both times. Apache's races at a leader change are rare, but
-      // a bug of ours would show in every run.
+      // Run again, and keep only the errors that are logged in both runs. Apache occasionally logs an error because of
+      // its own races during a leader change, but a bug in our server would appear in every run.
       report.note(`${scenario.name}: again, because Apache's logs complain of\n${fresh.join('\n')}`);
       const again = await complaints();
       fresh = fresh.filter((kind) => again.includes(kind));

@@ -5,7 +5,7 @@ import type { SuiteReport } from '../report.ts';
 
 const persistence = 'org.apache.zookeeper.server.persistence.TxnLogToolkit';
 const formatter = 'org.apache.zookeeper.server.SnapshotFormatter';
-/** Number of logs, and of snapshots, to check. It is small because every file needs a new JVM. */
+/** Number of log files to check, and also the number of snapshots. It is small because each file needs a new JVM. */
 const filesOfAKind = 3;
 
 /**

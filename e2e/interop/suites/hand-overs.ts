@@ -29,7 +29,7 @@ export const handOversSuite: Suite = {
 
 async function handOver(report: SuiteReport, members: readonly ServerKind[]): Promise<void> {
   const name = members.join(', ');
-  // skipACL allows every client to ask for another leader; otherwise only an administrator may.
+  // skipACL lets any client request a hand-over; otherwise only an administrator may.
   const config = { skipACL: 'yes', maxClientCnxns: '0', preAllocSize: '1024' };
   const ensemble = await startEnsemble({ members, tickTimeMs: 500, label: 'hand-over', config });
   const ports = ensemble.members.map(({ server }) => server.port);

@@ -31,7 +31,10 @@ export function summariseKills(
   else report.fail('acknowledged writes in total', `${acknowledged} of ${acknowledgedInTotal}`);
 }
 
-/** The writes between two kills. Half of them create nodes, the others change the writer's own node. */
+/**
+ * One test round: the writes between two server kills. Each writer alternates between setting the data of its own znode
+ * and creating a child of that znode.
+ */
 export class Round {
   readonly #index: number;
   readonly #target: number;

@@ -14,7 +14,7 @@ const PAUSE_MAX_MS = 2_500;
 /** Longest time between resuming a paused member and the kill. */
 const AFTER_PAUSE_MAX_MS = 300;
 
-/** Dashboard flags for each run of the test. They enable data sources in addition to `srvr`. */
+/** Dashboard flags for each run of the test: `srvr` polling alone, plus the election probe, plus the observer tap. */
 const WAYS = [[], ['--probe'], ['--probe', '--tap']] as const;
 
 /**
@@ -117,9 +117,11 @@ async function pause({ server }: EnsembleMember, ms: number): Promise<void> {
 }
 
 /**
- * Returns the outage that the dashboard recorded minus the outage that this test measured, in ms. Returns null if the
- * record is wrong. The two outages must match only with `--release`, because machine load lengthens them unequally.
- * Other runs only require that the recorded outage is within `atMostMs`, the time from just before the kill until now.
+ * Checks the dashboard's failover record. Returns the recorded outage minus the outage that this test measured, in ms,
+ * or null if the record is wrong.
+ *
+ * The two durations must match only with `--release`, because machine load affects them differently. In other runs, the
+ * recorded outage must only fit into `atMostMs`, the time since just before the kill.
  */
 function judge(
   { cause, fromLeader, toLeader, gapMs, gapResolutionMs }: FailoverSummary,

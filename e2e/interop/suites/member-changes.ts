@@ -20,9 +20,8 @@ const WRITES = 50;
 const APPLIED_MS = 60_000;
 
 /**
- * Changes the members of running ensembles under load by `reconfig`: the leader leaves and comes back, a voter becomes
- * an observer and votes again. Runs with only our members, and in mixed ensembles that start with either our leader or
- * Apache's.
+ * Tests `reconfig` under load. The leader is removed and added again, and a voter becomes an observer and then a voter
+ * again. The ensembles have either only our members, or a mix that starts with our leader or with Apache's.
  */
 export const memberChangesSuite: Suite = {
   name: 'member changes',

@@ -22,8 +22,8 @@ const PATIENCE_MS = 60_000;
 export const membersWithTlsSuite: Suite = { name: 'members with TLS', run: changeToTls };
 
 /**
- * Each step: the id of the server to restart, and the line to add to its zoo.cfg. Leadership alternates between an
- * Apache member and one of ours.
+ * Migration steps: the id of the server to restart, and the line to add to its zoo.cfg. The restarts make leadership
+ * alternate between an Apache member and a Vivarium member.
  */
 const STEPS = [
   [3, 'sslQuorum=true'],

@@ -42,7 +42,10 @@ export class Onlooker {
     return this.view.members.find(({ id }) => id === sid);
   }
 
-  /** Resolves when the election probe and the observer tap work, and the tap follows the leader. */
+  /**
+   * Resolves when the ensemble has a leader and two data sources work: the election probe, which asks the members for
+   * their votes, and the observer tap, which streams the leader's transactions.
+   */
   async untilSeen(): Promise<void> {
     const { view } = this;
     await this.until('probe and tap', () => {

@@ -12,8 +12,8 @@ const HASH_TRIES = 100;
 const HASH_PAUSE_MS = 50;
 
 /**
- * Creates `count` groups of nodes in every way that changes a tree: create, change, delete, multi, ACLs and ephemeral
- * nodes.
+ * Creates `count` nodes below `top`, and exercises every kind of write on the tree: create, setData, delete, multi,
+ * setACL and ephemeral nodes.
  */
 export async function makeTree(address: string, top: string, count: number): Promise<void> {
   const client = new ZooKeeper(address, { sessionTimeoutMs: 10_000 });
@@ -72,8 +72,8 @@ async function fillUp(
       : (await client.setData(scratch, '')).mzxid;
   while (zxid % DIGESTED_EVERY !== 0) zxid = (await client.setData(scratch, String(zxid))).mzxid;
   await onlooker.until('the last write', () => onlooker.tree.lastProcessedZxid >= zxid);
-  // Our server keeps no digests, so ask only if the leader is Apache's (`isTold`). The leader sends a transaction
-  // before applying it, so our replica may have the transaction first. Retry until the leader reports the digest.
+  // Only Apache's server records digests, so send `hash` only to an Apache leader (`isTold`). The leader broadcasts a
+  // transaction before applying it, so the digest may not exist yet. Retry until it does.
   for (let tries = 0; isTold && tries < HASH_TRIES; tries += 1) {
     const answer = await fourLetterWord(port, 'hash', 5_000);
     const digest = new RegExp(`^${zxid.toString(16)}: (-?\\d+)$`, 'm').exec(answer)?.[1];
@@ -98,7 +98,8 @@ async function compareNode(
     node < 0
       ? 'nothing'
       : JSON.stringify([text(tree.data(node)), shown(tree.stat(node)), tree.children(node).sort()]);
-  // Ignore nodes that each member writes for itself, such as the configuration with its start time.
+  // Ignore differences in `/zookeeper` and below, because each member writes these nodes locally. For example, the
+  // configuration node carries the member's start time.
   if (!isOwnEach && theirs !== ours) wrong.push(`${path}: ${theirs} of the ensemble, ${ours} of the replica`);
   for (const name of children)
     await compareNode(client, onlooker, path === '/' ? `/${name}` : `${path}/${name}`, wrong);

@@ -68,7 +68,10 @@ async function sameModes(ensemble: Ensemble, onlooker: Onlooker): Promise<void> 
   );
 }
 
-/** Probes the members often for two seconds: this must not change the leader or the epoch, nor start an election. */
+/**
+ * Polls the members' votes at a high rate for two seconds. Checks that the polling starts no election and changes
+ * neither the leader nor the epoch.
+ */
 async function votesStay(ensemble: Ensemble, onlooker: Onlooker): Promise<void> {
   const before = await onlooker.looks();
   const { verdict, epoch } = onlooker.view;
@@ -96,7 +99,8 @@ async function killLeader(report: SuiteReport, ensemble: Ensemble, onlooker: Onl
     throw new Error(`${next.sid} leads; recorded ${JSON.stringify(record, null, 1)}`);
   const kinds = new Set(record.marks.map(({ kind, means }) => `${kind} ${means ?? ''}`.trim()));
   const wanted = ['voteSeen election-probe', 'elected election-probe', 'gapClosed'];
-  // Expect the probe to see LOOKING only with Apache's members: ours may finish an election between two probes.
+  // Require that the election probe saw the state LOOKING only for Apache's members. Our members may finish an election
+  // between two polls of the probe.
   if (leader.kind === 'apache') wanted.push('looking election-probe');
   const missing = wanted.filter((kind) => !kinds.has(kind));
   const isMeasured = record.gapBy === 'tap' || record.gapBy === 'probe';

@@ -21,11 +21,11 @@ import { subject } from '../subject.ts';
  */
 export const recipesCuratorSuite: Suite = { name: 'recipes-curator', run };
 
-/** Time to wait before concluding that something does not happen. */
+/** How long a client tries to get a lock or leadership before the test concludes that it is blocked, ms. */
 const REFUSED_MS = 300;
 
 interface Both {
-  /** Sends a line to Curator's process and resolves with the result after "NAME: ". */
+  /** Sends a command to Curator's process and resolves with its answer, without the leading recipe name. */
   readonly theirs: (line: string) => Promise<string>;
   /** Waits until the output of Curator's process matches `until`, and resolves with the whole output. */
   readonly heard: (until: RegExp) => Promise<string>;

@@ -6,7 +6,7 @@ import { reference, subject } from '../subject.ts';
 /** Runs every scenario on three Apache members and on three of ours, and kills a member in the middle of each. */
 export const recipesScenariosSuite: Suite = { name: 'recipes-scenarios', run };
 
-/** Longer than an election on a busy machine, so that only killed clients lose their session. */
+/** The timeout is longer than an election on a busy machine, so that only killed clients lose their session. */
 const SESSION_TIMEOUT_MS = 8_000;
 const PLAY_DEADLINE_MS = 120_000;
 

@@ -14,7 +14,7 @@ import { answersIn, zkCli, zkCliEnv } from './zkcli.ts';
 const members: readonly ServerKind[] = ['apache', 'apache', 'apache'];
 /** skipACL allows any client to reconfigure; otherwise Apache requires an administrator. */
 const config = { reconfigEnabled: 'true', skipACL: 'yes', standaloneEnabled: 'false' };
-/** A shell command whose output separates the output of two steps. */
+/** Shell command that is run after each step. Its fixed answer marks where that step's output ends. */
 const BETWEEN = { line: 'printwatches', answer: 'printwatches is on' };
 
 /** Reconfigures an Apache ensemble once with zkCli.sh and once with `vivarium cli`; the output must be the same. */

@@ -12,7 +12,7 @@ import { subject } from '../subject.ts';
 
 /** Number of writes to wait for between two steps, so that every step happens under load. */
 const WRITES = 100;
-/** Session timeout, and thus the longest acceptable outage: in a longer one, clients would lose their sessions. */
+/** Session timeout. It is also the longest acceptable outage, because a longer outage would expire the sessions. */
 const SESSION_TIMEOUT_MS = 10_000;
 const rounds = process.argv.includes('--release') ? 5 : 1;
 
@@ -48,19 +48,20 @@ async function replaceAll(report: SuiteReport, host: Host): Promise<void> {
   await installApacheVersion(host.version);
   const usualMs = await replaceAndReturn(report, host, `apache-${host.version}`);
   const oursMs = await replaceAndReturn(report, host, subject);
-  // Check the outage only in the run with our members. On a busy machine, Apache 3.4 alone can exceed the timeout.
+  // Require an outage shorter than the session timeout only in the run with our members. On a busy machine, even an
+  // ensemble of only Apache 3.4 members can exceed the timeout.
   if (oursMs < SESSION_TIMEOUT_MS) report.pass();
   else report.fail(`${subject}: no outage ends sessions`, `no write was acknowledged for ${oursMs} ms`);
-  // Report both outages without comparing them: random election waits decide which is longer. The benchmark compares
-  // failover times.
+  // Report both outages but do not compare them, because random delays in the elections decide which is longer.
+  // Failover times are compared by the benchmark instead.
   report.note(
     `longest time without an acknowledged write: ${oursMs} ms, Apache's members alone: ${usualMs} ms`,
   );
 }
 
 /**
- * Replaces each member with a server of the kind `guest`, and then with Apache again. Returns the longest time without
- * an acknowledged write, in ms.
+ * Replaces each member with a server of the kind `guest`, and then with Apache again. Returns the longest gap between
+ * acknowledged writes, in ms.
  */
 async function replaceAndReturn(report: SuiteReport, host: Host, guest: ServerKind): Promise<number> {
   const theirs: ServerKind = `apache-${host.version}`;

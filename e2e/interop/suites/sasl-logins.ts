@@ -65,7 +65,7 @@ function configOf(kind: ServerKind): Readonly<Record<string, string>> {
   };
 }
 
-/** A login: the user, the password, and how its response is changed before it is sent. */
+/** A login attempt: the user, the password, and a function that alters the client's SASL response before sending. */
 type Login = readonly [user: string, password: string, edit?: (response: string) => string];
 
 const logins: readonly Login[] = [

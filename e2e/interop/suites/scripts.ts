@@ -72,7 +72,7 @@ async function answersOf(side: Side): Promise<string[]> {
   return answers;
 }
 
-/** Copies Debian's script. The original always logs to /var/log; the copy logs to the server's own directory. */
+/** Copies Debian's zkServer.sh into `dir`. The original always logs to /var/log; the copy logs to `dir`/logs. */
 export function copyOfApacheScript(dir: string): string {
   const copies = join(dir, 'bin');
   mkdirSync(copies);
@@ -93,8 +93,8 @@ function masked(text: string, dir: string, script: string, port: number): string
 }
 
 /**
- * Removes repeated lines, because Apache's restart calls the script twice more and each call prints the
- * configuration. Also removes lines about JMX, which ours does not print.
+ * Removes duplicate lines from a script's output: Apache's `restart` calls the script twice more, and each call prints
+ * the same lines about the configuration. Also removes lines about JMX, which our script does not print.
  */
 function distinct(text: string): string {
   return [...new Set(text.split('\n'))].filter((line) => !line.startsWith('ZooKeeper JMX')).join('\n');

@@ -19,7 +19,7 @@ import { killLeader } from './killed-leader.ts';
 
 const VERSION = '3.9.6';
 const KIND = `apache-${VERSION}` as const;
-/** Time within which the page must show the connection error, counted from when the page can be opened. */
+/** Time limit for the page to show the connection error, counted from when the dashboard starts serving. */
 const CAUSE_MS = 60_000;
 
 /**

@@ -43,7 +43,7 @@ async function withVersion(report: SuiteReport, version: string): Promise<void> 
     members: [kind, kind, kind],
     tickTimeMs: 1_000,
     label: 'versions',
-    // This is Apache's default. 3.4 does not know the key and answers all commands.
+    // This whitelist is Apache's default. ZooKeeper 3.4 does not know the key and answers all four-letter commands.
     config: { '4lw.commands.whitelist': 'srvr' },
   });
   const vivarium = await Vivarium.start('--connect', ensemble.address);
@@ -105,7 +105,7 @@ async function idle(report: SuiteReport, version: string, ensemble: Ensemble): P
   throw new Error(`new connections in each period: ${seen.join('; ')}`);
 }
 
-/** Counts the connections in the log from offset `from` on, as the number of distinct source ports. */
+/** Counts the connections that a server logged after log offset `from`. Each distinct source port counts once. */
 function clientPortsIn(server: RunningServer, from: number): number {
   const ports = server
     .logs()

@@ -16,7 +16,10 @@ import { zkCliEnv } from './zkcli.ts';
 
 const session = fileURLToPath(new URL('../kazoo/tls_session.py', import.meta.url));
 
-/** Runs kazoo, zkCli.sh and `vivarium cli` over the TLS port; output, identities and refusals must match Apache's. */
+/**
+ * Runs kazoo, zkCli.sh and `vivarium cli` over the TLS port. Their output, their authenticated identities and the
+ * refused connections must be the same as with Apache.
+ */
 export const tlsSuite: Suite = { name: 'tls', run: compareSessions };
 
 async function compareSessions(report: SuiteReport): Promise<void> {

@@ -25,7 +25,7 @@ const subjects: readonly Pairing[] = [
   { name: 'vivarium cli on the subject', shell: 'vivarium cli', server: subject },
 ];
 
-/** Commands passed as arguments; their exit codes and both output streams are compared. */
+/** Commands that are passed to the shell as command-line arguments. Exit code, stdout and stderr are compared. */
 const oneShots: readonly (readonly string[])[] = [
   ['create', '/one', 'a b'],
   ['get', '/one'],
@@ -84,8 +84,8 @@ async function sessionsOf(
 }
 
 /**
- * Runs one section in a shell and then sends `quit`. If its input simply ended, Apache's shell would leave its session
- * open until the session expires.
+ * Runs one section of the transcript in a shell and then sends `quit`. If the input ended without `quit`, Apache's
+ * shell would leave its session open until it expires.
  */
 async function session(
   { shell }: Pairing,
@@ -109,7 +109,7 @@ async function oneShot({ shell }: Pairing, server: RunningServer, words: readonl
   const isNoise = (line: string): boolean => /^(SLF4J:.*|WatchedEvent .*|WATCHER::|)$/.test(line);
   const lines = (text: string): string =>
     mask(text, server.port)
-      // Mask zxids: Apache's shell does not close its session, which shifts later zxids.
+      // Mask zxids. Apache's shell leaves its session open, so later transactions get different zxids.
       .replace(/Zxid = 0x[0-9a-f]+/g, 'Zxid = <zxid>')
       .split('\n')
       .filter((line) => !isNoise(line))
@@ -118,9 +118,9 @@ async function oneShot({ shell }: Pairing, server: RunningServer, words: readonl
 }
 
 /**
- * Removes intended differences: the version, the line about JLine, and our `help` command. Also gives a refused
- * `addauth` the same error text in both shells. Our shell waits for the reply to `addauth`, while Apache's prints the
- * refusal with the next command.
+ * Removes the intended differences between the shells' output: the version, the line about JLine, and our `help`
+ * command. Also normalizes the error text of a refused `addauth`. That text differs because our shell waits for the
+ * reply, while Apache's reports the refusal with the next command.
  */
 function withoutDifferences(printed: string): string {
   return printed
@@ -131,7 +131,7 @@ function withoutDifferences(printed: string): string {
     .join('\n');
 }
 
-/** Sorts the events of watches that were removed together, because Apache's client reports them in no order. */
+/** Sorts consecutive `WatchRemoved` events, because Apache's client reports them in no fixed order. */
 function inOrderOfKind(events: string): string {
   const lines = events.split('\n');
   const isRemoval = (line: string | undefined): boolean => line?.includes('WatchRemoved') === true;

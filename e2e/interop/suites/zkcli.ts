@@ -14,8 +14,9 @@ export const zkCliEnv = {
 };
 
 /**
- * Settings of the compared servers. The session timeout is longer than the scripts run: Apache's shell does not close a
- * session whose `addauth` was refused, and that session's expiry would shift the zxids of later sections.
+ * Settings of both compared servers. The session timeout is so long that no session expires during the test. Apache's
+ * shell does not close a session whose `addauth` was refused, and the expiry of that session would shift all later
+ * zxids.
  */
 export const serverConfig = {
   extendedTypesEnabled: 'true',
@@ -32,11 +33,13 @@ export interface Section {
 export interface Answers {
   /** Output of the commands. */
   readonly printed: string;
-  /** Watch events; they are kept separately, because another thread of the shell prints them at any time. */
+  /**
+   * Printed watch events. They are separate from `printed`, because another thread prints them at unpredictable times.
+   */
   readonly events: string;
 }
 
-/** Compares the output of Apache's Java shell on both servers. */
+/** Runs the same commands in Apache's zkCli.sh against Apache's server and ours, and compares the output. */
 export const zkCliSuite: Suite = { name: 'zkCli.sh', run: compareSessions };
 
 async function compareSessions(report: SuiteReport): Promise<void> {
@@ -69,7 +72,7 @@ async function answersOf(side: Side): Promise<Answers[]> {
   }
 }
 
-/** Runs one section in a shell of its own. */
+/** Runs the commands of one section of zkcli.txt in a new zkCli.sh process. */
 async function session(server: RunningServer, { title, commands }: Section): Promise<Answers> {
   const shell = `exec ${zkCli} -server ${server.address} -waitforconnection 2>&1`;
   const finished = await run('bash', ['-c', shell], {

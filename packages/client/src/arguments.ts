@@ -7,8 +7,8 @@ const LEAST_INT = -(2 ** 31);
 const GREATEST_INT = 2 ** 31 - 1;
 
 /**
- * Returns true for characters that no node name may contain: controls, surrogates, private use, specials. Source:
- * Apache's PathUtils.
+ * Returns true for characters that a node name must not contain: control characters, surrogates, and Unicode's private
+ * use and "Specials" ranges. Source: Apache's PathUtils.
  */
 function isForbidden(unit: number): boolean {
   return (
@@ -52,7 +52,7 @@ function nameFault(path: string, start: number, end: number): string | null {
   return '"." and ".." are not names here. Write the path from the root.';
 }
 
-/** Returns an error message if `path` is "/", which a client with a chroot must not delete; otherwise null. */
+/** Returns an error message if `path` is "/", otherwise null. Keeps a client from deleting its chroot node. */
 export function rootFault(path: string): string | null {
   return path === '/' ? 'The root cannot be deleted. Name a node below it.' : null;
 }

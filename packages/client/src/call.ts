@@ -5,7 +5,7 @@ import { ZooKeeperError } from './zookeeper-error.ts';
 export interface CallOptions {
   /** On abort, the call rejects with the signal's reason. A write that was already sent may still be applied. */
   readonly signal?: AbortSignal;
-  /** Overrides the client's `requestDeadlineMs`; Infinity for none. */
+  /** Overrides the client's `requestDeadlineMs`. Infinity disables the deadline. */
   readonly deadlineMs?: number;
 }
 

@@ -1,5 +1,6 @@
 /**
- * Loopback ports of servers in this process, each with functions that report whether its server still listens there.
+ * Maps each loopback port that a server in this process has registered to callbacks. A callback returns whether its
+ * server is still listening on the port.
  */
 const claims = new Map<number, Set<() => boolean>>();
 
@@ -20,9 +21,9 @@ export function claimPort(port: number, isHeld: () => boolean): () => void {
 }
 
 /**
- * Returns true if another program has accepted a connection on a port that is registered for a server in this process.
- * Call it after connecting and before sending anything: if our server holds the port at that moment, it is also the one
- * that accepted the connection.
+ * Returns true if the port is registered for a server in this process, but that server is not listening on it. A
+ * connection to such a port has reached another program. Call this after connecting and before sending anything: if our
+ * server is listening at that point, it is the one that accepted the connection.
  */
 export function isStranger({ host, port }: { readonly host: string; readonly port: number }): boolean {
   const all = claims.get(port);

@@ -74,7 +74,7 @@ export function connectionFault(error: Error | null, progress: Progress): Connec
 
 function tlsFault({ code = '', message, cert }: CodedError, host: string): ConnectionFault | null {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-    // Take the expected name from the error message: it is the host name, unless the TLS options override it.
+    // Read the expected name from the error message, because the TLS options may override the host name.
     const asked = /Host: (.+?)\. is not/.exec(message)?.[1] ?? /IP: (\S+) is not/.exec(message)?.[1] ?? host;
     return { code: 'wrong-name', about: namesIn(cert), asked };
   }

@@ -28,8 +28,8 @@ export function handOver(zk: ZooKeeper, to: number | null): Promise<HandOverRepo
 }
 
 /**
- * Calls `ask` to request a handover. Then sends no-op transactions until a new epoch begins or the timeout passes, and
- * measures the longest gap between their acknowledgements. Rejects if `ask` rejects or the session ends.
+ * Calls `ask` to request a leader handover. Then sends no-op transactions until a new epoch begins or the timeout
+ * passes, and measures the longest gap between their acknowledgements. Rejects if `ask` rejects or the session ends.
  */
 export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>): Promise<HandOverReport> {
   await acknowledged(zk);
@@ -51,7 +51,7 @@ export async function measureHandOver(zk: ZooKeeper, ask: () => Promise<unknown>
   }
 }
 
-/** Sends a no-op transaction and returns whether the ensemble logged it. A multi that fails is logged too. */
+/** Sends a no-op multi and returns whether the ensemble logged it. A failed multi counts, because it is logged too. */
 async function acknowledged(zk: ZooKeeper): Promise<boolean> {
   try {
     await zk.multi().check('/').commit();

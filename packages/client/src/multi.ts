@@ -72,7 +72,7 @@ export const multiRequest: Codec<readonly WireOp[]> = {
   },
 };
 
-/** Like `multiRequest`, but sends `create` in place of `create2`. Every server supports it, but returns no stat. */
+/** Like `multiRequest`, but replaces `create2` with `create`, which all servers support but which returns no stat. */
 export const plainMultiRequest: Codec<readonly WireOp[]> = {
   ...multiRequest,
   write(writer, ops) {
@@ -84,7 +84,10 @@ export const plainMultiRequest: Codec<readonly WireOp[]> = {
   },
 };
 
-/** Returns the operation of a transaction that needs the newest server version. */
+/**
+ * Returns the op code in `ops` that needs the newest server version. Returns `OpCode.multi` if every server that
+ * supports multi also supports all of `ops`.
+ */
 export function newestOp(ops: readonly WireOp[]): number {
   const has = (wanted: number) => ops.some(({ op }) => op === wanted);
   const recent = [OpCode.createTTL, OpCode.createContainer, OpCode.create2];
@@ -117,9 +120,9 @@ export const multiResponse: Codec<readonly WireResult[]> = {
 export type CreateModeName = keyof typeof CreateMode;
 
 export interface CreateOptions {
-  /** Default: `persistent`. */
+  /** Kind of node to create. Default: `persistent`. */
   readonly mode?: CreateModeName;
-  /** Default: open to everyone. */
+  /** ACL of the new node. Default: open to everyone. */
   readonly acl?: readonly Acl[];
   /**
    * A TTL node is deleted when it has no children and has not changed for this long. Required for the TTL modes,

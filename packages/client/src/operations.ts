@@ -28,7 +28,8 @@ import {
 } from '@vivarium/jute';
 import type { CallShape } from './call.ts';
 
-// One constant per operation of the client protocol: its number, the codecs of body and reply, and its result.
+// This file defines one constant per operation of the client protocol. Each holds the op code, the codecs for request
+// and reply, and how the result is built.
 
 /** Placeholder stat for a node that was deleted before its stat could be read. */
 export const NO_STAT: Stat = {
@@ -79,7 +80,7 @@ export interface Identity {
 const nothing = () => undefined;
 const theStat = (reply: { stat: Stat }) => reply.stat;
 
-/** Fallback `create` for servers before 3.5: they return only the path, so the stat is read afterwards. */
+/** Fallback `create` for servers before 3.5. Their reply has only the path, so a second request reads the stat. */
 const CREATE_AND_READ: CallShape<Created> = {
   op: OpCode.create,
   bodyCodec: createRequest,

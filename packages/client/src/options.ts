@@ -8,7 +8,10 @@ export interface ZooKeeperOptions {
   readonly sessionTimeoutMs?: number;
   /** Longest time to wait for each reply, including the wait for a connection. Default: 30 s. */
   readonly requestDeadlineMs?: number;
-  /** Also accept a member without quorum, and move to one with a quorum as soon as one is found. Default: false. */
+  /**
+   * Allows connecting to a read-only member, which has lost its quorum. The client moves to a member with a quorum as
+   * soon as it finds one. Default: false.
+   */
   readonly acceptReadOnly?: boolean;
   /**
    * Use TLS instead of plain TCP. Takes the options of node:tls: `ca` to verify the server's certificate; `cert` and
@@ -27,9 +30,9 @@ export interface ZooKeeperOptions {
   readonly maxReplyBytes?: number;
   /** Longest request; must not exceed the server's `jute.maxbuffer`. Default: 1,048,575 bytes. */
   readonly maxRequestBytes?: number;
-  /** Number of requests that may wait or be in flight; the next one fails with THROTTLEDOP. Default: 262,144. */
+  /** Maximum number of queued and in-flight requests. Further requests fail with THROTTLEDOP. Default: 262,144. */
   readonly maxOutstanding?: number;
-  /** Called before each read. If it returns a promise, the read is sent when that resolves. Default: none. */
+  /** Called before each read request. If it returns a promise, the read waits for that promise. Default: none. */
   readonly beforeRead?: () => Promise<void> | undefined;
   /** Random numbers in [0, 1), used to shuffle the servers and spread reconnects. Default: Math.random. */
   readonly random?: () => number;
@@ -51,7 +54,10 @@ export type WatchMode = 'persistent' | 'persistentRecursive';
 /** `any` removes every watch of this client from the path. */
 export type RemovableWatch = 'data' | 'children' | WatchMode | 'any';
 
-/** A change of the ensemble's members, in the syntax of zoo.cfg: some join and leave, or the list is replaced. */
+/**
+ * A change of the ensemble's members, in the syntax of zoo.cfg. It either adds and removes individual servers, or
+ * replaces the whole list.
+ */
 export interface Reconfiguration {
   /** Servers to add, such as `server.5=host:2888:3888;2181`; separate several with commas. */
   readonly joining?: string;

@@ -3,8 +3,9 @@ import { ServerAbilities } from './machine/server-abilities.ts';
 /** How long a server's version is cached. It can change when the server restarts. */
 const VERSION_FRESH_MS = 60_000;
 /**
- * How long an operation is cached as unsupported. The entry expires because the server may have been upgraded, or may
- * have closed the connection because it crashed and not because of the operation.
+ * How long to remember that a server does not support an operation. The entry must expire, because the server may be
+ * upgraded. The entry may also be wrong: the server may have closed the connection because it crashed, not because it
+ * rejected the operation.
  */
 const REFUSALS_FRESH_MS = 600_000;
 

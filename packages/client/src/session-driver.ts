@@ -129,8 +129,8 @@ export class SessionDriver {
   }
 
   /**
-   * Asks the connected server for its version. Uses its IP address, because a host name may resolve to servers of
-   * different versions.
+   * Asks the connected server for its version. Sends the request to the server's IP address, because a host name may
+   * resolve to several servers with different versions.
    */
   private async askVersion(): Promise<void> {
     const { abilities, connection } = this;
@@ -243,7 +243,7 @@ export class SessionDriver {
       if (this.ticking !== null) clearInterval(this.ticking);
       this.ticking = null;
       this.probing?.hangUp();
-      // If the client ended before `start`, a later `start` must not start the tick timer.
+      // The client may end before `start` is called. Set the flag, so that a later `start` does not start the timer.
       this.started = true;
     }
     this.options.onState(state);

@@ -17,7 +17,9 @@ export interface ConnectionListener {
   down(cause: string): void;
 }
 
-/** One TCP or TLS connection. Its listener receives nothing after `hangUp` or `down`. */
+/**
+ * One TCP or TLS connection. After a call of `hangUp` or of the listener's `down`, the listener is not called again.
+ */
 export class Connection {
   private readonly server: Endpoint;
   private readonly isTls: boolean;

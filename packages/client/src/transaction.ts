@@ -67,7 +67,7 @@ export class Transaction {
     return this.add(path, { op: OpCode.check, path: server, body: { path: server, version } });
   }
 
-  /** Resolves to one result per operation. Rejects with MultiError if one was refused; then none was applied. */
+  /** Resolves to one result per operation. If any operation fails, none is applied and this rejects with MultiError. */
   commit(options: CallOptions = {}): Promise<MultiResult[]> {
     if (this.fault !== null) return Promise.reject(this.fault);
     const paths = [...this.paths];

@@ -2,7 +2,7 @@ import { EventType } from '@vivarium/jute';
 
 export type WatchLoss = 'expired' | 'auth-failed' | 'closed' | 'removed' | 'unsupported';
 
-/** Events of a watch. Nothing follows after `lost`. */
+/** Events of a watch. A `lost` event is always the last one. */
 export type WatchEvent =
   | {
       readonly type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';

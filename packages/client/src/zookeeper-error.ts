@@ -167,11 +167,11 @@ export class ZooKeeperError extends Error {
   override readonly name: string = 'ZooKeeperError';
   /** ZooKeeper's error number, such as -101. */
   readonly code: number;
-  /** Java's constant, such as NONODE. */
+  /** Name of the constant in Java's KeeperException.Code, such as NONODE. */
   readonly codeName: string;
-  /** Spelling of Java's exception and zkCli.sh, such as NoNode. */
+  /** Name of the error as Java's exceptions and zkCli.sh print it, such as NoNode. */
   readonly keeperName: string;
-  /** Path as the caller wrote it, without the chroot; null when the request has none. */
+  /** Path as the caller wrote it, without the chroot; null if the request has no path. */
   readonly path: string | null;
   /** True if the write may have been applied despite the error: it may have been sent, but no reply arrived. */
   readonly outcomeUnknown: boolean;

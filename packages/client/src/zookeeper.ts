@@ -140,7 +140,7 @@ export class ZooKeeper {
     return this.make(operations.CREATE, path, data, options);
   }
 
-  /** Like `create`, but resolves to the path only, so even servers before 3.5 need no second request for the stat. */
+  /** Like `create`, but resolves to the path without the stat. This saves a request on servers before 3.5. */
   createNode(
     path: string,
     data: NodeData = null,
@@ -150,7 +150,7 @@ export class ZooKeeper {
   }
 
   delete(path: string, options: WriteOptions = {}): Promise<void> {
-    // The server protects only the real root. With a chroot, deleting "/" would delete the chroot node.
+    // With a chroot, deleting "/" would delete the chroot node. The server would allow that, so refuse it here.
     const fault = this.chroot === '' ? null : rootFault(path);
     if (fault !== null) return Promise.reject(badArguments(path, fault));
     const body = { path: this.server(path), version: options.version ?? ANY_VERSION };
@@ -274,7 +274,7 @@ export class ZooKeeper {
     return this.call(operations.ADD_WATCH, path, body, options, registration);
   }
 
-  /** Removes this client's watches of one type; each receives `lost`. Rejects with NOWATCHER if there are none. */
+  /** Removes this client's watches of one type and sends them a `lost` event. Rejects with NOWATCHER if none exist. */
   async removeWatches(path: string, type: RemovableWatch = 'any', options: CallOptions = {}): Promise<void> {
     await this.removeAtServer(path, type, options);
     const server = this.server(path);

@@ -127,7 +127,7 @@ describe('a client of a read-only member', () => {
     await client.connect();
     await moved;
     expect(states).toEqual(['connecting', 'connecting', 'read-only', 'disconnected', 'connected']);
-    // The session of a read-only member is unknown to other members, so the client must ask for a new one.
+    // Other members do not know a session that a read-only member created, so the client must request a new session.
     expect(quorum.connections.at(-1)?.greeting?.sessionId).toBe(0n);
   });
 });

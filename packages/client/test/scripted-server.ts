@@ -57,7 +57,7 @@ export class ScriptedServer {
   readonly connections: ScriptedConnection[] = [];
   readonly ops: number[] = [];
   script: Script;
-  /** Answers the first message of a client. */
+  /** Answers a client's connect request. */
   greet: (connection: ScriptedConnection) => void = ({ socket }) => {
     socket.write(
       frame((out) => {

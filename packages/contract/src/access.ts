@@ -11,16 +11,16 @@ export const accessQuery = Type.Object(
     /** User id as in the configuration file, such as `local:ada`. Default: the requesting user. */
     who: Type.Optional(name),
     right: Type.Optional(right),
-    /** Name of an ensemble. */
+    /** Name of the ensemble on which the right is checked. */
     on: Type.Optional(name),
-    /** Path of a znode. */
+    /** Path of the znode on which the right is checked. */
     at: Type.Optional(znodePath),
   },
   closed,
 );
 export type AccessQuery = Static<typeof accessQuery>;
 
-/** One step of an access check. The last step that is not met is the reason for a denial. */
+/** One condition of an access check. If access is denied, the last condition with `isMet: false` is the reason. */
 export const accessStep = Type.Union([
   /** The user name or group by which an access rule matches the user; null if no rule does. */
   Type.Object({ kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) }, closed),
@@ -74,7 +74,7 @@ export const accessRow = Type.Object(
     /** User names and groups through which the access rules give the user this role. */
     through: Type.Array(Type.String()),
     rights: Type.Array(right),
-    /** Paths to which writes are limited; empty for everywhere. */
+    /** Subtrees to which the user's writes are limited; empty if there is no limit. */
     below: Type.Array(znodePath),
   },
   closed,

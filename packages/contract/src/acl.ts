@@ -20,8 +20,8 @@ export const aclResult = Type.Object({ stat: statView, undo: orNull(undoOffer) }
 export type AclResult = Static<typeof aclResult>;
 
 /**
- * Credentials for the dashboard's own session. They are sent to ZooKeeper, never stored or logged, and end with the
- * session.
+ * Credentials for the dashboard's own ZooKeeper session. They are sent to ZooKeeper and apply until that session ends.
+ * They are never stored or logged.
  */
 export const authBody = Type.Object(
   {
@@ -33,7 +33,7 @@ export const authBody = Type.Object(
 );
 export type AuthBody = Static<typeof authBody>;
 
-/** Identities of the dashboard's session, as reported by ZooKeeper. Null before 3.7, which cannot report them. */
+/** Identities of the dashboard's session, as reported by ZooKeeper. Null if the server is older than 3.7. */
 export const identityView = Type.Object(
   { identities: orNull(Type.Array(Type.Object({ scheme: Type.String(), id: Type.String() }, closed))) },
   closed,

@@ -27,7 +27,7 @@ const filters = {
   session: Type.Optional(alias),
   /** Beginning of a client's address, such as `10.2.0.41`. */
   client: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
-  /** Name of a person in the audit log. */
+  /** Only activity of this person, named as in the audit log. */
   who: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
 };
 
@@ -78,7 +78,7 @@ export const activityWrite = Type.Object(
       Type.Literal('createSession'),
       Type.Literal('closeSession'),
     ]),
-    /** Path of the changed znode; null for session events, and if the dashboard's connection may not see the path. */
+    /** Path of the changed znode. Null for session events, and for a path that the dashboard is not allowed to see. */
     path: orNull(znodePath),
     /** True if the ensemble made the change without a client's request, as when a session expires. */
     unasked: Type.Boolean(),
@@ -98,12 +98,12 @@ export type ActivityWrite = Static<typeof activityWrite>;
 /** Why a write gets its own entry instead of being collapsed into a `fold` entry. */
 export const activityReason = Type.Union([
   /**
-   * The write deleted a subtree, or changed an ACL, a quota or the ensemble's members. The expiry of a session that
-   * owned ephemeral nodes is also serious.
+   * The write deleted a subtree, or changed an ACL, a quota or the ensemble's members. This reason also applies to the
+   * expiry of a session that owned ephemeral nodes.
    */
   Type.Literal('serious'),
   Type.Literal('person'),
-  /** The client's first write in 24 hours to this top-level subtree. */
+  /** This is the client's first write to this top-level subtree in 24 hours. */
   Type.Literal('first'),
   /** The write matches a filter of the query. */
   Type.Literal('filter'),
@@ -117,7 +117,8 @@ export const activityEntry = Type.Union([
       write: activityWrite,
       reason: activityReason,
       /**
-       * `more` is the number of similar writes that followed within minutes; `lastAtMs` is the time of the last one.
+       * `more` counts the similar writes that were merged into this entry. A write is merged if it follows the previous
+       * one within 10 minutes. `lastAtMs` is the time of the last write.
        */
       more: Type.Integer(),
       lastAtMs: wallMs,
@@ -142,7 +143,7 @@ export const activityEntry = Type.Union([
   ),
   /** An alert that fired or was resolved. */
   Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView }, closed),
-  /** Ordinary writes, collapsed into one entry. */
+  /** Writes that get no entry of their own (see `activityReason`), collapsed into one entry. */
   Type.Object(
     {
       kind: Type.Literal('fold'),
@@ -171,7 +172,11 @@ export const activityPage = Type.Object(
     toMs: wallMs,
     /** Start of the recorded history; null if nothing is recorded. */
     keptFromMs: orNull(wallMs),
-    /** `tap`: the observer tap recorded each write. `count`: there is no tap, so only the number of writes is known. */
+    /**
+     * Source of the data about writes.
+     * - `tap`: the dashboard follows the leader as an observer (`--tap`), and recorded each write.
+     * - `count`: only the number of writes is known.
+     */
     writesBy: Type.Union([Type.Literal('tap'), Type.Literal('count')]),
     /** Totals by kind for the whole time range, regardless of which entries are listed. */
     counts: Type.Record(activityKind, Type.Integer()),
@@ -212,7 +217,7 @@ export const writesQuery = Type.Object(
     op: Type.Optional(activityWrite.properties.op),
     /** Return the newest writes instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
-    /** Also list the deletes of descendants, which are otherwise merged into the delete of their subtree's root. */
+    /** List every delete separately. By default, deleting a subtree is listed as one write. */
     joined: Type.Optional(Type.Literal('true')),
   },
   closed,

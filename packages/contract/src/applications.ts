@@ -58,7 +58,7 @@ export const applicationFacts = Type.Union([
     },
     closed,
   ),
-  /** Service discovery of Curator. */
+  /** Curator's service discovery. */
   Type.Object(
     {
       kind: Type.Literal('discovery'),

@@ -106,7 +106,10 @@ export const attentionItem = Type.Union([
       what: Type.Union([Type.Literal('data'), Type.Literal('children')]),
       bytes: count,
       limitBytes: count,
-      /** Set if the members do not report their limit, so that `limitBytes` is the default. */
+      /**
+       * Set if the members do not report `jute.maxbuffer`. In that case, `limitBytes` is ZooKeeper's default, or the
+       * size of the largest znode data if that is more.
+       */
       isLimitAssumed: Type.Optional(Type.Literal(true)),
     },
     closed,

@@ -59,7 +59,7 @@ export const auditRecord = Type.Object(
     undoes: orNull(Type.String()),
     /** `ok`, or an error code; null if no end was recorded and the outcome is unknown. */
     outcome: orNull(Type.String()),
-    /** Present while the action is still going on, so that it has no outcome yet. */
+    /** Present while the action is still running. A running action has no outcome yet. */
     isRunning: Type.Optional(Type.Literal(true)),
     /** Id with which to request an undo of this action; null if there is no undo. */
     undo: orNull(Type.String()),
@@ -87,8 +87,8 @@ export const auditCheck = Type.Object(
   {
     lines: Type.Integer(),
     /**
-     * Number of lines left incomplete by a crash. They do not break the chain, and the writes that they describe were
-     * never sent to ZooKeeper.
+     * Number of lines left incomplete by a crash. They do not break the hash chain, and the writes that they describe
+     * were never sent to ZooKeeper.
      */
     torn: Type.Integer(),
     /** First line that breaks the hash chain, numbered across all files of the log; null if the chain is intact. */

@@ -10,10 +10,11 @@ import { closed, znodePath } from './scalars.ts';
  * - owners: sessions that own ephemeral nodes.
  * - watches: watches on the members that report them.
  * - bytes: size of the data.
- * - hidden: children that may not be listed.
+ * - hidden: znodes that could not be read, for example because their ACL denies it.
  * - undoable: 1 if the delete can be undone, otherwise 0.
  *
- * The job lists every znode as an item, with its kind in `what`. An ephemeral node's item also has its owner's alias.
+ * The job lists every znode as an item, with its kind in `what`. An ephemeral node's item also has the alias
+ * that the dashboard shows in place of the owner's session id.
  */
 export const deletePlanBody = Type.Object({ path: znodePath }, closed);
 export type DeletePlanBody = Static<typeof deletePlanBody>;
@@ -30,7 +31,7 @@ export const deleteTreeBody = Type.Object(
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
     /** The znode's name, typed by the user to confirm; required to delete more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
-    /** Whether to delete ephemeral nodes too; required if the plan counted any. */
+    /** Whether to delete ephemeral nodes too. Required if the `deletePlan` job found any ephemeral nodes. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
     guard: Type.Optional(writeGuard),
   },

@@ -52,7 +52,7 @@ const problem = {
   kind: problemKind,
   /** Detail that depends on `kind`: the names in a certificate, a file name, a path, or an error message. */
   about: orNull(Type.String()),
-  /** For `wrongName`: the host name that we connected to; `about` lists the names in the certificate. */
+  /** The host name that we connected to, if `kind` is `wrongName`. */
   asked: Type.Optional(Type.String()),
 };
 
@@ -64,9 +64,9 @@ export const connectionProblem = Type.Object(
 export type ConnectionProblem = Static<typeof connectionProblem>;
 
 /**
- * Result of one step of a connection test, which stops at the first failure. The cause of a failure is given only for
- * the dashboard's own ensemble. For other addresses, the result does not reveal whether the port is closed, filtered or
- * used by something other than ZooKeeper.
+ * Result of one step of a connection test. The test stops at the first failed step. The cause of a failure is given
+ * only for the dashboard's own ensemble. For other addresses, the result does not reveal whether the port is closed,
+ * filtered or used by something other than ZooKeeper.
  */
 export const reachStep = Type.Object(
   {

@@ -69,7 +69,7 @@ export const demoClient = Type.Object(
     /** Name of the client, unique within its demo actor: A, B, worker-1, … */
     id: Type.String(),
     isOn: Type.Boolean(),
-    /** Alias of the client's session; null while it has no session. */
+    /** Alias that is shown in place of the client's session id; null while the client has no session. */
     session: orNull(Type.String()),
     /** The latest event that this client reported; null if there is none yet. */
     lastFact: orNull(demoFact),
@@ -95,7 +95,10 @@ export const demoActor = Type.Object(
     clients: Type.Array(demoClient),
     /** Why the actor is idle (no quorum, no connection), in English; null if there is no problem. */
     trouble: orNull(Type.String()),
-    /** A root path that the actor needs but another client has created. The actor waits until that znode is deleted. */
+    /**
+     * A root path that this demo actor needs but that another client has created; null if there is no such conflict.
+     * The actor waits until that znode is deleted.
+     */
     takenRoot: orNull(znodePath),
   },
   closed,

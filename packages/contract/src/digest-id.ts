@@ -1,6 +1,6 @@
 /**
- * Matches a hash in base64. The hash has 20 bytes (SHA-1, ZooKeeper's default), or 28, 32 or 64 bytes if the server is
- * configured with another algorithm.
+ * Matches a hash in base64. Before encoding, the hash has 20 bytes (SHA-1, ZooKeeper's default), or 28, 32 or 64 bytes
+ * with other algorithms. `HASH_LENGTHS` lists the corresponding base64 lengths.
  */
 const HASH = /^[A-Za-z0-9+/]+={1,2}$/;
 const HASH_LENGTHS = [28, 40, 44, 88];

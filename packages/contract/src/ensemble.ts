@@ -135,7 +135,7 @@ export const verdictView = Type.Union([
     },
     closed,
   ),
-  /** Enough voters for a quorum answer, and they are electing a leader. */
+  /** The voters are electing a leader, and enough of them answer to form a quorum. */
   Type.Object(
     {
       kind: Type.Literal('electing'),
@@ -280,7 +280,7 @@ export const ensembleView = Type.Object(
     poll: Type.Object(
       {
         command: Type.String(),
-        /** The four-letter commands used for polling, as a list. `command` names them as English text. */
+        /** The four-letter commands used for polling. The field `command` has the same information as English text. */
         commands: Type.Optional(Type.Array(Type.String())),
         intervalMs: Type.Integer(),
         stratumMs: Type.Optional(Type.Integer()),
@@ -299,7 +299,7 @@ export const ensembleView = Type.Object(
 );
 export type EnsembleView = Static<typeof ensembleView>;
 
-/** Transactions between two polls: one bar of the transaction timeline. `txns` is null if the poll failed. */
+/** One bar of the transaction timeline: the transactions between two polls. `txns` is null if the poll failed. */
 export const stratum = Type.Object(
   {
     atMs: wallMs,
@@ -350,7 +350,7 @@ export const eventView = Type.Object(
     /** Structured form of `detail`: why a member is down (`reason`), or a member's new mode (`mode`). */
     reason: Type.Optional(reasonData),
     mode: Type.Optional(modeView),
-    /** Number of similar events that this line stands for. */
+    /** Number of similar events that were merged into this entry of the event list. */
     count: Type.Integer(),
   },
   closed,

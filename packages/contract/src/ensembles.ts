@@ -84,8 +84,8 @@ export const ensembleList = Type.Object(
 export type EnsembleList = Static<typeof ensembleList>;
 
 /**
- * Write rate of each ensemble, keyed by its name: writes per second in each minute of the last hour, oldest first; null
- * where unknown.
+ * Write rate of each ensemble over the last hour, keyed by ensemble name. There is one value per minute, oldest first.
+ * A value is in writes per second, or null if it is unknown.
  */
 export const ensembleHours = Type.Object(
   {

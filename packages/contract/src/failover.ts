@@ -14,7 +14,7 @@ export const failoverCause = Type.Object(
       Type.Literal('isolated'),
       Type.Literal('linkCut'),
       Type.Literal('restarted'),
-      /** The leader failed without an action from the dashboard. */
+      /** The leader failed, and no action in the dashboard caused the failure. */
       Type.Literal('leaderLost'),
       Type.Literal('handedOver'),
     ]),
@@ -71,8 +71,8 @@ export const failoverSummary = Type.Object(
         Type.Literal('canary'),
         Type.Literal('commit'),
         /**
-         * This value and `probe` are used if nothing was written. The outage then ends when the observer tap or the
-         * election probe sees a quorum accept the new epoch.
+         * `tap` and `probe` are used if nothing was written. The outage then ends when the dashboard sees a quorum
+         * accept the new epoch. It sees this over its observer connection (`tap`) or on the election port (`probe`).
          */
         Type.Literal('tap'),
         Type.Literal('probe'),
@@ -91,7 +91,7 @@ const vote = Type.Object({ leader: Type.Integer(), zxid: hex64, epoch: Type.Inte
 
 /** The field that decided between two votes. The fields are listed in the order in which they are compared. */
 export const voteDecision = Type.Union([
-  /** The vote is from an earlier round and is not compared. */
+  /** The received vote is from an earlier election round, so its other fields are not compared. */
   Type.Literal('round'),
   Type.Literal('epoch'),
   Type.Literal('zxid'),
@@ -128,20 +128,20 @@ export const failoverMark = Type.Union([
     round: Type.Integer(),
     state: Type.String(),
     vote: orNull(vote),
-    /** The receiver's own vote at that moment, to compare the received vote with; null if it had none. */
+    /** The receiver's own vote when this vote arrived; null if it had not voted yet. */
     against: orNull(vote),
     /** The field that decided between the two votes, and whether the received vote won. */
     by: voteDecision,
     won: Type.Boolean(),
   }),
-  /** State and vote that a member reported to the election probe. */
+  /** State and vote that a member reported when the dashboard queried its election port. */
   mark('voteSeen', { round: Type.Integer(), state: Type.String(), vote: orNull(vote) }),
-  /** The first transaction of the new epoch that the observer tap saw. */
+  /** The first transaction of the new epoch that the dashboard received over its observer connection to the leader. */
   mark('firstCommit', { zxid: hex64 }),
   mark('elected', { leader: Type.Integer(), round: Type.Integer(), by: Type.String() }),
   mark('epochProposed', { epoch: Type.Integer(), voters: Type.Array(Type.Integer()) }),
   mark('epochAccepted', { epoch: Type.Integer() }),
-  /** The leader (the mark's `member`) starts to synchronize a learner. */
+  /** The leader starts to synchronize a learner. The event's `member` is the leader. */
   mark('syncing', {
     learner: Type.Integer(),
     how: Type.Union([Type.Literal('diff'), Type.Literal('trunc'), Type.Literal('snap')]),

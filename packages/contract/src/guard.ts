@@ -67,21 +67,23 @@ export const guardView = Type.Object(
     connection: Type.String(),
     /** The selected write protection: open, review or locked. */
     mode: safeMode,
-    /** When the temporary unlock of a locked connection expires; null if the connection is not unlocked. */
+    /** Time at which a temporary unlock of writes expires; null if writes are not temporarily unlocked. */
     unlockedUntilMs: orNull(wallMs),
     /** Writes at and below these paths must be confirmed. Always contains `/zookeeper`. */
     prefixes: Type.Array(znodePath),
-    /** Present only while the znode tree does not match its known fingerprint, which suggests another ensemble. */
+    /** Present only while the znode tree differs from its stored fingerprint, so this may be a different ensemble. */
     doubt: Type.Optional(treeDoubt),
     /** Tag of the ensemble, such as PROD. */
     tag: Type.Optional(Type.String()),
-    /** Reason and ticket that this user gave to unlock writes. Present only if each user must unlock separately. */
+    /**
+     * Reason and issue ticket that this user entered to unlock writes. Only set if each user must unlock separately.
+     */
     unlock: Type.Optional(Type.Object({ reason: Type.String(), ticket: Type.String() }, closed)),
-    /** Whether every write needs a reason and a ticket. */
+    /** Whether every write needs a reason and a ticket from an issue tracker. */
     needsReason: Type.Optional(Type.Boolean()),
     /** Whether a second person must approve writes to whole subtrees. */
     needsApproval: Type.Optional(Type.Boolean()),
-    /** Rights of the signed-in user. Absent for a session opened with the printed sign-in URL. */
+    /** Rights of the signed-in user. Absent if the user signed in with the URL that the server prints at startup. */
     access: Type.Optional(accessHere),
   },
   closed,
@@ -89,7 +91,7 @@ export const guardView = Type.Object(
 export type GuardView = Static<typeof guardView>;
 
 export const guardBody = Type.Union([
-  /** Sets the safe mode. To change it from `locked`, the connection must be unlocked first. */
+  /** Sets the write protection mode. To change it from `locked`, the user must unlock writes first. */
   Type.Object({ action: Type.Literal('mode'), mode: safeMode }, closed),
   /**
    * Unlocks writes for 15 minutes. If each user must unlock separately, `reason` needs at least `REASON_MIN`
@@ -126,7 +128,7 @@ export type GuardBody = Static<typeof guardBody>;
 export const undoOffer = Type.Object(
   {
     id: Type.String(),
-    /** Number of writes that undoing takes. */
+    /** Number of writes that the undo would make. */
     writes: Type.Integer(),
     untilMs: wallMs,
   },

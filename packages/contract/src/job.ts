@@ -55,7 +55,7 @@ export const jobView = Type.Object(
     /** Progress: the number of znodes processed so far, and their total (null until it is known). */
     done: Type.Integer(),
     total: orNull(Type.Integer()),
-    /** Znodes per second during the last seconds. */
+    /** Recent throughput, in znodes per second. */
     perSecond: Type.Number(),
     /** Estimated remaining time; null until it can be estimated. */
     leftMs: orNull(Type.Number()),
@@ -64,7 +64,10 @@ export const jobView = Type.Object(
     /** Number of result items stored so far (at most JOB_ITEMS_MAX), and number of items found in total. */
     items: Type.Integer(),
     itemsFound: Type.Integer(),
-    /** Digest of the examined subtree. The delete request must send it, and fails if the subtree has changed since. */
+    /**
+     * Digest of the subtree that a `deletePlan` job examined. The delete request must include this digest, and fails if
+     * the subtree has changed since.
+     */
     digest: orNull(Type.String()),
     /** Why the job failed or is waiting. Changes that the job has already made are not rolled back. */
     fault: orNull(fault),
@@ -131,8 +134,8 @@ export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40
 export type JobBody = Static<typeof jobBody>;
 
 /**
- * Approves a job that waits for a second person's approval. An admin can skip the approval by stating a reason in the
- * field `alone`.
+ * Approves a job that waits for a second person's approval. An admin may approve their own job by stating a reason in
+ * the field `alone`.
  */
 export const approveBody = Type.Object(
   {

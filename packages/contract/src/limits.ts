@@ -7,10 +7,11 @@ import type { CreateKind } from './write.ts';
 // schema library.
 
 export const AUDIT_PAGE = 200;
-/** States in the list of all ensembles, worst first. */
+/** Health states that an ensemble can have in the list of ensembles, worst first. */
 export const ENSEMBLE_STATES: readonly EnsembleState[] = ['noQuorum', 'unknown', 'attention', 'soon', 'well'];
 /**
- * HTTP header for the secret that must accompany the session cookie. The browser stores the secret under KEY_STORED.
+ * HTTP header for the secret that must accompany the session cookie. The browser keeps the secret in localStorage,
+ * under the key `KEY_STORED`.
  */
 export const KEY_HEADER = 'x-vivarium-key';
 export const KEY_STORED = 'vivarium.key';
@@ -20,11 +21,17 @@ export const LARGE_ZNODE_SHARE = 0.75;
 export const TYPED_NAME_ABOVE = 20;
 /** Durations for which the page offers to pause a member, ms. */
 export const PAUSES_MS: readonly number[] = [5_000, 15_000, 60_000];
-/** Combined rate limit of the demo actors, in writes per second. Excludes the large simulated products. */
+/**
+ * Combined rate limit of the demo's simulated clients, in writes per second. It does not apply to the simulations of
+ * large products, such as Kafka.
+ */
 export const DEMO_WRITES_PER_SECOND_MAX = 10;
-/** Number of client events kept per demo actor and per demo scenario. */
+/** Number of client events kept for each simulated client program (actor) and each scenario of the demo. */
 export const DEMO_FACTS_KEPT = 50;
-/** Actors that start with the demo. The large simulated products, such as Kafka, start only on request. */
+/**
+ * Demo actors (simulated client programs) that start with the demo. The simulations of large products, such as Kafka,
+ * start only on request.
+ */
 export const DEMO_ACTORS: readonly DemoActorId[] = [
   'locks',
   'masters',
@@ -44,7 +51,7 @@ export const SCENARIOS: readonly ScenarioId[] = [
 export const FAILOVERS_KEPT = 20;
 /** Maximum number of events (marks) kept per election; later ones are only counted. */
 export const FAILOVER_MARKS_MAX = 2_000;
-/** Time until an unlocked connection is locked again, ms. */
+/** How long writes stay allowed after a user unlocks a locked ensemble, ms. */
 export const UNLOCKED_MS = 900_000;
 /** Minimum length, in characters, of the reason that a user must give to unlock an ensemble shared by a team. */
 export const REASON_MIN = 10;
@@ -62,9 +69,12 @@ export const JOB_ITEMS_MAX = 10_000;
 export const JOB_ITEMS_PAGE = 500;
 /** Interval at which messages between members are counted, ms. */
 export const LINK_COUNTS_MS = 50;
-/** Number of children per page. */
+/** Number of children of a znode in one page of a paginated listing. */
 export const PAGE_ROWS = 500;
-/** Maximum number of participants, items, members or versions listed per recipe; `total` and `depth` are not capped. */
+/**
+ * Maximum number of participants, queue items, group members or versions that are listed per recipe. The counts `total`
+ * and `depth` are not capped.
+ */
 export const RECIPE_ROWS_MAX = 200;
 /** Maximum length of a recipe's history: its past leaders, group membership changes or configuration versions. */
 export const RECIPE_HISTORY_MAX = 100;
@@ -79,15 +89,18 @@ export const SESSION_PATHS_MAX = 1_000;
 export const BATCH_MS = 50;
 /** Longest interval between metric updates that a page may request, ms. */
 export const FIGURES_MS_MAX = 60_000;
-/** Longest time between two messages to a page, ms. After two such intervals of silence, the page shows "stale". */
+/** Longest time between two messages to a page, ms. A page that receives nothing for twice this time shows "stale". */
 export const HEARTBEAT_MS = 5_000;
-/** If a WebSocket has more unsent bytes than this, its page is sent a `reset` message instead of the queued changes. */
+/**
+ * Limit on the unsent bytes of a WebSocket. Above it, the server sends the browser a `reset` message instead of the
+ * queued changes.
+ */
 export const QUEUE_BYTES_MAX = 524_288;
 /** Maximum number of expanded tree nodes that one page may watch. */
 export const OPEN_PATHS_MAX = 200;
-/** Largest message from a page, in bytes. */
+/** Maximum size of a WebSocket message from the browser, in bytes. */
 export const MESSAGE_BYTES_MAX = 262_144;
-/** Number of recent events that the server and the page keep. */
+/** Number of entries that the server and the page keep in the list of recent znode and member events. */
 export const EVENTS_KEPT = 200;
 /** Number of bars of the transaction timeline that a page receives initially and keeps. */
 export const STRATA_KEPT = 480;
@@ -120,7 +133,7 @@ export const IMPORT_NOTES = [
   'DELETES',
   /** The file contains ZooKeeper's own nodes, below `/zookeeper`. */
   'SYSTEM_NODES',
-  /** The file names znodes that could not be read when it was exported. */
+  /** The file lists znodes that the export could not read. */
   'NOT_EXPORTED',
 ] as const;
 export const UPLOAD_TYPE = 'application/x-ndjson';
@@ -155,11 +168,14 @@ export const CREATE_KINDS: readonly CreateKind[] = [
 ];
 /** Maximum number of znodes drawn in the background of the overview page. */
 export const PLANT_NODES_MAX = 140;
-/** Largest number of drawn children per znode; the rest are collapsed into one symbol. */
+/** Maximum number of children per znode in the overview's tree drawing. The rest are collapsed into one symbol. */
 export const PLANT_SIBLINGS_MAX = 7;
 /** Up to this number of znodes, the overview draws each of them. Larger trees are summarized by subtree. */
 export const OUTLINE_NODES_MAX = 150;
-/** Maximum number of applications in the overview's summary of the tree. */
+/**
+ * Maximum number of applications in the overview's summary of the tree. An application is a subtree that belongs to one
+ * product or service, such as `/kafka`.
+ */
 export const OUTLINE_APPLICATIONS_MAX = 24;
 /** Retention of important events: maximum age in ms (one week), and maximum number of entries. */
 export const NOTICES_KEPT_MS = 604_800_000;
@@ -171,7 +187,7 @@ export const OUTLINE_STEP_MS = 3_000;
 export const SHELL_WAIT_MS = 20_000;
 /** Timeout of a read command in the page's shell, ms. */
 export const SHELL_READ_MS = 20_000;
-/** Timeout of a write command in the page's shell, ms. It is longer so that writes can finish. */
+/** Timeout of a write command in the page's shell, ms. It is longer than for reads, so that writes can finish. */
 export const SHELL_WRITE_MS = 120_000;
 /** Maximum number of output lines for one shell command; further lines are dropped. */
 export const SHELL_LINES_MAX = 2_000;

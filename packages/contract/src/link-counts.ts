@@ -20,7 +20,7 @@ export const linkCounts = Type.Object(
           informs: Type.Integer(),
           /** Counts both the leader's pings and the replies to them. */
           pings: Type.Integer(),
-          /** Notifications of an election. */
+          /** Number of leader election notifications. */
           votes: Type.Integer(),
         },
         closed,

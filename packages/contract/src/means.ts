@@ -65,11 +65,14 @@ export const connectionView = Type.Object(
     embedded: Type.Boolean(),
     means: Type.Array(meansView),
     refusedWords: Type.Array(refusedWord),
-    /** State of the observer tap's local replica of the znode tree; null if there is no tap. */
+    /**
+     * The dashboard's local copy of the znode tree, fed by the leader's transactions (observer tap); null if no tap
+     * runs.
+     */
     replica: orNull(
       Type.Object(
         {
-          /** Whether the replica is receiving the leader's commits; otherwise reads use the client connection. */
+          /** Whether the replica is receiving the leader's commits. If it is not, reads use the client connection. */
           streaming: Type.Boolean(),
           leader: orNull(Type.Integer()),
           zxid: hex64,
@@ -84,7 +87,7 @@ export const connectionView = Type.Object(
         closed,
       ),
     ),
-    /** Transaction history that the observer tap stores on disk; null if there is no tap. */
+    /** Transaction history that the dashboard stores on disk; null if it receives no transactions (no observer tap). */
     history: orNull(
       Type.Object(
         {

@@ -64,7 +64,7 @@ export type NodeView = Static<typeof nodeView>;
 export const accessView = Type.Object(
   {
     path: znodePath,
-    /** Null if the ZooKeeper server requires the READ permission for the stat. */
+    /** Null if the ZooKeeper server refuses to return the stat without the READ permission. */
     stat: Type.Union([statView, Type.Null()]),
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
@@ -126,7 +126,10 @@ export const FOUND_NODES_MAX = 20;
 export const foundNodes = Type.Object({ paths: Type.Array(znodePath), isComplete: Type.Boolean() }, closed);
 export type FoundNodes = Static<typeof foundNodes>;
 
-/** Diff against a past state of the tree: how the znode itself differs, and how many of its descendants differ. */
+/**
+ * Difference from a past state of the tree: `what` is the change of the znode itself, and `below` is the number of
+ * descendants that differ.
+ */
 const since = Type.Object({ what: nodeDifference, below: Type.Integer() }, closed);
 
 /**

@@ -22,7 +22,7 @@ export const noticeFacts = Type.Union([
     {
       what: Type.Literal('memberDown'),
       name,
-      /** Why the member is down: `cause` is English text, `reason` is the same as structured data. */
+      /** Why the member is down: as English text in `cause`, and as structured data in `reason`. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
       /** How long the member was down. Present only if the later `memberBack` event was merged into this event. */
@@ -31,7 +31,7 @@ export const noticeFacts = Type.Union([
     closed,
   ),
   Type.Object({ what: Type.Literal('memberBack'), name, awayMs: Type.Number() }, closed),
-  /** An election recipe has a new leader. `how` says how the previous leader lost its role; null if unknown. */
+  /** An election recipe has a new leader. `how` is the way that the previous leader lost its role; null if unknown. */
   Type.Object(
     {
       what: Type.Literal('roleTaken'),
@@ -47,7 +47,7 @@ export const noticeFacts = Type.Union([
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
   /** A write or a job that was started in Vivarium. */
   Type.Object({ what: Type.Literal('written'), op: Type.String(), path: znodePath }, closed),
-  /** An action taken in Vivarium on members, sessions, the demo or the write guard. `about` names its target. */
+  /** A user's action on members, sessions, the demo or the write-protection settings. `about` names its target. */
   Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, closed),
 ]);
 export type NoticeFacts = Static<typeof noticeFacts>;

@@ -10,7 +10,7 @@ const size = {
   path: znodePath,
   /** Number of znodes in the subtree, including its root. */
   znodes: known,
-  /** Bytes of data. */
+  /** Total size of the data in the subtree. */
   bytes: known,
   /** Number of ephemeral nodes in the subtree, which indicates how many clients are online. */
   ephemerals: known,
@@ -22,7 +22,7 @@ const size = {
   writes: known,
 };
 
-/** A large or frequently written subtree within an application's znodes. */
+/** A large or frequently written subtree within a top-level subtree, such as `/kafka/brokers`. */
 export const outlinePart = Type.Object(size, closed);
 export type OutlinePart = Static<typeof outlinePart>;
 
@@ -30,7 +30,7 @@ const name = Type.String({ maxLength: 200 });
 
 /** Current state of a recipe (lock, election, queue, …), which the page renders as a sentence. */
 export const recipeState = Type.Union([
-  /** `path` is the recipe's znode, which may be deeper in the tree than the application's root. */
+  /** `path` is the znode of the lock. It may be anywhere within the top-level subtree that this state belongs to. */
   Type.Object(
     { kind: Type.Literal('lock'), path: znodePath, holder: orNull(name), waiting: Type.Integer() },
     closed,
@@ -49,15 +49,18 @@ export const recipeState = Type.Union([
 ]);
 export type RecipeState = Static<typeof recipeState>;
 
-/** Summary of one application's subtree. The overview draws each application separately, in the shape of a plant. */
+/** Summary of a top-level subtree, such as `/kafka`. The Overview page draws each such subtree as a plant. */
 export const outlineApplication = Type.Object(
   {
     ...size,
     /** Number of writes in each recent interval of OUTLINE_STEP_MS, oldest first. Empty if unknown. */
     pace: Type.Array(Type.Integer()),
-    /** Last observed write; null if none was observed. */
+    /** Time of the last observed write; null if none was observed. */
     writtenAtMs: orNull(wallMs),
-    /** The application's largest subtrees and those that have clients, largest first. */
+    /**
+     * The largest subtrees below `path`, largest first. One more subtree may follow: among the remaining subtrees that
+     * consist mostly of ephemeral nodes, the one that has the most.
+     */
     parts: Type.Array(outlinePart),
     /** Null if no recipe was recognized at or below the path. */
     recipe: orNull(recipeState),
@@ -80,14 +83,14 @@ export const writeSum = Type.Object(
 export type WriteSum = Static<typeof writeSum>;
 
 /**
- * A summary of the tree with a bounded size: the paths that applications use, and the largest subtrees of each. The
- * browser never gets the whole tree.
+ * A summary of the tree with a bounded size: the top-level subtrees (`applications`), and the largest subtrees within
+ * each. The browser never gets the whole tree.
  */
 export const outlineView = Type.Object(
   {
     /** When the tree was last read. Does not advance while no member answers. */
     readAtMs: wallMs,
-    /** The znode whose children are treated as applications: `/`, or a znode that contains almost the whole tree. */
+    /** The znode whose children count as top-level subtrees: `/`, or a znode that contains almost the whole tree. */
     root: znodePath,
     /** Total number of znodes, excluding ZooKeeper's and Vivarium's internal ones. */
     znodes: known,
@@ -95,7 +98,7 @@ export const outlineView = Type.Object(
     applications: Type.Array(outlineApplication),
     /** Totals for the smaller children of `root` that are not listed in `applications`. */
     others: Type.Object({ count: Type.Integer(), znodes: known }, closed),
-    /** Every znode at or below the applications, parents first; null if there are more than OUTLINE_NODES_MAX. */
+    /** All znodes of the top-level subtrees, parents first; null if there are more than OUTLINE_NODES_MAX. */
     nodes: orNull(Type.Array(plantNode)),
     /** Paths with most writes during the last minute, busiest first; null if the server does not report writes. */
     busiest: orNull(Type.Array(writeSum)),

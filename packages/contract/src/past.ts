@@ -22,22 +22,22 @@ export const momentQuery = Type.Object({ at: moment }, closed);
 const txnTime = Type.Object({ zxid: hex64, atMs: orNull(wallMs) }, closed);
 export type TxnTimeView = Static<typeof txnTime>;
 
-/** Says whether the tree can be read as of a past moment, and which transaction that moment resolves to. */
+/** Result of looking up a past time or zxid: whether the tree can be read there, and the matching transaction. */
 export const momentView = Type.Object(
   {
     state: Type.Union([
-      /** The tree of that moment can be read. */
+      /** The tree at the requested time can be read. */
       Type.Literal('kept'),
-      /** The moment is before the start of the recorded history. */
+      /** The requested time is before the start of the recorded history. */
       Type.Literal('tooEarly'),
-      /** Nothing was recorded at that moment, because the observer tap was disconnected from the leader. */
+      /** Nothing was recorded at that time, because the dashboard's observer connection to the leader was down. */
       Type.Literal('gap'),
-      /** The observer tap is off, so no history is recorded. */
+      /** No history is recorded, because the dashboard's observer connection to the leader is turned off. */
       Type.Literal('noTap'),
     ]),
-    /** The last transaction at or before the requested moment; null unless `state` is `kept`. */
+    /** The last transaction at or before the requested time; null if the tree at that time cannot be read. */
     txn: orNull(txnTime),
-    /** The oldest moment that can be read; null if there is none. */
+    /** The earliest point in the history at which the tree can be read; null if there is no history. */
     from: orNull(txnTime),
   },
   closed,
@@ -50,10 +50,10 @@ export type MomentView = Static<typeof momentView>;
  */
 export const pastMembers = Type.Object(
   {
-    /** Epoch at that moment, taken from the zxid. */
+    /** Epoch at the requested time, taken from the zxid. */
     epoch: orNull(Type.Integer()),
     leader: orNull(Type.String()),
-    /** The current members, with the roles that they had at that moment; empty if the leader is unknown. */
+    /** The current members, with the roles that they had at the requested time; empty if the leader is unknown. */
     members: Type.Array(
       Type.Object(
         {
@@ -94,7 +94,9 @@ export const pastChildrenQuery = Type.Object(
   closed,
 );
 
-/** The previous and the next change of a subtree around a moment; null if the history has none. */
+/**
+ * The last change in a subtree before a point in time, and the first change after it; each is null if there is none.
+ */
 export const pastSteps = Type.Object({ before: orNull(txnTime), after: orNull(txnTime) }, closed);
 export type PastSteps = Static<typeof pastSteps>;
 
@@ -102,8 +104,8 @@ export type PastSteps = Static<typeof pastSteps>;
 export const DIFFERENCES_MAX = 100;
 
 /**
- * Changes of a subtree between two moments. `removed`, `changed` and `added` count znodes. In `list`, a removed or
- * added subtree is a single entry.
+ * Changes in a subtree between two points in time. `removed`, `changed` and `added` are numbers of znodes. In `list`, a
+ * removed or added subtree is a single entry.
  */
 export const pastChanges = Type.Object(
   {
@@ -125,15 +127,16 @@ export const restorePlanQuery = Type.Object(
 );
 
 /**
- * Effect of a restore on a znode. `kept`: left alone, because the existing node is ephemeral or of a different kind
- * than the past node. `hidden`: an ACL denies reading the znode.
+ * Effect of a restore on a znode.
+ * - `kept`: the znode is left alone, because it is now ephemeral or of another kind than in the past.
+ * - `hidden`: an ACL denies reading the znode.
  */
 const restoreStep = Type.Union([
   Type.Literal('create'),
   Type.Literal('change'),
   Type.Literal('same'),
   Type.Literal('kept'),
-  /** The znode is skipped, because it was ephemeral and cannot be recreated for its owner's session. */
+  /** The znode is skipped: it was ephemeral, and we cannot recreate it on behalf of the session that owned it. */
   Type.Literal('ephemeral'),
   Type.Literal('hidden'),
 ]);
@@ -156,7 +159,7 @@ export const restorePlan = Type.Object(
     bytes: Type.Integer(),
     /** Digest of the znodes' current state. The restore request must send it, and fails if they have changed since. */
     digest: Type.String(),
-    /** The znodes and what the restore would do with each, except those whose step is `same`. */
+    /** The action that the restore would take on each znode. Znodes that need no change (`same`) are left out. */
     list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, closed)),
   },
   closed,
@@ -164,9 +167,12 @@ export const restorePlan = Type.Object(
 export type RestorePlan = Static<typeof restorePlan>;
 
 /**
- * Starts a `restore` job, which resets znodes to a past state. Znodes created since then are not deleted. The job's
- * `counts` are: created, changed, same, kept, skipped (ephemerals), failed. Its result lists the kept and failed
- * znodes.
+ * Request body that starts a `restore` job, which resets znodes to a past state. Znodes created since then are not
+ * deleted.
+ *
+ * The job's `counts` are: created, changed, same, kept, skipped (ephemeral in the past state), failed. `kept` counts
+ * znodes that are left alone because they are now ephemeral or of another kind. The job's result lists the kept and
+ * failed znodes.
  */
 export const restoreBody = Type.Object(
   {

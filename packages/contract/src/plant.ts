@@ -15,7 +15,7 @@ export const plantNode = Type.Object(
     owner: orNull(sessionName),
     /** Number of all children, including those that are not drawn individually. */
     children: Type.Integer(),
-    /** Whether an ACL denies the dashboard listing this znode's children. */
+    /** Whether an ACL forbids the dashboard to list this znode's children. */
     isClosed: Type.Boolean(),
     /** Whether this is the first of several ephemeral sequential siblings, which marks the lock holder or leader. */
     holds: Type.Boolean(),
@@ -26,6 +26,9 @@ export const plantNode = Type.Object(
 );
 export type PlantNode = Static<typeof plantNode>;
 
-/** The znodes drawn behind the overview: those changed most recently and those near the root, parents first. */
+/**
+ * The znodes drawn in the background of the Overview page, parents first. They are the most recently changed znodes and
+ * the znodes near the root.
+ */
 export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, closed);
 export type PlantView = Static<typeof plantView>;

@@ -25,7 +25,7 @@ export const quotaView = Type.Object(
     at: orNull(znodePath),
     limits: orNull(quotaLimits),
     usage: orNull(Type.Object({ nodes: Type.Integer(), bytes: Type.Integer() }, closed)),
-    /** Undo for a quota change; present only in the response to that change. */
+    /** Offer to undo a quota change; present only in the response to that change. */
     undo: Type.Optional(undoOffer),
   },
   closed,

@@ -28,7 +28,7 @@ export const recipeConfidence = Type.Union([
 ]);
 export type RecipeConfidence = Static<typeof recipeConfidence>;
 
-/** Evidence by which a recipe was recognized. The page has a sentence for each. */
+/** Evidence by which a recipe was recognized. The page explains each kind of evidence in a sentence. */
 export const recipeEvidence = Type.Union([
   /**
    * Children are named `_c_<uuid>-…`. Curator and Vivarium's client use this prefix to find their node again if the
@@ -75,7 +75,9 @@ export const recipeParticipant = Type.Object(
     access: orNull(Type.Union([Type.Literal('read'), Type.Literal('write')])),
     /** The znode whose deletion this participant waits for; null if the participant holds the lock. */
     watches: orNull(znodePath),
-    /** Whether `watches` was inferred from the recipe or observed at the server. */
+    /**
+     * Whether the path in `watches` was inferred from the recipe's rules or observed as an actual watch on the server.
+     */
     watchesHow: orNull(Type.Union([Type.Literal('inferred'), Type.Literal('observed')])),
     /** The znode's data as text, at most 200 characters; null if it has no data or binary data. */
     text: orNull(Type.String()),
@@ -92,7 +94,7 @@ export const lockFacts = Type.Object(
     /** Current holders: none, one, or several readers of a read-write lock. */
     holders: Type.Array(recipeParticipant),
     waiters: Type.Array(recipeParticipant),
-    /** Names of the waiters that acquire next. */
+    /** Znode names of the waiters that get the lock next. */
     next: Type.Array(Type.String()),
     /** Thundering herds: nodes whose deletion wakes several waiters at once. Normal only if the waiters are readers. */
     herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, closed)),
@@ -174,13 +176,16 @@ export const queueFacts = Type.Object(
     /** The oldest items, head first. */
     items: Type.Array(queueItem),
     /**
-     * Added and removed items per second during the last `ratesOverMs`; null until two observations are far
-     * enough apart.
+     * Items added and removed per second during the last `ratesOverMs`; null until the queue has been observed for long
+     * enough.
      */
     inPerSecond: orNull(Type.Number()),
     outPerSecond: orNull(Type.Number()),
     ratesOverMs: orNull(Type.Number()),
-    /** Path of the node below which consumers claim items; null if no such node was found. */
+    /**
+     * Path of the znode below which consumers create a node for each item that they are processing; null if no such
+     * znode was found.
+     */
     claimsPath: orNull(znodePath),
   },
   closed,
@@ -247,7 +252,10 @@ export const recipeView = Type.Object(
   {
     path: znodePath,
     atMs: wallMs,
-    /** Recipe kind that the request asked for; null for auto-detection. `path` and `as` together identify the view. */
+    /**
+     * Recipe kind that the request asked for; null for auto-detection. `path` and `as` together identify this
+     * `RecipeView`.
+     */
     as: orNull(recipeKind),
     confidence: recipeConfidence,
     evidence: Type.Array(recipeEvidence),
@@ -265,7 +273,10 @@ export const recipeView = Type.Object(
 );
 export type RecipeView = Static<typeof recipeView>;
 
-/** Query of GET /api/recipes: the recipe at a path, recognized by its shape or treated as the kind in `as`. */
+/**
+ * Query of GET /api/recipes, which returns the recipe at `path`. The recipe's kind is detected from its znodes, unless
+ * `as` specifies the kind.
+ */
 export const recipeQuery = Type.Object(
   { path: znodePath, as: Type.Optional(recipeKind), at: Type.Optional(moment) },
   closed,
@@ -280,8 +291,8 @@ export const recipeSummary = Type.Object(
     /** Session of the lock holder or leader. */
     session: orNull(Type.String()),
     /**
-     * When the lock or leadership was acquired; for a queue, when its oldest item was added; for a configuration, its
-     * last change.
+     * For a lock or election: when the lock or leadership was acquired. For a queue: when its oldest item was added.
+     * For a configuration: when it last changed.
      */
     sinceMs: orNull(wallMs),
     /** Number of waiting clients, of items in a queue, or of members in a group. */
@@ -310,8 +321,8 @@ export const foundRecipe = Type.Object(
 export type FoundRecipe = Static<typeof foundRecipe>;
 
 /**
- * Query of GET /api/recipes/found: everything below the root that looks like a recipe. With `all`, large trees are
- * searched completely.
+ * Query of GET /api/recipes/found, which searches the tree for subtrees that look like recipes. If `all` is set, even a
+ * large tree is searched completely.
  */
 export const foundQuery = Type.Object(
   { kind: Type.Optional(recipeKind), all: Type.Optional(Type.Literal('true')), at: Type.Optional(moment) },

@@ -1,8 +1,8 @@
 import Type, { type Static } from 'typebox';
 
 /**
- * A right that a route, a message or a command needs. Users who sign in get their rights from roles. A session opened
- * with the printed sign-in URL has all rights, unless the URL was created with fewer.
+ * A permission that a route, a message or a command requires. Users who sign in get their rights from roles. The
+ * sign-in URL printed in the terminal grants all rights, unless it was created with fewer.
  */
 export const right = Type.Union([
   /** View the ensemble's state, the tree and znode data, and search them. */
@@ -15,15 +15,15 @@ export const right = Type.Union([
   Type.Literal('maintain'),
   /** Run four-letter commands that are expensive for a member. */
   Type.Literal('inspect'),
-  /** Contact other servers to test a connection. A role has this right if it has the right `admin`. */
+  /** Contact other servers to test a connection. Every role with the `admin` right also has this right. */
   Type.Literal('connections'),
   /** Download subtrees as a file. */
   Type.Literal('export'),
   /** Unlock a locked ensemble, and choose its safe mode and protected paths. */
   Type.Literal('unlock'),
-  /** See masked values. */
+  /** See znode values that are normally masked. */
   Type.Literal('reveal'),
-  /** Read the audit records of others. */
+  /** Read the audit records of other users. */
   Type.Literal('audit'),
   /** Manage tokens and sessions, and read the configuration without its secrets. */
   Type.Literal('admin'),

@@ -8,7 +8,10 @@ export const orNull = <T extends Type.TSchema>(schema: T) => Type.Union([schema,
 /** A 64-bit value as hex text, because JavaScript numbers are exact only up to 53 bits. */
 export const hex64 = Type.String({ pattern: '^0x[0-9a-f]{1,16}$' });
 
-/** A session's alias or id. Only users who may end sessions get the id, because the id is a credential. */
+/**
+ * A session id, or an alias (`s-…`) in its place. Only users who may end sessions get the real id, because the
+ * session's password can be derived from it.
+ */
 export const sessionName = Type.String({ pattern: '^(0x[0-9a-f]{1,16}|s-[0-9a-f]{8})$' });
 
 /** A znode path. The schema checks only its length; the server rejects an invalid path with BADARGUMENTS. */

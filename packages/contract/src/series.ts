@@ -14,7 +14,7 @@ export const SERIES = [
   'snapshotMs',
   'openFiles',
   'openFilesMax',
-  /** Transactions behind the leader. */
+  /** Number of transactions by which the member is behind the leader. */
   'lag',
   /** Pauses of the JVM, ms per minute. */
   'jvmPauseMs',
@@ -37,7 +37,7 @@ export const SERIES = [
 ] as const;
 export type SeriesName = (typeof SERIES)[number];
 
-/** Milliseconds since 1970 in a URL. */
+/** A time as a URL parameter, in ms since 1970. */
 const momentText = Type.String({ pattern: '^\\d{1,15}$' });
 
 export const seriesQuery = Type.Object(
@@ -94,8 +94,8 @@ const subtreeGrowth = Type.Object(
 );
 
 /**
- * Growing subtrees, fastest first. `subtrees` is null if there is no observer tap, or if the sizes have not been
- * sampled twice yet.
+ * Growing subtrees, fastest first. `subtrees` is null if the dashboard has no local replica of the tree, or if the
+ * sizes have not been sampled twice yet.
  */
 export const growthView = Type.Object(
   { sinceMs: orNull(wallMs), subtrees: orNull(Type.Array(subtreeGrowth)) },

@@ -4,7 +4,7 @@ import { writeGuard } from './guard.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
-/** A four-letter command that a member did not answer, usually because it is blocked there. */
+/** A four-letter command that a member did not answer, usually because the member's whitelist blocks it. */
 export const blindSpot = Type.Object(
   {
     member: Type.Integer(),
@@ -20,7 +20,7 @@ export type BlindSpot = Static<typeof blindSpot>;
 
 export const sessionView = Type.Object(
   {
-    /** Name shown in place of the session id. The id is a credential, because the session password derives from it. */
+    /** Name shown in place of the session id. The id must stay secret, because the session password derives from it. */
     alias: Type.String(),
     /** The real session id; null unless the user has the right to end sessions. */
     id: orNull(hex64),
@@ -39,7 +39,7 @@ export const sessionView = Type.Object(
     sent: orNull(Type.Integer()),
     /** Number of ephemeral nodes that the session owns; null if no member reports it. */
     ephemeralCount: orNull(Type.Integer()),
-    /** One of the session's ephemeral nodes, to help identify a client that has no known role in an application. */
+    /** One of the session's ephemeral nodes. It helps to identify a client whose role (such as broker) is unknown. */
     holds: Type.Optional(znodePath),
     watchCount: orNull(Type.Integer()),
   },
@@ -75,7 +75,7 @@ export const endedSession = Type.Object(
     /** When the session ended, by the leader's clock. */
     atMs: wallMs,
     how: Type.Union([Type.Literal('closed'), Type.Literal('expired')]),
-    /** The client's role in its application, such as broker 3; null if unknown. */
+    /** The client's role in the product that it belongs to, such as Kafka's broker 3; null if unknown. */
     client: orNull(
       Type.Object(
         {
@@ -138,14 +138,14 @@ export const blastRadius = Type.Object(
   {
     session: sessionView,
     /**
-     * Ephemeral nodes that would be deleted, each with the sessions whose watches would fire: watches on the node,
-     * child watches on its parent and recursive watches above it. For members outside this process, `wchc` reports only
-     * some of these watches, which is noted in `blind`.
+     * Ephemeral nodes that would be deleted, each with the sessions whose watches would fire. This covers watches on
+     * the node, child watches on its parent and recursive watches above it. For external members, `wchc` reports only
+     * some of these watches; the `blind` field then says that the list is incomplete.
      */
     vanishing: Type.Array(Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, closed)),
     /** Aliases of all sessions that would get a watch event, without duplicates. */
     told: Type.Array(Type.String()),
-    /** Watches of the session itself, which are lost. */
+    /** The session's own watches, which are removed when it ends. */
     watches: Type.Array(znodePath),
     blind: Type.Array(blindSpot),
   },

@@ -35,7 +35,7 @@ export type ShellLine = Static<typeof shellLine>;
 export const shellResult = Type.Object(
   {
     session: shellId,
-    /** Printed lines. Watch events since the last answer come first. */
+    /** Output lines. Watch events that arrived since the previous response come first. */
     lines: Type.Array(shellLine),
     /** Why the output was cut: too many lines, or the command ran too long. */
     cut: orNull(Type.Union([Type.Literal('lines'), Type.Literal('time')])),
@@ -69,10 +69,10 @@ export type ShellCompleteBody = Static<typeof shellCompleteBody>;
 export const shellCompletions = Type.Object(
   {
     session: shellId,
-    /** Index in the text at which the completed word begins. */
+    /** Index in the request's `text` at which the word being completed begins. */
     start: Type.Integer(),
     words: Type.Array(Type.String()),
-    /** Number of all completions. */
+    /** Total number of possible completions. */
     total: Type.Integer(),
     /** Common prefix of all completions. */
     common: Type.String(),

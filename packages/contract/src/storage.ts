@@ -7,11 +7,11 @@ const bytes = Type.Number({ minimum: 0 });
 export const storageView = Type.Object(
   {
     folder: Type.String(),
-    /** Snapshots and logs of the members that run in this process. */
+    /** Size of the snapshots and logs of the members that run in this process. */
     members: bytes,
-    /** Transactions that the observer tap saw. */
+    /** Size of the transaction history that the dashboard has recorded as an observer. */
     history: bytes,
-    /** Undo records, jobs, uploads, metrics and events. */
+    /** Size of the undo records, jobs, uploads, metrics and events. */
     records: bytes,
     audit: bytes,
     log: bytes,

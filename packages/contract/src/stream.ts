@@ -42,7 +42,7 @@ export const helloMessage = Type.Object(
   closed,
 );
 
-/** Tells the server which nodes and recipes the page shows. Changes elsewhere are not sent to it. */
+/** Message in which a page lists the nodes and recipes that it shows. The page receives changes only for these. */
 export const lookMessage = Type.Object(
   {
     type: Type.Literal('look'),
@@ -50,7 +50,7 @@ export const lookMessage = Type.Object(
     focus: Type.Union([znodePath, Type.Null()]),
     /** Recipes to subscribe to. The server sends the current state of each, then every change. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
-    /** Whether the page shows the tree drawing behind the overview, and so needs `plant` changes. Default: no. */
+    /** Whether to send `plant` changes: the znodes drawn in the background of the Overview page. Default: no. */
     plant: Type.Optional(Type.Boolean()),
     /** Whether the page shows the overview, and so needs `outline` changes (the tree summary). Default: no. */
     outline: Type.Optional(Type.Boolean()),
@@ -77,7 +77,7 @@ export const PAGE_MESSAGE_RIGHTS: { readonly [T in PageMessage['type']]: Right }
 export const change = Type.Union([
   Type.Object({ kind: Type.Literal('member'), member: memberView }, closed),
   Type.Object({ kind: Type.Literal('standing'), standing: standingView }, closed),
-  /** A recorded election began, changed or ended. The page replaces its election with the same id. */
+  /** A recorded election began, changed or ended. This summary replaces any earlier one with the same id. */
   Type.Object({ kind: Type.Literal('failover'), failover: failoverSummary }, closed),
   /** New events (marks) of a recorded election, ordered by their sequence number `n`. */
   Type.Object(
@@ -87,8 +87,8 @@ export const change = Type.Union([
   /** New states of all data sources. */
   Type.Object({ kind: Type.Literal('means'), means: Type.Array(meansView) }, closed),
   /**
-   * Committed transactions from the observer tap. If there are too many for one message, `left` is the number of
-   * transactions that were omitted from `txns`.
+   * Committed transactions that the dashboard received as a ZooKeeper observer. If there are too many for one message,
+   * `left` is the number of transactions that were omitted from `txns`.
    */
   Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, closed),
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
@@ -96,8 +96,9 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('event'), event: eventView }, closed),
   Type.Object({ kind: Type.Literal('stratum'), stratum }, closed),
   /**
-   * A znode changed. `stat` is set only if `change` is `stat`, and is null if the node was deleted meanwhile. `data`
-   * (base64) is included if it is short and the observer tap received it.
+   * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
+   * `data` is the node's data in base64. It is included only if it is short and the dashboard received it from the
+   * leader as a ZooKeeper observer.
    */
   Type.Object(
     {
@@ -109,10 +110,12 @@ export const change = Type.Union([
     },
     closed,
   ),
-  /** A job began, changed or ended. The page replaces its job with the same id. */
+  /** A job began, changed or ended. This state replaces any earlier state of the job with the same id. */
   Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
   Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
-  /** Znodes of the tree drawing behind the overview, for pages that show it; sent at most four times a second. */
+  /**
+   * The znodes drawn in the background of the Overview page. Sent to pages that draw them, at most 4 times a second.
+   */
   Type.Object({ kind: Type.Literal('plant'), plant: plantView }, closed),
   /** Current summary of the tree, for pages that show the overview; sent at most once a second. */
   Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, closed),
@@ -126,7 +129,7 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('demo'), demo: demoView }, closed),
   /** The running demo scenario with its events so far. */
   Type.Object({ kind: Type.Literal('scenario'), run: scenarioView }, closed),
-  /** Changes may have been missed: read everything on the screen again. */
+  /** The page may have missed changes, and must refetch everything that it shows. */
   Type.Object({ kind: Type.Literal('reread') }, closed),
 ]);
 export type Change = Static<typeof change>;
@@ -142,7 +145,7 @@ export const resetMessage = Type.Object(
     strata: Type.Array(stratum),
     jobs: Type.Array(jobView),
     guard: guardView,
-    /** State of the data sources, as in the change of kind `means`. */
+    /** State of each data source. Later updates arrive as changes of kind `means`. */
     means: Type.Optional(Type.Array(meansView)),
   },
   closed,

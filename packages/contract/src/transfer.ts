@@ -21,7 +21,7 @@ export const exportHead = Type.Object(
 );
 export type ExportHead = Static<typeof exportHead>;
 
-/** A line of an export of version 1: one znode. The path is a value and not a key, so that any znode name is safe. */
+/** One znode, as a line of a version 1 export. The path is a JSON value, not a key, so that any znode name is safe. */
 export const exportedNode = Type.Object(
   {
     path: znodePath,
@@ -145,8 +145,8 @@ export const uploadResult = Type.Object(
     /** Number of lines or entries that are skipped because they cannot be read; the import plan lists them. */
     unreadable: Type.Optional(Type.Integer()),
     /**
-     * The first few problems in the file. Ignored or converted contents are listed before skipped entries. The import
-     * plan lists all problems.
+     * The first few problems in the file; the import plan lists all of them. Notes about ignored or converted content
+     * come first, followed by the entries that are skipped.
      */
     findings: Type.Optional(Type.Array(importFinding)),
   },

@@ -42,7 +42,7 @@ export const txnsPage = Type.Object(
   {
     /** Oldest first. */
     txns: Type.Array(txnView),
-    /** Whether there are more transactions: after the last one if `from` is given, otherwise before the first one. */
+    /** Whether more transactions exist: newer ones if the query has `from`, otherwise older ones. */
     more: Type.Boolean(),
     /** Zxid of the oldest transaction in the history; null if the history is empty. */
     keptFrom: orNull(hex64),

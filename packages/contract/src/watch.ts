@@ -40,7 +40,7 @@ export type WatchList = Static<typeof watchList>;
 export const znodeSessions = Type.Object(
   {
     path: znodePath,
-    /** Alias of the session that owns an ephemeral node. */
+    /** The session that owns the node, if the node is ephemeral. Given as an alias instead of the real session id. */
     owner: orNull(Type.String()),
     watchedBy: orNull(Type.Array(Type.String())),
     blind: Type.Array(blindSpot),

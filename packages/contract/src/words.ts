@@ -24,9 +24,12 @@ export const wordView = Type.Object(
     /** Why the member gave no response to the command. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
-    /** Line for zoo.cfg that allows the command; null if it is not blocked. */
+    /** The zoo.cfg line that would allow the blocked command; null if the command is not blocked. */
     line: orNull(Type.String()),
-    /** Address of the member's AdminServer, if it was asked because the command is blocked. `raw` is then JSON. */
+    /**
+     * URL of the member's AdminServer. Set if the command is blocked and the AdminServer was queried instead; `raw` is
+     * then JSON.
+     */
     url: Type.Optional(Type.String()),
   },
   closed,

@@ -17,7 +17,10 @@ import { sessionId, zxid } from './ids.ts';
 export const acl = record('ACL', { perms: i32, scheme: string, id: string });
 export type Acl = TypeOf<typeof acl>;
 
-/** The id of an ACL entry in a request. kazoo sends the empty id of `auth` as null, which Apache accepts. */
+/**
+ * Codec for the id of an ACL entry in a request. It reads null as an empty string: for the `auth` scheme, kazoo sends
+ * the empty id as null, and Apache accepts that.
+ */
 const requestedId: Codec<string> = {
   name: 'string?',
   minBytes: 4,

@@ -3,7 +3,7 @@ import type { ByteWriter } from './writer.ts';
 
 /** Wire format of one type of value. */
 export interface Codec<T> {
-  /** The record's name in Apache's schema, or the primitive's. */
+  /** Name of the record in Apache's schema, or the name of the primitive type. */
   readonly name: string;
   /**
    * Minimum encoded size of a value. Used to reject a vector whose count cannot fit into the remaining bytes, before

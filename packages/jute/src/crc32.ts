@@ -25,9 +25,10 @@ for (let n = 0; n < 256; n++) {
 }
 
 /**
- * Returns the unsigned CRC-32 (IEEE) of bytes[start, end), continuing from `seed` (0 for a fresh sum).
+ * Returns the unsigned CRC-32 (IEEE) of bytes[start, end), continuing from `seed` (0 for a new checksum).
  *
- * Slicing: each step takes eight bytes through eight tables, nearly twice as fast as one table byte by byte.
+ * Uses slicing-by-8: each step processes eight bytes with eight lookup tables. This is nearly twice as fast as
+ * processing one byte at a time.
  */
 export function crc32(bytes: Uint8Array, start = 0, end = bytes.length, seed = 0): number {
   let c = ~seed;

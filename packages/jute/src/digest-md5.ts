@@ -21,9 +21,9 @@ export const QUORUM_LOGIN: DigestMd5Service = { protocol: 'zookeeper-quorum', ho
 /** Thrown if the other side refuses the login or violates the protocol. */
 export class SaslError extends Error {}
 
-/** Each nonce is used for one request only, so the count is always 1. */
+/** The nonce count (`nc`) of DIGEST-MD5. It is always 1, because each nonce is used for only one request. */
 const NONCE_COUNT = '00000001';
-/** Maximum size of a response in RFC 2831. */
+/** RFC 2831 requires a client's response to be shorter than this, in bytes. */
 const RESPONSE_BYTES_MAX = 4096;
 
 /** Logs in with a user name and a password. */
@@ -43,8 +43,7 @@ export class DigestMd5Client {
   }
 
   /**
-   * Returns the answer to a challenge; null after the last one.
-   *
+   * Returns the answer to the server's challenge. Returns null once the server has proved that it knows the password.
    * @throws SaslError
    */
   respond(challenge: Uint8Array): Uint8Array | null {
@@ -90,9 +89,8 @@ export class DigestMd5Server {
   }
 
   /**
-   * Returns the reply to a client's token: the challenge on the first call, whatever the token; `rspauth` on the
-   * second.
-   *
+   * Returns the reply to a client's token. The first call ignores the token and returns the challenge. The second call
+   * checks the client's response and returns the server's own proof (`rspauth`).
    * @throws SaslError
    */
   answer(token: Uint8Array): Uint8Array {
@@ -195,7 +193,7 @@ function latin1Text(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 }
 
-/** Compares in a time that does not depend on where the texts differ. */
+/** Compares two strings in constant time: the duration does not reveal where they differ. */
 function isEqual(one: string, other: string): boolean {
   let difference = one.length ^ other.length;
   for (let i = 0; i < other.length; i++) difference |= one.charCodeAt(i) ^ other.charCodeAt(i);

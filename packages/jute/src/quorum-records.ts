@@ -52,7 +52,9 @@ export const QUORUM_AUTH_MAGIC = 0x5f2435013501edccn;
 export const QuorumAuthStatus = { inProgress: 0, success: 1, error: -1 } as const;
 export const quorumAuthPacket = record('QuorumAuthPacket', { magic: i64Big, status: i32, token: buffer });
 
-/** A vote on the election port, version 2; a configuration text with an i32 length follows. */
+/**
+ * A vote on the election port, format version 2. The record is followed by an i32 length and the configuration text.
+ */
 export const notification = record('Notification', {
   state: i32,
   leader: i64,

@@ -4,12 +4,9 @@ const TWO_32 = 4294967296;
 // ignoreBOM keeps a leading U+FEFF, which may be part of a znode's name.
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const EMPTY = new Uint8Array(0);
-/**
- * Up to this length a loop over ASCII is faster than a call to TextDecoder; for short texts it is twice as
- * fast.
- */
+/** Up to this length, decoding ASCII in a loop is faster than TextDecoder; on short strings it is twice as fast. */
 const SHORT_TEXT_BYTES = 28;
-// Buffer for combining two 32-bit words into a bigint. Bigint shifts and ORs would allocate three bigints, not one.
+// Scratch buffer that combines two 32-bit words into one bigint. Using shifts and ORs would allocate three bigints.
 const scratch = new DataView(new ArrayBuffer(8));
 
 /** Decodes a short run of ASCII bytes; undefined if any byte is not ASCII. */

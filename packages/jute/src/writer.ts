@@ -2,13 +2,16 @@ const TWO_32 = 4294967296;
 const LEAST_64 = -(2 ** 63);
 const BEYOND_64 = 2 ** 63;
 const utf8 = new TextEncoder();
-/** Up to this length a loop over ASCII is faster than a call to TextEncoder. */
+/** For strings up to this length, copying ASCII in a loop is faster than calling TextEncoder. */
 const SHORT_TEXT_UNITS = 36;
-/** Up to this length a loop is faster than creating a view and calling `set`. */
+/** Up to this many bytes, copying in a loop is faster than creating a view and calling `set`. */
 const LOOP_BYTES_MAX = 32;
 const scratch = new DataView(new ArrayBuffer(8));
 
-/** Converts an integer beyond +-2^53 to a 64-bit bigint. 2^63 is clamped to 2^63-1, which reads back as 2^63. */
+/**
+ * Converts an integer beyond ±2^53 to a 64-bit bigint. A number rounds Java's Long.MAX_VALUE (2^63-1) up to 2^63, so
+ * 2^63 is converted back to 2^63-1.
+ */
 function wide(value: number): bigint {
   if (!Number.isInteger(value) || value < LEAST_64 || value > BEYOND_64) {
     throw new RangeError(`${value} is not a 64-bit integer`);
@@ -69,8 +72,8 @@ export class ByteWriter {
   }
 
   /**
-   * Writes a 64-bit value that is held in a number. Exact within +-2^53; 2^63 is written as 2^63-1. Throws
-   * RangeError for a value that is no integer or needs more than 64 bits.
+   * Writes a number as a 64-bit integer. Values within ±2^53 are exact, and 2^63 is written as 2^63-1. Throws
+   * RangeError if the value is not an integer or needs more than 64 bits.
    */
   i64(value: number): void {
     if (!Number.isSafeInteger(value)) {
@@ -162,8 +165,8 @@ export class ByteWriter {
 
   putI32(at: number, value: number): void {
     const b = this.bytes;
-    // Convert to an int32 once. The low half of an i64 is passed in as a double of up to 2^32, which each shift below
-    // would otherwise convert again.
+    // Convert to an int32 once, rather than in each shift below. `value` can be a double of up to 2^32 when it is the
+    // low half of an i64.
     const word = value | 0;
     b[at] = word >>> 24;
     b[at + 1] = word >>> 16;

@@ -23,7 +23,7 @@ const server = (service = CLIENT_LOGIN) =>
 const client = (name: string, password: string, service = CLIENT_LOGIN) =>
   new DigestMd5Client(name, password, { md5, nonce: 'client-nonce' }, service);
 
-/** Returns the client's response to the challenge, changed by `edit`, and the server that waits for it. */
+/** Starts a login. Returns the client's response to the challenge, after `edit`, and the server that must verify it. */
 function responseOf(name: string, password: string, edit = (response: string) => response) {
   const checked = server();
   const response = text(client(name, password).respond(checked.answer(new Uint8Array())));

@@ -67,7 +67,7 @@ describe('64-bit values', () => {
   it('are written as they were read beyond 2^53, including the greatest', () => {
     expect(toHex(encode(i64, -(2 ** 63)))).toBe('8000000000000000');
     expect(toHex(encode(i64, 2 ** 60))).toBe('1000000000000000');
-    // 7fffffffffffffff is read as 2^63. Writing that must not wrap around to the smallest value.
+    // The largest int64 (7fffffffffffffff) is rounded to 2^63 when read. Writing 2^63 must not wrap to the minimum.
     expect(toHex(encode(i64, 2 ** 63))).toBe('7fffffffffffffff');
   });
 
@@ -91,8 +91,7 @@ describe('strings', () => {
         const wire = encode(string, text);
         const utf8 = Buffer.from(text, 'utf8');
         expect(toHex(wire.subarray(4))).toBe(utf8.toString('hex'));
-        // Compare with the platform's own round trip, which also replaces lone surrogates, because UTF-8 cannot encode
-        // them.
+        // UTF-8 cannot encode lone surrogates, so compare with Node's own round trip instead of with `text`.
         expect(new ByteReader(wire).string()).toBe(utf8.toString('utf8'));
       }),
     );

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { ByteReader, createRequest, setAclRequest } from '../src/index.ts';
 
-// kazoo sends every empty string as null (length -1). These are the bytes of its CREATOR_ALL_ACL: `auth` with an empty
-// id.
+// These are the bytes of kazoo's CREATOR_ALL_ACL: scheme `auth` with an empty id. kazoo sends every empty string as
+// null (length -1).
 
 const AUTH_WITH_NULL_ID = [0, 0, 0, 31, 0, 0, 0, 4, 0x61, 0x75, 0x74, 0x68, 0xff, 0xff, 0xff, 0xff];
 const PATH = [0, 0, 0, 2, 0x2f, 0x61];

@@ -1,4 +1,4 @@
-/** If a timer fires more than this late, the process was paused, for example while a laptop slept. */
+/** If a timer is late by more than this many ms, assume that the process was paused, for example by a laptop sleep. */
 const PAUSED_MS = 500;
 
 /**

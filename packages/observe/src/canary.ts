@@ -43,7 +43,7 @@ export class Canary {
   private readonly options: CanaryOptions;
   private readonly clock: Clock;
   private client: ZooKeeper | null = null;
-  /** Resolves when the last abandoned session is closed. */
+  /** Resolves when the client that `dismiss` dropped most recently has finished closing. */
   private dismissed: Promise<void> = Promise.resolve();
   private running = false;
   /** Whether writes were permitted at the last check. */
@@ -78,7 +78,7 @@ export class Canary {
     await first;
   }
 
-  /** Stops, and deletes the node. */
+  /** Stops the write loop and deletes the canary znode. */
   async stop(): Promise<void> {
     if (!this.running) return;
     this.running = false;
@@ -89,8 +89,8 @@ export class Canary {
     if (!this.isWriting) return;
     const { client } = this;
     this.client = null;
-    // Delete the znode explicitly, because an abandoned session may own it. If we are not connected, it is deleted when
-    // the owning session expires.
+    // Delete the znode explicitly, because it may belong to one of the canary's earlier sessions. Without a connection,
+    // the znode stays until the session that owns it expires.
     const isOpen = client?.state.name === 'connected' && (await this.options.permit?.()) !== false;
     if (isOpen) await client.delete(CANARY_PATH).catch(() => undefined);
     await client?.close({ deadlineMs: 1_000 });
@@ -104,7 +104,7 @@ export class Canary {
     if (isBusy) this.wake();
   }
 
-  /** Call when a leader starts serving: aborts a hanging attempt and retries at once. */
+  /** Call when a leader starts serving. Aborts a write attempt that is stuck and retries at once. */
   nudge(): void {
     this.attempts = 0;
     const { attempt } = this;
@@ -191,7 +191,7 @@ export class Canary {
     }
   }
 
-  /** Abandons the session; it expires by itself if it cannot be closed. */
+  /** Starts closing the canary's session, without waiting. If closing fails, the session expires by itself. */
   private dismiss(): void {
     const { client } = this;
     this.client = null;

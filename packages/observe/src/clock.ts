@@ -1,6 +1,6 @@
-/** Time as an interface, so that tests can control it. */
+/** Clock and timers. Tests provide their own implementation to control time. */
 export interface Clock {
-  /** Monotonic, ms. */
+  /** Monotonic clock, ms. */
   nowMs(): number;
   /** Wall clock, ms since 1970. */
   wallMs(): number;

@@ -26,9 +26,11 @@ export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '']);
 const HERE: ReadonlySet<string> = new Set(['localhost', '127.0.0.1', '::1']);
 
 /**
- * Reads the member list from `conf` if that command is allowed, otherwise from the world-readable /zookeeper/config.
- * Finds each target's server id in its `conf` answer, or else by matching the target to a `server.N` line: by the
- * client port (optional in such lines), or by a host that only one member uses.
+ * Discovers the members of an ensemble, and the server id of each address in `targets`.
+ *
+ * The member list is read from `conf`, or from the world-readable /zookeeper/config if `conf` is not allowed. A
+ * target's server id is read from its `conf` answer. Failing that, the target is matched to a `server.N` line, by
+ * client port (if the line has one) or by a host that only one member uses.
  */
 export async function discoverEnsemble({ targets, ask, config }: DiscoveryOptions): Promise<Discovery> {
   const answers = await Promise.all(targets.map((target) => ask(target, 'conf')));

@@ -47,8 +47,9 @@ export type Updates =
 export type EnsembleListener = (entry: HistoryEntry, view: EnsembleView) => void;
 
 /**
- * Observes one ensemble from outside. Puts the events of all data sources into one sequence and applies them to one
- * view. Members that run in this process, the election probe and the observer tap add their events through `accept`.
+ * Monitors one ensemble from outside. Merges the events of all data sources into one sequence, and applies them to one
+ * `EnsembleView`. Other data sources add their events through `accept`: members that run in this process, and the
+ * connections to the election port and the quorum port.
  */
 export class EnsembleObserver {
   private readonly options: EnsembleObserverOptions;
@@ -141,7 +142,8 @@ export class EnsembleObserver {
   }
 
   /**
-   * Replaces the polled members after new members or server ids are discovered. Removes unlisted ones from the view.
+   * Replaces the list of members to poll. Call when new members or server ids are discovered. Members that are not in
+   * `members` are removed from the view.
    */
   relist(members: readonly PolledMember[]): void {
     const { clock = systemClock } = this.options;

@@ -42,7 +42,7 @@ const FAULTS = {
   diskFull: { cause: isText },
 } satisfies Record<ReportedFault['kind'], Record<string, Check>>;
 
-/** The reasons that a refused connection or a full disk can have. */
+/** Reason codes for a refused connection or a full disk, each with a validator for each of its fields. */
 const REASONS = {
   quoted: { text: isText },
   closedByOther: {},
@@ -104,7 +104,8 @@ function knownFields(
   for (const [field, isValid] of Object.entries(shapes[name] ?? {})) {
     const fact = sent[field];
     if (!isValid(fact)) return null;
-    // Control and format characters could break lines or reorder the text around a quoted name.
+    // Replace control and format characters: when this text is displayed, they could break lines or reorder the text
+    // around it.
     known[field] = isText(fact) ? fact.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, '\ufffd') : fact;
   }
   return known;

@@ -15,8 +15,8 @@ export interface Where {
 }
 
 /**
- * Result of a four-letter command: the reply text, or the reason it failed. `rest` holds any lines after "not currently
- * serving requests".
+ * Result of a four-letter command: the reply text, or the reason it failed. If the server answers "not currently
+ * serving requests", `rest` holds any further lines of that answer.
  */
 export type Answer =
   | { readonly outcome: 'text'; readonly text: string }
@@ -62,7 +62,7 @@ function converse(where: Where, word: string, limits: AnswerLimits, resolve: (an
   const end = (answer: Answer) => {
     stopTimer();
     socket.removeAllListeners();
-    // Ignore a reset that arrives late; without a listener it would end the process.
+    // Ignore late socket errors such as ECONNRESET. Without a listener, they would crash the process.
     socket.on('error', () => undefined);
     socket.destroy();
     resolve(answer);

@@ -9,9 +9,9 @@ import { between, type Since } from './since.ts';
  * connection, so a short interval makes the measured start more precise.
  */
 export const LEADER_READ_MS = 100;
-/** With every Nth read sent to the leader, all other members get a read too, so that zxids can be compared. */
+/** The leader gets this many reads for each read that goes to all members. The latter are used to compare zxids. */
 const READS_PER_ROUND = 10;
-/** A member that leaves a read unanswered this long is paused or hard to reach. */
+/** A member counts as silent (paused or hard to reach) if it does not answer a read within this time. */
 const PATIENCE_MS = 1_000;
 /** Drop a session that has been disconnected for this long. StatusPoller notices when the member serves again. */
 const GIVE_UP_MS = 20_000;
@@ -28,12 +28,12 @@ export interface LinkedMember extends Where {
 export type LinkClient = Pick<ZooKeeper, 'connect' | 'subscribe' | 'exists' | 'close' | 'lastZxid'>;
 
 export interface MemberLinksOptions {
-  /** Creates an unconnected client for this member only. */
+  /** Creates a client that is not connected yet and whose only server is `member`. */
   readonly open: (member: LinkedMember) => LinkClient;
   readonly clock: Clock;
   /**
-   * Called when a member answers a read. `zxid` is the member's last zxid if all members were read in this round, so
-   * that their zxids can be compared. It is null for the additional reads that only the leader gets.
+   * Called when a member answers a read. If the read was sent to all members at once, `zxid` is this member's last zxid
+   * and can be compared with theirs. If only the leader was asked, `zxid` is null.
    */
   readonly onAnswer: (id: number, zxid: number | null) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
@@ -75,17 +75,17 @@ export class MemberLinks {
     this.options = options;
   }
 
-  /** Ids of the sessions open at members, "0x…". */
+  /** Ids ("0x…") of the sessions that this object holds open on the members. */
   get sessions(): string[] {
     return this.links.flatMap(({ session }) => (session === null ? [] : [session]));
   }
 
-  /** Sets the current leader, which is read more often than the other members. */
+  /** Sets the id of the current leader. Reads are sent to the leader more often than to the other members. */
   led(by: number | null): void {
     this.leader = by;
   }
 
-  /** Opens a session at a member that serves clients, unless there is one. */
+  /** Call when a member serves clients. Opens a session on that member, unless one is already open. */
   serves(member: LinkedMember): void {
     this.stopTimer ??= this.options.clock.every(LEADER_READ_MS, () => {
       this.reads += 1;
@@ -100,7 +100,7 @@ export class MemberLinks {
     if (link.client === null && this.options.clock.nowMs() >= link.retryAtMs) this.open(link);
   }
 
-  /** Updates the member list. Keeps a member's session even if its id changed; closes those of removed members. */
+  /** Updates the member list. Closes the sessions of removed members. A member whose id changed keeps its session. */
   relist(members: readonly LinkedMember[]): void {
     const links = this.links.flatMap((link) => {
       const member = members.find((each) => isSame(each, link.member));
@@ -126,7 +126,7 @@ export class MemberLinks {
       if (link.client !== client) return;
       if (state.name === 'connected' || state.name === 'read-only') this.connected(link, state.sessionId);
       else if (state.name === 'disconnected') this.lost(link);
-      // The session expired, or the server cannot resume sessions, like ClickHouse Keeper.
+      // Either the session expired, or the server cannot resume sessions (ClickHouse Keeper cannot).
       else if (state.name === 'expired' && link.hasAnswered) void this.close(link);
       else if (state.name !== 'connecting' || state.cause !== null) this.refused(link);
     });
@@ -153,7 +153,9 @@ export class MemberLinks {
     else link.giveUp ??= this.options.clock.after(GIVE_UP_MS, () => void this.close(link));
   }
 
-  /** Closes the link and backs off exponentially, because each attempt adds a line to the member's log. */
+  /**
+   * Handles a refused session. Retries back off exponentially, because each attempt adds a line to the member's log.
+   */
   private refused(link: Link): void {
     void this.close(link);
     link.retryAtMs = this.options.clock.nowMs() + link.retryMs;

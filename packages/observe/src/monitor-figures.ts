@@ -27,7 +27,7 @@ export function monitorFigures(values: Values, atMs: number): MonitorFigures {
   return { atMs, ...Object.fromEntries(known) };
 }
 
-/** Returns null for a missing value, and for -1, which means unknown. */
+/** Returns the value of the metric `zk_<name>`; null if it is missing or negative (-1 means unknown). */
 function amount(values: Values, name: string): number | null {
   const value = readNumber(values.get(`zk_${name}`));
   return value === null || value < 0 ? null : value;

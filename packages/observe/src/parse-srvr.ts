@@ -63,8 +63,8 @@ function parseLatency(text: string): MemberStatus['latencyMs'] | null {
 }
 
 /**
- * Parses 64 bits of hex in two's complement, or decimal from ClickHouse Keeper before 23.7; null for anything
- * else.
+ * Parses a zxid; returns null if it is invalid. A zxid is printed as 64-bit two's complement in hex, except by
+ * ClickHouse Keeper before 23.7, which prints it in decimal.
  */
 function parseZxid(text: string): number | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);

@@ -3,15 +3,15 @@ import type { Clock } from './clock.ts';
 /** Minimum duration of fast polling after the last call of `hurry`. */
 const BUSY_FOR_MS = 500;
 /**
- * Fast polling slows down during a long outage: the interval is the outage's duration so far, divided by this number.
- * That still measures the duration to within ± 1 %.
+ * During a long outage, the fast poll interval grows to the outage's duration so far divided by this number. The
+ * duration is then still measured to within ±1 %.
  */
 const QUESTIONS_PER_OUTAGE = 100;
 
 export interface PollPaceOptions {
-  /** Normal poll interval. */
+  /** Normal poll interval, ms. */
   readonly intervalMs: number;
-  /** Poll interval during an election. Default: `intervalMs`. */
+  /** Poll interval during an election, ms. Default: `intervalMs`. */
   readonly busyIntervalMs?: number;
   readonly clock: Clock;
   readonly turn: (isBusy: boolean) => void;
@@ -53,7 +53,7 @@ export class PollPace {
     this.turn();
   }
 
-  /** Runs one round. Schedules the next one first, because the callback may call `hurry` or `stop`. */
+  /** Runs one poll round. Schedules the next round first, because the callback may call `hurry` or `stop`. */
   private turn(): void {
     this.cancel?.();
     const { clock, intervalMs } = this.options;

@@ -1,7 +1,7 @@
 import { firstDifference, readMembership } from '@vivarium/engine';
 import type { StandingFault } from '@vivarium/timeline';
 
-/** Configuration of one member, from its `conf`. */
+/** A member's id and its configuration, from its answer to the four-letter command `conf`. */
 export interface ToldList {
   readonly id: number;
   readonly text: string;
@@ -21,8 +21,8 @@ const WEIGHED = /^(?:group|weight)\.\d+=/m;
 const LISTED = /^server\.\d+=/m;
 
 /**
- * Detects configuration problems for members that do not report problems themselves. It finds an even number of voters,
- * and members whose server list differs from the most common list.
+ * Detects two configuration problems: an even number of voters, and a member whose server list differs from the most
+ * common list. It is used for members that do not report such problems themselves.
  *
  * @param config the text of /zookeeper/config; null if it is not available
  */

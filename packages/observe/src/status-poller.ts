@@ -34,22 +34,26 @@ export interface StatusPollerOptions {
   readonly ask: Ask;
   readonly onEvent: (event: TimelineEvent) => void;
   /**
-   * Whether to emit the configuration problems that members list in `srvr`. Set to false for members that emit these
-   * events themselves. Default: true.
+   * Whether to emit an event for the configuration problems that Vivarium's members list in their `srvr` answer. Set to
+   * false for embedded members, which emit this event themselves. Default: true.
    */
   readonly tellsFaults?: boolean;
 }
 
 /** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
 const ROUNDS_BETWEEN_REFUSED_ASKS = 60;
-/** If `busyIntervalMs` is set, every Nth poll sends `mntr` instead of `srvr`; less often if `mntr` was refused. */
+/**
+ * If `busyIntervalMs` is set, one in this many polls sends `mntr` instead of `srvr`. `mntr` is sent less often to a
+ * member that has refused it.
+ */
 const TURNS_BETWEEN_MNTR = 4;
 const SPARED_ROUNDS_BETWEEN_REFUSED_ASKS = 5;
 /** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
 /**
- * Log lines that a 3.4 server writes per command (connection, command, end); later versions write one. If
- * `busyIntervalMs` is set, 3.4 servers are polled this many times less often, except during fast polling.
+ * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
+ * interval of a 3.4 server is multiplied by this number. That applies only if `busyIntervalMs` is set, and not during
+ * fast polling.
  */
 const LINES_OF_3_4 = 3;
 /**
@@ -82,7 +86,7 @@ interface Watched {
   /** Whether the member's last answer reported a full disk. */
   isDiskFull: boolean;
   roundsUntilMntr: number;
-  /** When the last answered `srvr` was sent; null before the first. */
+  /** Send time of the last `srvr` that the member answered; null until the member has answered once. */
   askedAtMs: number | null;
   /** When the member's client connection closed or it stopped answering reads; null while it answers. */
   silence: Since | null;
@@ -142,8 +146,8 @@ export class StatusPoller {
   }
 
   /**
-   * Records when a member's connection closed or it stopped answering reads. If `srvr` then confirms an outage, this
-   * time is used as the start of the outage.
+   * Records when a member closed our monitoring connection or stopped answering reads on it. If `srvr` later confirms
+   * an outage, this time is used as the start of the outage.
    */
   silent(id: number, silence: Since): void {
     const each = this.watched.find(({ member }) => member.id === id);
@@ -151,15 +155,13 @@ export class StatusPoller {
     this.hurry();
   }
 
-  /** Notes that a member answered a read. */
+  /** Records that a member answered a read request on our monitoring session. */
   heard(id: number): void {
     const each = this.watched.find(({ member }) => member.id === id);
     if (each !== undefined) Object.assign(each, { silence: null, heardAtMs: this.options.clock.nowMs() });
   }
 
-  /**
-   * Queues a four-letter command to be sent instead of the member's next `srvr`, so the member gets no extra request.
-   */
+  /** Queues a four-letter command for a member. It replaces the next `srvr` poll, so it adds no load. */
   inTurn(id: number, word: string): Promise<Answer> {
     const each = this.watched.find(({ member }) => member.id === id);
     if (each === undefined || !this.pace.isRunning) return Promise.resolve(notAsked(word));
@@ -209,7 +211,7 @@ export class StatusPoller {
 
   private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
     if (isMissed(answer) && each.silence === null && answeredAtMs - each.heardAtMs < HEARD_MS) return;
-    // If the member's status has changed, it did so between the previous request and this answer.
+    // A status change must have happened between the previous request and this answer.
     const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
     each.askedAtMs = askedAtMs;
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);

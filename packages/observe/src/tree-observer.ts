@@ -28,7 +28,7 @@ export type TreeChange =
 
 export interface ListedChild {
   readonly name: string;
-  /** Null if the node was deleted meanwhile or may not be read. */
+  /** Null if the child may not be read, or was deleted between `getChildren` and the request for its stat. */
   readonly stat: Stat | null;
 }
 
@@ -46,8 +46,9 @@ export interface TreeObserverOptions {
   readonly open: () => ZooKeeper;
   readonly onChange: (change: TreeChange) => void;
   /**
-   * Time without a connection after which a new session is opened. Default: 60 s. A server whose data were wiped or
-   * restored silently refuses clients that have seen later zxids, so the old session would never reconnect.
+   * After this long without a connection, the session is replaced by a new one. Default: 60 s. This is needed if a
+   * server's data was wiped or restored: the server then silently refuses clients that have seen later zxids, so the
+   * old session would never reconnect.
    */
   readonly freshAfterMs?: number;
 }
@@ -76,7 +77,7 @@ export class TreeObserver {
     return this.client;
   }
 
-  /** How changes are noticed. Known after the first connection. */
+  /** Kind of watch that is used to detect changes; `unknown` until the first connection. */
   get watching(): 'unknown' | 'recursive' | 'one-shot' {
     return this.means;
   }
@@ -125,7 +126,10 @@ export class TreeObserver {
     return this.means === 'one-shot' ? { watch: this.onOneShot } : {};
   }
 
-  /** Callback shared by all one-shot watches, so that a change to a path that was listed twice is reported once. */
+  /**
+   * Callback for one-shot watches. All watches share this one function, so that a change is reported only once even if
+   * the children of a path were fetched, and therefore watched, twice.
+   */
   private readonly onOneShot = (event: WatchEvent): void => {
     if (event.type === 'restored' || event.type === 'lost') return;
     this.tell(event.type, event.path, event.zxid);
@@ -155,7 +159,7 @@ export class TreeObserver {
         this.freshTimer ??= setTimeout(() => this.renew(), LOGIN_AGAIN_MS);
       }
     });
-    // No deadline, and errors are ignored, because the state listener above handles the outcome.
+    // Connect without a deadline. Ignore errors, because the state listener above handles the outcome.
     client.connect({ deadlineMs: Number.POSITIVE_INFINITY }).catch(() => undefined);
   }
 

@@ -23,7 +23,7 @@ Node count: 5
 Proposal sizes last/min/max: -1/-1/-1
 `;
 
-/** Answer of a 3.4 member: the latency is a whole number and the date has another format. */
+/** `srvr` answer of ZooKeeper 3.4. Unlike later versions, it has an integer average latency and a MM/DD/YYYY date. */
 export const SRVR_3_4 = `Zookeeper version: 3.4.14-4c25d480e66aadd371de8bd2fd8da255ac140bcf, built on 03/06/2019 16:18 GMT\r
 Latency min/avg/max: 0/0/12\r
 Received: 77\r

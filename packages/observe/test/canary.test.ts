@@ -2,7 +2,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import { describe, expect, it } from 'vitest';
 import { Canary } from '../src/index.ts';
 
-/** A client whose write never ends and whose session closes when the test says so. */
+/** Creates a fake client whose write hangs. The test controls when its session finishes closing. */
 function hangingClient() {
   let closeSession = (): void => {};
   const isClosed = new Promise<void>((resolve) => {

@@ -50,7 +50,8 @@ export class CuttingProxy {
     }
     server.on('data', (chunk: Buffer) => client.write(chunk));
     client.on('data', (chunk: Buffer) => {
-      // The first request is always in a chunk of its own, because the client waits for the connect response.
+      // A client's first request always starts a new chunk, because the client sends it only after the connect
+      // response.
       if (this.old && chunk.length > 12 && chunk.readInt32BE(8) === OpCode.addWatch) {
         const reply = Buffer.alloc(20);
         reply.writeInt32BE(16, 0);

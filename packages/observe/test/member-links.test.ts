@@ -7,7 +7,7 @@ import { ManualClock } from './manual-clock.ts';
 const MEMBER: LinkedMember = { id: 3, host: 'zk3', port: 2181 };
 const SERVER = { host: 'zk3', port: 2181 };
 
-/** A session with one member, controlled by the test. */
+/** A fake client with a session on one member. The test controls its state and its replies. */
 class PlayedClient {
   lastZxid = 0;
   isClosed = false;

@@ -60,7 +60,7 @@ describe('monitorFigures', () => {
         sum_updatelatency: '29',
         cnt_fsynctime: '4',
         sum_fsynctime: '1',
-        // The pause monitor is off.
+        // ZooKeeper reports zeros here if its JVM pause monitor is disabled.
         cnt_jvm_pause_time_ms: '0',
         sum_jvm_pause_time_ms: '0',
       }),

@@ -11,7 +11,7 @@ const REFUSED_WORD: Answer = {
 };
 const member = (id: number): PolledMember => ({ id, name: `zk-${id}`, host: `h${id}`, port: 2181 });
 
-/** A poller whose requests are answered by the test. */
+/** Test fixture around a status poller. The test answers the poller's requests itself. */
 class Rig {
   readonly clock = new ManualClock();
   readonly events: TimelineEvent[] = [];
@@ -37,7 +37,7 @@ class Rig {
     });
   }
 
-  /** Answers the open request to this host and checks that it is for this command. */
+  /** Answers the pending request to `host`, after checking that the request is the four-letter command `word`. */
   async answer(host: string, word: string, answer: Answer): Promise<void> {
     const at = this.asked.findIndex((each) => each.host === host);
     const question = this.asked.splice(at, 1)[0];

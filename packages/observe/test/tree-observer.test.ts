@@ -163,7 +163,7 @@ describe('TreeObserver', () => {
   it('uses one-shot watches if the server supports no others', async () => {
     const { other, tree, until } = await rig({ old: true });
     tree.start();
-    // The server closes the connection after refusing addWatch, so a second reset follows after the reconnect.
+    // An old server disconnects after refusing addWatch. The observer reconnects and emits its `reset` event again.
     expect(await until((lines) => lines.length === 2)).toEqual(['reset connected', 'reset reconnected']);
     expect(tree.watching).toBe('one-shot');
     await other.create('/a');
@@ -171,7 +171,7 @@ describe('TreeObserver', () => {
     await other.setData('/a', 'x');
     await other.create('/b');
     expect(await until((lines) => lines.length === 2)).toEqual(['data /a', 'children /']);
-    // The watches are one-shot: there are no further events until the next listing.
+    // The watches are one-shot, so no further event arrives until `tree.list` fetches the children again.
     await other.create('/c');
     await tree.list('/');
     await other.create('/d');

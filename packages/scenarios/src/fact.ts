@@ -15,7 +15,7 @@ export type FactKind =
   | 'told'
   | 'joined'
   | 'left'
-  /** A member sees that another one, named in `about`, has joined or left. */
+  /** A group member noticed that another member, named in `about`, joined or left. */
   | 'seesJoin'
   | 'seesLeave'
   | 'put'

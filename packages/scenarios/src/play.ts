@@ -10,7 +10,7 @@ export class PlayFailure extends Error {
 
 export interface PlayOptions {
   readonly stage: Stage;
-  /** Ends the scenario, which then rejects with the signal's reason. */
+  /** Aborting this signal ends the scenario, whose promise then rejects with the signal's reason. */
   readonly signal: AbortSignal;
   /** Called once in the middle of the scenario, at its most critical point. A test may kill a member here. */
   readonly disturb?: () => Promise<void>;
@@ -27,8 +27,8 @@ export interface Player {
 }
 
 /**
- * One run of a scenario. It starts the clients, logs the events (facts) that they report, and waits for expected
- * events.
+ * One run of a demo scenario. It starts the clients, logs the events that they report (each is a `Fact`), and waits for
+ * expected events.
  */
 export class Play {
   readonly log: FactLog;
@@ -49,7 +49,7 @@ export class Play {
     return this.log.facts;
   }
 
-  /** Calls the caller's `disturb` function, if there is one. */
+  /** Calls the optional `disturb` hook, with which a test injects a fault in the middle of the scenario. */
   disturb(): Promise<void> {
     return this.disturbance();
   }

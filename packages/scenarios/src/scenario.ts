@@ -18,8 +18,8 @@ export const SCENARIOS = {
 export type ScenarioName = keyof typeof SCENARIOS;
 
 /**
- * Runs a scenario below `root`, which should not exist yet. Resolves with its facts if everything happened as expected,
- * otherwise rejects with PlayFailure. Sessions are closed in both cases; nodes remain.
+ * Runs a scenario below `root`, which should not exist yet. Resolves with the scenario's event log if everything
+ * happened as expected; otherwise rejects with PlayFailure. In both cases its sessions are closed and its nodes remain.
  */
 export async function perform(name: ScenarioName, root: string, options: PlayOptions): Promise<FactLog> {
   const play = new Play(options);

@@ -14,7 +14,7 @@ let member: OnMember;
 let demo: Demo;
 let budget: WriteBudget;
 let listeners: Set<() => void>;
-/** While true, a new call of the stage's `wait` ends only when its signal aborts. */
+/** Set this to freeze the demo: a `wait` that starts while it is true ends only when its signal aborts. */
 let timeStands: boolean;
 
 class StageWithClock extends EnsembleStage {

@@ -20,7 +20,7 @@ export class OnMember {
     return `127.0.0.1:${this.port}`;
   }
 
-  /** Creates a stage with seeded random numbers, so that every run is the same. */
+  /** Creates a scenario environment (`Stage`) with seeded random numbers, so that every run is the same. */
   stage(budget: WriteBudget = unbounded()): EnsembleStage {
     let seed = 1;
     const random = () => {

@@ -11,7 +11,7 @@ class HandClock {
     this.timers.push({ atMs: this.nowMs + ms, call });
   };
 
-  /** Runs until no timer is left, including timers that promise reactions add. */
+  /** Runs timers until none is left, including the timers that promise callbacks add. */
   async run(): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setImmediate(resolve));

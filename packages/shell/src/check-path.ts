@@ -15,7 +15,7 @@ export function checkPath(path: string, isSequential = false): void {
   if (reason !== null) throw new ShellError(`Invalid path string "${whole}" caused by ${reason}`);
 }
 
-/** Returns the first fault in a path and its position in UTF-16 units; null for a valid path. */
+/** Returns a message with the first error in a path and its position in UTF-16 units. Null if the path is valid. */
 function reasonAgainst(path: string): string | null {
   let start = 1;
   for (let at = 1; at <= path.length; at += 1) {
@@ -34,8 +34,8 @@ function reasonAgainst(path: string): string | null {
 }
 
 /**
- * Returns true for control characters, surrogates, private use and specials. Apache's client checks the same UTF-16
- * units, so it refuses every character above U+FFFF.
+ * Returns true for control characters, surrogates, and Unicode's Private Use and Specials blocks. Like Apache's client,
+ * it checks UTF-16 units, so every character above U+FFFF is refused.
  */
 function isForbidden(unit: number): boolean {
   return (

@@ -12,7 +12,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
   ),
 );
 
-/** Commands that the shell carries out itself, with their arguments. */
+/** Commands that control the shell itself, mapped to the usage text of their arguments. */
 export const OWN_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['close', ''],
   ['connect', 'host:port'],
@@ -35,7 +35,7 @@ export const COMMAND_LIST: readonly CommandUsage[] = [
   ...[...OWN_COMMANDS].map(([name, usage]) => ({ name, usage })),
 ].sort((a, b) => (a.name < b.name ? -1 : 1));
 
-/** Printed by zkCli.sh for an unknown command; we also print it for `help`. */
+/** Usage text that zkCli.sh prints for an unknown command. Our shell also prints it for `help`. */
 export const USAGE_LINES: readonly string[] = [
   'ZooKeeper -server host:port -client-configuration properties-file cmd args',
   ...COMMAND_LIST.filter(({ name }) => COMMANDS.get(name)?.isOurs !== true).map(

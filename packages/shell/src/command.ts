@@ -93,7 +93,7 @@ export class CommandCall {
     return path;
   }
 
-  /** Returns the version given with `-v`; without it, any version matches. */
+  /** Returns the expected znode version from the `-v` option. If `-v` is absent, returns `{}`: any version matches. */
   version(): { readonly version?: number } {
     return this.has('v') ? { version: readInt32(this.value('v'), '-v') } : {};
   }

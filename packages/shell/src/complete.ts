@@ -6,15 +6,15 @@ import { quoteWord, splitWords } from './words.ts';
 
 /** Maximum number of completions to offer. The user can type more letters to narrow a longer list. */
 export const COMPLETIONS_MAX = 200;
-/** Longest time to wait for completions after Tab. */
+/** Longest time to wait for completions after the user presses Tab, ms. */
 const DEADLINE_MS = 3_000;
 
 export interface Completions {
-  /** Index at which the completed word begins in the line. */
+  /** Index in the line at which the word being completed starts. */
   readonly start: number;
-  /** Possible words, sorted; at most COMPLETIONS_MAX. */
+  /** The completions, sorted and limited to `COMPLETIONS_MAX`. */
   readonly words: readonly string[];
-  /** Number of possible words, including those beyond COMPLETIONS_MAX. */
+  /** Total number of completions, including those cut off by `COMPLETIONS_MAX`. */
   readonly total: number;
 }
 

@@ -35,27 +35,32 @@ export interface ShellOptions {
 
 /** Result of one line. */
 export interface Outcome {
-  /** Null for an empty line. */
+  /** Name of the command; null for an empty line. */
   readonly command: string | null;
   /** Exit code as in zkCli.sh: 0, 1, or 127 for an unknown command. */
   readonly exitCode: number;
   /** Error message as it was printed; null on success. */
   readonly error: string | null;
-  /** Name of the ZooKeeper error (NONODE, …), or TERMINAL_ONLY for an unavailable command; null for an invalid line. */
+  /**
+   * Name of the ZooKeeper error (such as NONODE), or TERMINAL_ONLY if the command is not available in this shell. Null
+   * if the command line is invalid.
+   */
   readonly code: string | null;
-  /** Explanation of the code and what to try. The shell does not print it, because zkCli.sh prints no such text. */
+  /**
+   * Explains the error `code` and suggests what to try. The shell does not print it, because zkCli.sh has no such text.
+   */
   readonly meaning: string | null;
   readonly result: Json;
   /** True if the line asks the shell to exit. */
   readonly quits: boolean;
 }
 
-/** Effect of a line, determined before it runs. */
+/** Description of what a command line would do, determined before it runs. */
 export interface Plan {
   /** The line that will run; for `redo`, the line that it repeats. */
   readonly line: string;
   readonly command: string;
-  /** Permission that the line needs. It is `view` for lines that fail before a request is sent. */
+  /** The right that a user needs to run the line. It is `view` if the line would fail before any request is sent. */
   readonly right: CommandRight;
   /** The command's name and its arguments, without options. */
   readonly words: readonly string[];
@@ -240,7 +245,7 @@ export class Shell {
     if (command.deprecated !== undefined && parsed.words.length > 2) {
       const usage = name === 'ls' ? '[-w] path' : command.usage;
       this.err(`'${command.deprecated}' has been deprecated. Please use '${name} ${usage}' instead.`);
-      // In the deprecated syntax, any third word asks for a watch.
+      // In the deprecated syntax, such as `get /a true`, any word after the path sets a watch.
       parsed = parseOptions(command.syntax, [...words.slice(0, 2), '-w', ...words.slice(3)]);
     }
     const hasChroot = parseConnectString(this.connectString).chroot !== '';

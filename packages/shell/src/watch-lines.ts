@@ -1,6 +1,6 @@
 import type { ClientState, WatchEvent } from '@vivarium/client';
 
-/** A watch event or a change of the session's state, with Java's names. */
+/** A watch event or a change of the session's state. `state` and `type` use the names of Apache's Java client. */
 export interface ShellEvent {
   readonly state: string;
   /** `None` for a change of the session's state. */

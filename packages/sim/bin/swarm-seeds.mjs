@@ -12,10 +12,10 @@ const FRESH_MINUTES = 10;
 const PINNED_MINUTES = 12;
 
 const PINNED_EACH = 10;
-/** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
+/** Simulation runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
 const IDLE = new Set(['5+1 6']);
 
-/** Returns the runs that use the same seeds at every commit. */
+/** Returns the simulation runs whose seeds are fixed, so that every git commit is tested with the same runs. */
 export function pinnedRuns() {
   return SHAPES.flatMap((shape) => {
     const runs = [];
@@ -28,8 +28,8 @@ export function pinnedRuns() {
 }
 
 /**
- * Returns run number `index` of the fresh runs, whose seeds are not pinned but derived from the text `origin`. The same
- * text gives the same runs.
+ * Returns the simulation run number `index` among the runs without a fixed seed. Its seed is derived from the text
+ * `origin`, so the same text gives the same runs.
  */
 export function freshRun(origin, index) {
   const seed = createHash('sha256').update(`${origin} ${index}`).digest().readUInt32BE(0) % SEED_MAX;

@@ -1,5 +1,6 @@
-// `npm run sim -- --ci`: runs simulations on all cores, with fixed (pinned) and newly derived (fresh) seeds. The whole
-// check fails if the runs contain too little traffic or too few faults to prove anything.
+// `npm run sim -- --ci`: runs simulations on all cores. Some seeds are fixed ("pinned"); the others ("fresh") are
+// derived from the commit. The command fails if the runs contain too little traffic or too few faults to prove
+// anything.
 import { execFileSync, fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
@@ -7,8 +8,8 @@ import { freshRun, pinnedRuns } from './swarm-seeds.mjs';
 
 const FRESH = 200;
 /**
- * Maximum number of fresh runs that are replaced because too little happens in them. If there are more such runs, the
- * simulator itself has a problem.
+ * Maximum number of runs that may be replaced. A run whose seed is not fixed is replaced by another if too little
+ * happens in it. If more replacements are needed, the simulator itself has a problem.
  */
 const REPLACED_MAX = 20;
 const REPEATED = 20;
@@ -54,7 +55,7 @@ async function spread(count, next, done) {
   await Promise.all(Array.from({ length: count }, work));
 }
 
-/** Runs the whole check; the fresh seeds are derived from `origin`. Returns the exit code. */
+/** Runs all simulations and returns the exit code. Seeds that are not fixed are derived from `origin`. */
 export async function swarm(origin = currentCommit()) {
   const startedMs = performance.now();
   const workers = Math.max(1, availableParallelism());

@@ -5,8 +5,9 @@ import { PLANTED_BUGS, PLANTED_MINUTES } from './planted-bugs.ts';
 /** Long test timeout, because other test files run at the same time. */
 const TIMEOUT_MS = 300_000;
 /**
- * Number of seeds to try, starting at the bug's own seed. Any change in a member's timing alters the run of every seed,
- * so that seed may stop showing the bug. If a test gets slow, write the seed that it finds into `planted-bugs.ts`.
+ * Number of seeds to try, starting at the seed recorded for the bug. Any change in a member's timing alters every run,
+ * so the recorded seed may stop triggering the bug. If a test gets slow, record the seed that it finds in
+ * `planted-bugs.ts`.
  */
 const SEEDS_MAX = 40;
 const PINNED = PLANTED_BUGS.flatMap((bug) => (bug.seed === null ? [] : [{ ...bug, seed: bug.seed }]));

@@ -11,7 +11,7 @@ export interface PlantedBug {
   readonly reconfig?: { readonly observers: number };
   /** True if the leader is asked to hand over during the run. */
   readonly handOver?: true;
-  /** Seed that shows the bug; null for a bug that is tested only with fresh seeds. */
+  /** Seed of a run that triggers the bug; null if no seed is recorded and the bug is tested only with fresh seeds. */
   readonly seed: number | null;
   /** Invariants that identify the bug: a run must break one of them. */
   readonly breaks: readonly InvariantId[];

@@ -51,8 +51,8 @@ describe('a simulated run', () => {
     TIMEOUT_MS,
   );
 
-  // With these seeds, faults removed the leader while a reconfig was proposed but not committed. With the last seed,
-  // the crash lost the reconfig's log entry but kept its configuration file. The next leader then activated that
+  // With these seeds, the leader failed while a reconfig was proposed but not yet committed. With seed 920_042, the
+  // crash also lost the reconfig's log entry but kept its configuration file. The next leader then activated that
   // configuration.
   it.each([910_254, 910_301, 910_549, 910_660, 920_042])(
     'leaves no ensemble stuck between two configurations: seed %i',

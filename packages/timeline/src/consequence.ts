@@ -8,7 +8,7 @@ export type Control =
   | { readonly action: 'pause'; readonly member: number; readonly forMs: number | null }
   | { readonly action: 'cut' | 'heal'; readonly a: number; readonly b: number };
 
-/** Predicted effects of an action on a member, such as a kill, which the page renders as a sentence. */
+/** Predicted effects of an action such as killing a member. The page describes them in a sentence. */
 export interface Consequence {
   readonly outcome:
     | 'nothing'
@@ -19,7 +19,7 @@ export interface Consequence {
     | 'quorumRegained';
   readonly voters: number;
   readonly needed: number;
-  /** Largest number of voters that can reach a common leader, before and after the action. */
+  /** Size of the largest group of voters that can all reach one leader, before and after the action. */
   readonly before: number;
   readonly after: number;
   /** Running members that will be cut off from the current leader. Empty unless that leader keeps its quorum. */

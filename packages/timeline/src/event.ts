@@ -3,9 +3,9 @@ import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
 
 /**
- * Events for everything that happens in or around a member. Members emit them directly; the status poll, the election
- * probe and the observer tap emit them from outside. `foldEvent` builds the view of the ensemble from them, whether
- * they are live, replayed or simulated.
+ * Events for everything that happens in or around a member. A member either emits them itself, or the dashboard derives
+ * them by polling the member's status, querying its election port, or connecting as an observer. `foldEvent` builds the
+ * view of the ensemble from the events, whether they are live, replayed or simulated.
  *
  * 64-bit ids other than zxids are lower-case hex text ("0x…"), so that every event can be serialized as JSON.
  */
@@ -37,7 +37,7 @@ export interface EventStamp {
 export interface VoteFacts {
   /** Server id of the leader voted for. */
   readonly leader: number;
-  /** Last logged zxid of that leader. */
+  /** Last zxid in the log of the server voted for. */
   readonly zxid: number;
   readonly peerEpoch: number;
 }
@@ -64,7 +64,7 @@ export type EnsembleEventBody =
       /** How the member found its leader: by the votes of this round, or by joining a leader that others follow. */
       readonly by: 'round' | 'joined';
     }
-  /** State and vote that a member reported to the election probe. */
+  /** State and vote that a member reported when the dashboard queried its election port. */
   | { readonly type: 'voteSeen'; readonly state: PeerState; readonly round: number; readonly vote: VoteFacts }
   | { readonly type: 'epochProposed'; readonly epoch: number; readonly by: readonly number[] }
   | { readonly type: 'epochAccepted'; readonly epoch: number }
@@ -91,7 +91,7 @@ export interface CutLink {
   readonly b: number;
 }
 
-/** Events for faults that users inject (kill, pause, cut), and for the canary session that measures write outages. */
+/** Events for faults that users inject (kill, pause, cut a link), and for the test writes that measure outages. */
 export type TheatreEventBody =
   | {
       readonly type: 'threadChanged';
@@ -104,15 +104,15 @@ export type TheatreEventBody =
       readonly reason: Reason;
     }
   /**
-   * The complete new list of cut links. The event's `member` is the member that was isolated or rejoined; it is 0 for
-   * the causes `cut` and `heal`.
+   * Network links between members were cut or restored. `cuts` lists all links that are now cut. The event's `member`
+   * is the member that was isolated or rejoined, or 0 if the cause is `cut` or `heal`.
    */
   | {
       readonly type: 'linksChanged';
       readonly cuts: readonly CutLink[];
       readonly cause: 'cut' | 'heal' | 'isolate' | 'rejoin';
     }
-  /** A write of the canary session was acknowledged; `sentAtMs` is by the same clock as `atMs`. */
+  /** A periodic test write (the canary) was acknowledged. `sentAtMs` uses the same clock as `atMs`. */
   | { readonly type: 'writeAcknowledged'; readonly sentAtMs: number }
   | { readonly type: 'canaryChanged'; readonly enabled: boolean; readonly path: string };
 
@@ -209,7 +209,7 @@ export interface MonitorFigures {
   readonly requests?: TimedCount;
   readonly fsyncs?: TimedCount;
   readonly snapshots?: TimedCount;
-  /** JVM pauses if the member counts them; otherwise its garbage collections. */
+  /** JVM pauses, or garbage collections if the member does not count pauses. */
   readonly pauses?: TimedCount;
 }
 

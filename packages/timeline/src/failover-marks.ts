@@ -7,7 +7,7 @@ import { isCut, isVoter } from './reach.ts';
 import { because } from './reason/english-reasons.ts';
 import { compareVotes } from './vote-order.ts';
 
-/** How many of an election's latest marks (events) to search for the `voteSent` that matches a received vote. */
+/** Limits the search for the `voteSent` entry that matches a received vote to this many recent timeline entries. */
 const LOOK_BACK = 400;
 
 /**
@@ -66,8 +66,8 @@ export function marksOf(
 }
 
 /**
- * Returns the marks for a member's reply to the election probe: its vote, plus one mark each if the member has started
- * electing, found a leader or entered a new epoch.
+ * Returns the timeline entries for a member's reply to a probe of its election port. One entry holds the vote. Further
+ * entries record that the member has started electing, found a leader or entered a new epoch.
  */
 function seen(before: EnsembleView, event: TimelineEvent & { type: 'voteSeen' }): MarkFacts[] {
   const { state, round, vote } = event;
@@ -85,8 +85,8 @@ function seen(before: EnsembleView, event: TimelineEvent & { type: 'voteSeen' })
 }
 
 /**
- * Returns a mark if the event is the first commit that the observer tap has seen in the new epoch. Commits that members
- * report themselves are ignored.
+ * Returns a timeline entry if the event is the first commit of the new epoch. Only commits from the leader's
+ * transaction stream (the observer tap) count, not those that members report themselves.
  */
 function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'committed' }): MarkFacts[] {
   const { means, zxid } = event;
@@ -95,7 +95,7 @@ function firstCommit(record: FailoverRecord, event: TimelineEvent & { type: 'com
   return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
 }
 
-/** Returns a mark for an expired session, but only once per session, because every member reports the same expiry. */
+/** Returns a timeline entry for an expired session. Every member reports the same expiry, so repeats are ignored. */
 function firstExpiry({ marks }: FailoverRecord, session: string): MarkFacts[] {
   const isKnown = marks.some((mark) => mark.kind === 'sessionExpired' && mark.session === session);
   return isKnown ? [] : [{ kind: 'sessionExpired', session }];

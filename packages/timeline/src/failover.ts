@@ -34,13 +34,16 @@ export type MarkFacts =
       readonly round: number;
       readonly state: string;
       readonly vote: VoteFacts;
-      /** The receiver's own vote at that moment; null when it had none. */
+      /** The receiver's own vote when this vote arrived; null if it had none. */
       readonly against: VoteFacts | null;
-      /** The field that decided between the two votes, and whether the received vote won. */
+      /**
+       * `by` is the field that decided between the received vote and the receiver's own. `won` is true if the received
+       * vote won.
+       */
       readonly by: VoteDecision;
       readonly won: boolean;
     }
-  /** State and vote that the member reported to the election probe. */
+  /** State and vote that the member reported when the dashboard queried its election port. */
   | { readonly kind: 'voteSeen'; readonly state: PeerState; readonly round: number; readonly vote: VoteFacts }
   /** First observed transaction of the new epoch. */
   | { readonly kind: 'firstCommit'; readonly zxid: number }
@@ -66,7 +69,7 @@ export type MarkFacts =
   | { readonly kind: 'gapClosed'; readonly gapMs: number };
 
 export type FailoverMark = {
-  /** Sequence number of the mark within its election: from 0, in order of arrival. */
+  /** Sequence number of this event within its election, starting at 0, in order of arrival. */
   readonly n: number;
   /**
    * Data source that observed the event from outside the member, and the uncertainty of its time in ± ms. Both are
@@ -76,7 +79,7 @@ export type FailoverMark = {
   readonly resolutionMs?: number;
   /** Time since the start of the election; negative for events that led to it. */
   readonly tMs: number;
-  /** Server id of the member that the mark is about; 0 for the whole ensemble. */
+  /** Server id of the member at which the event happened; 0 if it concerns the whole ensemble. */
   readonly member: number;
 } & MarkFacts;
 
@@ -101,7 +104,10 @@ export interface FailoverRecord {
   readonly id: number;
   readonly cause: FailoverCause;
   readonly state: 'running' | 'ended';
-  /** Start of the election, by the wall clock and by the monotonic clock. Each mark's `tMs` is relative to it. */
+  /**
+   * Start of the election: `startedMs` by the wall clock, `startedAtMs` by the monotonic clock. The `tMs` of each event
+   * is relative to this start.
+   */
   readonly startedMs: number;
   readonly startedAtMs: number;
   readonly endedMs: number | null;
@@ -113,31 +119,38 @@ export interface FailoverRecord {
   /** When the first member started electing, and when a quorum established the epoch, in ms since `startedAtMs`. */
   readonly lookingTMs: number | null;
   readonly establishedTMs: number | null;
-  /** Length of the write outage: from when the old leader could no longer commit to the next acknowledged write. */
+  /**
+   * Length of the write outage. It starts when the old leader can no longer commit, and ends with the next acknowledged
+   * write.
+   */
   readonly gapMs: number | null;
   readonly gapSinceMs: number | null;
   /**
    * How the end of the write outage was detected:
-   * - `canary`: a write of the canary session was acknowledged.
+   * - `canary`: one of the dashboard's periodic test writes was acknowledged.
    * - `commit`: a member reported a commit.
-   * - `tap`, `probe`: nothing was written, but the observer tap or election probe saw a quorum accept the new epoch.
+   * - `tap`: nothing was written, but the dashboard, connected as an observer, saw a quorum accept the new epoch.
+   * - `probe`: like `tap`, but detected by querying the election ports.
    * - `poll`: nothing was written, but a status poll found a leader.
    */
   readonly gapBy: 'canary' | 'commit' | 'tap' | 'probe' | 'poll' | null;
   /**
-   * Uncertainty of `gapMs` in ± ms if it was observed from outside. If null, the uncertainty is the interval of the
-   * status polls or of the canary writes.
+   * Uncertainty of the outage's length (`gapMs`) in ± ms, if it was observed from outside the members. If null, `gapMs`
+   * is as precise as the interval of the status polls or of the dashboard's periodic test writes.
    */
   readonly gapResolutionMs: number | null;
   readonly lanes: readonly Lane[];
   readonly marks: readonly FailoverMark[];
-  /** Total number of marks, including those dropped from `marks` beyond FAILOVER_MARKS_MAX. */
+  /** Total number of events in this election, including those that `marks` omits because of `FAILOVER_MARKS_MAX`. */
   readonly markCount: number;
   /** Set if the record was loaded from disk after a restart; new events must not be added to it. */
   readonly isKept?: true;
 }
 
-/** Returns the time from the first electing member to the established epoch; null while the election runs. */
+/**
+ * Returns the time from when the first member started electing until the new epoch was established, in ms. Returns null
+ * while the election runs.
+ */
 export function electionMsOf({ lookingTMs, establishedTMs }: FailoverRecord): number | null {
   return lookingTMs === null || establishedTMs === null ? null : establishedTMs - lookingTMs;
 }

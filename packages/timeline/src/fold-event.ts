@@ -8,7 +8,7 @@ import { type ReleasedEvent, withReason } from './reason/read-released.ts';
 import type { Reason } from './reason/reason.ts';
 import { verdictOf } from './verdict.ts';
 
-/** English text of the reason `statusPoll`: the mode was found by polling, not announced by the member. */
+/** English text for the reason code `statusPoll`, which means that a member's mode was found by polling. */
 export const POLLED_MODE = 'status poll';
 
 /**
@@ -24,12 +24,15 @@ export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEve
   return failovers === next.failovers ? next : { ...next, failovers };
 }
 
-/** Poll failures that occur during a start or an election. The result of such a poll may arrive after both are over. */
+/**
+ * Kinds of poll failure that are normal while a member starts or elects a leader. Such a failure may be reported late,
+ * when the member is already serving.
+ */
 const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unreachable'];
 
 /**
- * Whether the event is an outside observation of an embedded member that the member's own events supersede. Such events
- * are ignored, because they arrive later and may be stale.
+ * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
+ * directly. Polls and other observations from outside arrive later and may be stale.
  */
 function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean {
   const member = members.find(({ id }) => id === event.member);
@@ -188,7 +191,8 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
 
 function withMeans(member: MemberView, event: TimelineEvent & { type: 'meansChanged' }): MemberView {
   const next = { ...member, means: { ...member.means, [event.means]: event.state } };
-  // An external member's phase and vote come only from the election probe, so clear them when the probe stops.
+  // For an external member, the phase and vote are known only from probing its election port. Clear them when that
+  // probe stops.
   const isBlind = event.means === 'election-probe' && event.state.name !== 'on' && member.thread === null;
   return isBlind ? { ...next, phase: null, vote: null, stance: null } : next;
 }
@@ -197,7 +201,7 @@ function polled(member: MemberView, event: TimelineEvent & { type: 'statusPolled
   if (isStopped(member)) return member;
   const status = fromStatus(event.status, member.sessions);
   const isOwn = member.thread !== null && member.mode !== null;
-  // If the election probe has just seen this member electing, ignore the polled mode, which is older.
+  // If a probe of the election port has just shown that the member is electing, ignore the older, polled mode.
   const isLooking = !isOwn && member.phase === 'election';
   const mode = isOwn || isLooking ? member.mode : status.mode;
   const phase = isOwn || isLooking || member.phase === null ? member.phase : 'broadcast';

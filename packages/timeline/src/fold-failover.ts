@@ -17,10 +17,16 @@ import { isSilent } from './verdict.ts';
 /** An election counts as ended this long after the new epoch was established, even if a voter has not joined yet. */
 const STRAGGLERS_MS = 5_000;
 
-/** Default uncertainty of the end time of a write outage, ms: the interval between canary writes. */
+/**
+ * Default uncertainty of the end time of a write outage, ms. It equals the interval between the test writes ("canary"
+ * writes) that measure outages.
+ */
 const CLOSED_WITHIN_MS = 20;
 
-/** Value of `gapBy` for each event that can end a write outage. Any other event counts as `poll`. */
+/**
+ * Maps each event that can end a write outage to the data source that detected the end (`gapBy`). Any other event is
+ * attributed to the status poll (`poll`).
+ */
 const GAP_ENDS: { readonly [T in TimelineEvent['type']]?: FailoverRecord['gapBy'] } = {
   writeAcknowledged: 'canary',
   committed: 'commit',
@@ -131,8 +137,8 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
 }
 
 /**
- * Creates the cause `leaderLost`. It names the known leader if there is one, because `member` is often just the first
- * member to notice the loss.
+ * Creates the failover cause `leaderLost`. The cause names the known leader if there is one, and `member` otherwise.
+ * `member` is often just the first member to notice the loss.
  */
 function leaderLost({ verdict }: EnsembleView, member: number): FailoverCause {
   const seen = member === 0 ? null : member;
@@ -218,7 +224,8 @@ function withFacts(
       return { ...record, round: Math.max(record.round ?? 0, event.round) };
     case 'voteSeen': {
       const isLooking = event.state === 'looking';
-      // Count a member in the discovery phase as electing, because it was electing at most one probe interval ago.
+      // Count a member in the discovery phase as electing. It was still electing at some point since the previous poll
+      // of its election port.
       const isOnItsWay = after.members.some(({ id, phase }) => id === event.member && phase === 'discovery');
       const lookingTMs = record.lookingTMs ?? (isLooking || isOnItsWay ? tMs : null);
       const seen = { ...record, lookingTMs, round: Math.max(record.round ?? 0, event.round) };
@@ -233,7 +240,7 @@ function withFacts(
     default: {
       const { verdict } = after;
       if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
-      // With status polls alone, only the new leader and the epoch in its zxid can be observed.
+      // A status poll reveals only who the new leader is and, from the leader's zxid, the new epoch.
       const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
       const toEpoch = isLater ? after.epoch : record.toEpoch;
       return { ...record, toLeader: verdict.leader, toEpoch };

@@ -3,9 +3,9 @@ import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
 
 /**
- * Tracks the write outage (`gap`). It starts with the event after which no leader has a quorum, and ends with the first
- * write that is seen acknowledged or committed after a leader has a quorum again. If a commit under the old leader is
- * reported late, the start moves to that commit.
+ * Tracks the write outage (`gap`). The outage starts when an event leaves no leader with a quorum. It ends with the
+ * first write that is acknowledged or committed after a leader has a quorum again. If a commit under the old leader is
+ * reported late, the start of the outage moves to that commit.
  *
  * `before` is the view before the event; `after` is the view with the event applied to members and links.
  */
@@ -23,7 +23,7 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
     return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
   }
   if (isEarlierEnd(after, event, gap)) return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
-  // If writes cannot be observed, end the outage as soon as a leader serves.
+  // If the dashboard has no way to observe writes, end the outage as soon as there is a serving leader.
   if (canWrite && !hasWitness(after)) return { ...noted, gap: null };
   if (!isWrite || event.atMs < gap.sinceAtMs) return noted;
   if (canWrite || isNew(event, before, gap)) return { ...noted, gap: null };
@@ -34,8 +34,8 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
 }
 
 /**
- * Returns the beginning of an outage. If it was observed from outside, it may have begun before this event, but never
- * before the last write.
+ * Returns the start of a write outage. An outage that was detected by polling may have started before `event`. The
+ * returned time is never earlier than the last write.
  */
 function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
   const { atMs, wallMs, resolutionMs } = event;
@@ -45,15 +45,16 @@ function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
 }
 
 /**
- * Whether a failed poll shows that the leader stopped before the recorded start of the outage. Survivors can start an
- * election before the poll of the dead leader fails.
+ * Whether `event` is a failed poll which shows that the leader stopped before the recorded start of the outage. This
+ * can happen because the other members may start an election before the poll of the dead leader fails.
  */
 function isEarlierEnd({ failovers, members }: EnsembleView, event: TimelineEvent, gap: Gap): boolean {
   const last = failovers.at(-1);
   const { sinceAtMs, resolutionMs = 0, member } = event;
   const isOfLeader = last?.state === 'running' && last.fromLeader === member;
   if (event.type !== 'statusUnavailable' || !isOfLeader || sinceAtMs === undefined) return false;
-  // Correct the start only for an external leader; an embedded one has already reported when it stopped.
+  // Correct the start of the outage only if the leader is an external server. A leader that runs inside this process
+  // has already reported when it stopped.
   const isSeen = members.some(({ id, thread }) => id === member && thread === null);
   return isSeen && sinceAtMs + resolutionMs < gap.sinceAtMs;
 }
@@ -63,7 +64,7 @@ function isLooking({ members }: EnsembleView, id: number): boolean {
   return member !== undefined && member.phase !== null && member.phase !== 'broadcast';
 }
 
-/** Whether a write proves that the outage is over: it was sent after the outage began, or is of a later epoch. */
+/** Whether a write proves that the outage is over: it was sent after the outage began, or belongs to a later epoch. */
 function isNew(event: TimelineEvent, { epoch }: EnsembleView, gap: Gap): boolean {
   if (event.type === 'writeAcknowledged') return event.sentAtMs >= gap.sinceAtMs;
   return event.type === 'committed' && epoch !== null && epochOf(event.zxid) > epoch;

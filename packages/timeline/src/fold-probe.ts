@@ -11,9 +11,9 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
 };
 
 /**
- * Whether a reply to the election probe shows that the member is in a new epoch. A member's vote contains the old epoch
- * until a quorum has accepted the new one. The leader updates its vote once a quorum has acknowledged NEWLEADER; a
- * learner updates its vote when it receives UPTODATE.
+ * Whether the member's reply on its election port shows that it is in a new epoch. A member's vote contains the old
+ * epoch until a quorum has accepted the new one. The leader updates its vote once a quorum has acknowledged NEWLEADER;
+ * a learner updates its vote when it receives UPTODATE.
  */
 export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boolean {
   const isKnown = isOnItsWay(member) || member.stance !== null;
@@ -21,8 +21,8 @@ export function isEpochNew(member: MemberView, { state, vote }: VoteSeen): boole
 }
 
 /**
- * Whether a reply to the election probe shows that the member has finished an election since its previous reply. A
- * different leader or a higher round reveals this even if the probe never saw the member electing.
+ * Whether the member's reply on its election port shows that it has finished an election since its previous reply. A
+ * different leader or a higher round reveals this even if we never saw the member in the state LOOKING.
  */
 export function isElectionNew(member: MemberView, { state, round, vote }: VoteSeen): boolean {
   if (state === 'looking') return false;
@@ -34,7 +34,10 @@ function isOnItsWay({ phase }: MemberView): boolean {
   return phase === 'election' || phase === 'discovery' || phase === 'synchronization';
 }
 
-/** Updates a member from its reply to the election probe. Skips embedded members, whose own events are more exact. */
+/**
+ * Updates a member from its reply on the election port. Embedded members are skipped, because they report more exact
+ * events themselves.
+ */
 export function probed(member: MemberView, event: VoteSeen): MemberView {
   if (member.thread !== null) return member;
   const { state, round, vote } = event;
@@ -45,7 +48,7 @@ export function probed(member: MemberView, event: VoteSeen): MemberView {
   }
   const mode = MODES[state];
   const stance = { leader: vote.leader, round };
-  // If no election was observed, assume that the member joined its epoch long ago.
+  // If we saw no sign of an election, assume that the member has been in its current epoch for a long time.
   const isSettled = !isOnItsWay(member) && !isElectionNew(member, event);
   if (!isSettled && !isEpochNew(member, event)) return { ...member, phase: 'discovery', vote: null, stance };
   const epoch = isSettled ? Math.max(member.epoch ?? 0, vote.peerEpoch) : vote.peerEpoch;
@@ -63,12 +66,16 @@ export function probed(member: MemberView, event: VoteSeen): MemberView {
   };
 }
 
-/** Marks a member as the leader, because its quorum port reported an established epoch to the observer tap. */
+/**
+ * Marks a member as the leader. Called when the dashboard, connected to the member's quorum port as an observer, learns
+ * that the member has established an epoch.
+ */
 export function tapped(
   member: MemberView,
   { epoch, wallMs }: TimelineEvent & { type: 'epochEstablished' },
 ): MemberView {
-  // Leave a null phase unset: the election probe is not running, so nothing would update or clear it later.
+  // A null phase means that nothing polls the election port. Leave it null in that case, because only that polling
+  // would update or clear the phase later.
   const phase = member.phase === null ? null : ('broadcast' as const);
   return { ...member, mode: 'leader', phase, vote: null, epoch, failure: null, asOfMs: wallMs };
 }

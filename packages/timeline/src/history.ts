@@ -1,7 +1,7 @@
 import type { TimelineEvent } from './event.ts';
 
 export interface HistoryEntry {
-  /** Increases by one per event of this history, across sources. */
+  /** Sequence number of the event. Events from all sources share one sequence, which has no gaps. */
   readonly seq: number;
   readonly event: TimelineEvent;
 }
@@ -35,8 +35,8 @@ export class History {
   }
 
   /**
-   * Returns the entries after `seq`, oldest first. Returns 'reset' if some of them are no longer kept, or if `seq` is
-   * above `lastSeq` and so belongs to another history. After a reset, read the whole view instead.
+   * Returns the entries after `seq`, oldest first. Returns 'reset' if some of them have been dropped, or if `seq` is
+   * above `lastSeq` and so must come from another history. The caller must then reload the full state.
    */
   since(seq: number): HistoryEntry[] | 'reset' {
     if (!Number.isInteger(seq) || seq < 0 || seq > this.last || this.last - seq > this.capacity)

@@ -1,6 +1,9 @@
 import type { CutLink, Mode, ThreadState } from './event.ts';
 
-/** The fields of a member that decide reachability. Both this package's `MemberView` and the API's have them. */
+/**
+ * The fields of a member that decide whether it can be part of a quorum. Both this package's `MemberView` and the API's
+ * `MemberView` have these fields.
+ */
 export interface Standing {
   readonly id: number;
   readonly role: 'voter' | 'observer' | null;
@@ -24,7 +27,7 @@ export function isCut(cuts: readonly CutLink[], one: number, other: number): boo
   return cuts.some((cut) => cut.a === a && cut.b === b);
 }
 
-/** Returns the voters that a voter could lead: itself and those with a direct link to it. */
+/** Returns the voters that could support `leader`: the leader itself and all voters with a direct link to it. */
 export function supportersOf<M extends Standing>(
   leader: M,
   present: readonly M[],
@@ -36,8 +39,8 @@ export function supportersOf<M extends Standing>(
 }
 
 /**
- * Returns the largest number of voters that any voter in `present` could lead. A leader needs a direct link to each
- * member of its quorum.
+ * Returns the largest number of voters in `present` that could support the same leader. A leader needs a direct link to
+ * each member of its quorum.
  */
 export function largestGroup(present: readonly Standing[], cuts: readonly CutLink[]): number {
   const sizes = present.filter(isVoter).map((member) => supportersOf(member, present, cuts).length);

@@ -24,8 +24,8 @@ export type StandingFault =
       readonly ours: string | null;
     }
   /**
-   * The reporting member and the member at the address `at` do not connect, because one of them does not accept the
-   * certificate or the login of the other. `at` is host:port if the reporting member dialled, otherwise only the host.
+   * The reporting member cannot connect with the member at `at`, because one of them rejects the other's certificate or
+   * login. `at` is host:port if the reporting member opened the connection, otherwise only the host.
    */
   | ({ readonly kind: 'memberRefused'; readonly at: string } & Caused);
 

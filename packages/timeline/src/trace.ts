@@ -89,7 +89,7 @@ export const sessionsLiveOnce: Rule = perMember(
   },
 );
 
-/** Only one snapshot runs at a time, and it finishes at the zxid at which it started. */
+/** Checks that a member writes one snapshot at a time, and that a snapshot's start and end report the same zxid. */
 export const snapshotsPair: Rule = perMember(
   'snapshotsPair',
   () => ({ running: null as number | null }),

@@ -57,8 +57,8 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const present = heard.filter((member) => !isSilent(member));
   const voters = members.filter(isVoter).length;
   const needed = neededOf(voters);
-  // Ignore leaders that cannot commit. Such a leader is either cut off and has not noticed yet, or belongs to an
-  // earlier epoch, in which case a quorum has promised to follow only the later leader.
+  // Ignore leaders that cannot commit. Such a leader may be cut off without having noticed yet. Or it may belong to an
+  // earlier epoch, while a quorum has already promised to follow a later leader.
   const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
   const able = leaders.filter(
     (leader) =>
@@ -87,8 +87,8 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
 }
 
 /**
- * Returns the members of `present` that may be following this leader. An electing member follows none, and one that is
- * joining a later epoch does not follow a leader of the old one.
+ * Returns the members of `present` that may be following this leader. Excludes members that are electing, and members
+ * that are joining an epoch later than this leader's.
  */
 function followersOf(leader: MemberView, present: readonly MemberView[]): MemberView[] {
   return present.filter(({ thread, phase, epoch }) => {

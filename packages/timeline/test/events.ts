@@ -13,7 +13,7 @@ export const STATUS: MemberStatus = {
   nodeCount: 5,
 };
 
-/** Creates a function that adds sequence number and times to events. */
+/** Returns a function that builds events. Each event gets the next sequence number and a time 10 ms later. */
 export function source(): (member: number, body: EventBody) => TimelineEvent {
   let seq = 0;
   return (member, body) => {
@@ -29,7 +29,7 @@ const mode = fc.constantFrom(...MODES);
 
 const reason = fc.string().map((text) => ({ code: 'quoted' as const, text }));
 
-/** Random event bodies, whether or not they make sense. */
+/** Generates random event bodies, including ones that a real ensemble could not produce. */
 export const anyBody: fc.Arbitrary<EventBody> = fc.oneof(
   fc.record({ type: fc.constant('modeChanged' as const), mode, cause: fc.string(), reason }),
   fc.record({ type: fc.constant('connectionOpened' as const), address: fc.string() }),

@@ -6,7 +6,7 @@ import { bin, node } from './steps/run.mjs';
 
 await ensureInstalled();
 await ensureBuilt();
-// Delete the packed program, so that `vivarium` starts the newly compiled code.
+// Delete the bundle in `dist/packed`, so that `vivarium` runs the newly compiled code instead of the bundle.
 rmSync(packed, { recursive: true, force: true });
 await Promise.race([
   node([

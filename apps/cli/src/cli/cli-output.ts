@@ -5,7 +5,7 @@ export interface CliOutput {
   print(line: Line): void;
   event(event: ShellEvent): void;
   outcome(outcome: Outcome): void;
-  /** Prints a message that is not the output of a command. */
+  /** Prints a message of the shell itself, such as "Welcome to ZooKeeper!". */
   say(text: string): void;
 }
 

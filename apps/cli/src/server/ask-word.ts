@@ -28,7 +28,10 @@ export async function askWord(
   });
 }
 
-/** Connects to a client port. For TLS the stores come from CLIENT_JVMFLAGS, as in Apache's script. */
+/**
+ * Connects to a client port. With TLS, the key store and trust store are read from CLIENT_JVMFLAGS, as in Apache's
+ * script.
+ */
 async function open({ host, port, secure }: ClientAddress, env: Environment): Promise<Socket> {
   if (!secure) return connectPlain({ host, port });
   return connectTls({ host, port, ...(await loadClientTls(env)) });

@@ -15,7 +15,8 @@ export async function runInForeground({ config, env }: ServerPlace): Promise<num
     process.once('SIGINT', () => resolve(null));
   });
   const server = await startServer(zooConfig, { logger });
-  // The IPC channel exists only if `start` spawned this process. Ignore send errors: `start` may have exited.
+  // An IPC channel exists only if `vivarium server start` spawned this process. Ignore send errors, because that parent
+  // process may have exited.
   if (process.connected) process.send?.('serving', undefined, undefined, () => {});
   const fault = await Promise.race([told, server.failed]);
   if (fault === null) {

@@ -14,7 +14,7 @@ export interface ServerPlace {
   /** Path of zoo.cfg. */
   readonly config: string;
   readonly pidFile: string;
-  /** Receives the output of a server in the background. */
+  /** File that receives the output of a server that runs in the background. */
   readonly outputFile: string;
   readonly env: Environment;
 }

@@ -10,7 +10,7 @@ export const RIGHTS: readonly Right[] = right.anyOf.map((each) => each.const);
 
 type Ports = Pick<Deps, 'may' | 'team' | 'name' | 'writes'>;
 
-/** Returns the safe-mode state for one user's page, including their access rights if they signed in. */
+/** Returns the safe-mode state to show to one user. If the user has signed in, it includes their access rights. */
 export function guardFor(deps: Ports, principal: Principal): GuardView {
   const view = deps.writes.safeMode.viewFor(principal);
   return principal.person === undefined

@@ -60,5 +60,5 @@ export const accessPageRoutes =
     );
   };
 
-/** Somebody who has not signed in yet, whose groups are therefore unknown. */
+/** Creates a `Person` for a user with no recorded sign-in. The user's groups are unknown, so the list is empty. */
 const unknown = (id: string): Person => ({ id, name: id.slice(id.indexOf(':') + 1), groups: [] });

@@ -15,7 +15,7 @@ export interface ApprovalsOptions {
   readonly may: MayHere;
   readonly audit: AuditLog;
   readonly connection: string;
-  /** Returns a digest of the znodes that the job is about. */
+  /** Returns a digest of the znodes that the job affects. Used to detect changes while the job waits for approval. */
   readonly digestOf: (job: Job, path: string) => Promise<string>;
   /** Sends an alert when an admin skips the approval by a second person. */
   readonly onAlone: (job: Job, author: Author, reason: string) => void;

@@ -13,7 +13,7 @@ export interface AccessQuestion {
   /** Groups to assume in addition to those that the user had at their last sign-in. */
   readonly groups: readonly string[];
   readonly right?: Right;
-  /** Default: the first ensemble. */
+  /** Name of the ensemble to check access for. Defaults to the first one in the configuration. */
   readonly ensemble?: string;
   readonly path?: string;
 }

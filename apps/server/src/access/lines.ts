@@ -53,8 +53,9 @@ export function reaches(
 }
 
 /**
- * Returns a permission check that uses the current access rules of the configuration file. Everybody who signed in may
- * view the server itself, and a session opened by a printed URL has the rights of that URL.
+ * Returns a permission check that uses the current access rules of the configuration file. Any signed-in user may view
+ * resources that belong to no ensemble. A user who signed in with a URL printed in the terminal has the rights of that
+ * URL.
  */
 export function mayByLines(team: TeamSettings, people?: People): May {
   return (principal, right, ensemble, path) => {

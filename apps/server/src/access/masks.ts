@@ -9,8 +9,8 @@ import type { EnsembleRules } from './rules.ts';
 type Ports = Pick<Deps, 'rules' | 'may' | 'audit' | 'connection'>;
 
 /**
- * Returns whether to mask the value at a path. Revealing it (`wantsToSee`) needs the right `reveal` and is recorded in
- * the audit log.
+ * Returns whether to mask the data of the znode at `path`. If the user asks to see masked data (`wantsToSee`), they
+ * need the right `reveal`, and the request is recorded in the audit log.
  *
  * @throws NO_RIGHT, AUDIT_FAILED
  */
@@ -48,12 +48,12 @@ export function maskedHistory(history: NodeHistory): NodeHistory {
   return { ...history, versions };
 }
 
-/** Whether a recipe may contain values of masked znodes. */
+/** Whether the view of a recipe (such as a lock or queue) may contain znode data that the rules mask. */
 export function isMaskedRecipe({ hidesBelow }: EnsembleRules, { path }: RecipeView): boolean {
   return hidesBelow(path);
 }
 
-/** Returns a recipe without the data of its znodes. */
+/** Returns a copy of a recipe's view (such as a lock or queue) with all znode data removed. */
 export function maskedRecipe(recipe: RecipeView): RecipeView {
   return JSON.parse(JSON.stringify(recipe, (field, value) => (field === 'text' ? null : value)));
 }

@@ -69,7 +69,7 @@ export class People {
     if (isNew || seenMs - this.#savedMs >= SAVE_MS) this.#save(seenMs);
   }
 
-  /** Resolves when everything is stored. */
+  /** Saves the list of people. Resolves when the write has finished. */
   async close(): Promise<void> {
     if (this.#byId.size > 0) this.#save(this.#wallMs());
     await this.#saving;
@@ -79,7 +79,7 @@ export class People {
     this.#savedMs = nowMs;
     for (const { id, seenMs } of this.all) if (nowMs - seenMs > KEPT_MS) this.#byId.delete(id);
     const text = `${JSON.stringify({ version: 1, people: this.all }, null, 2)}\n`;
-    // Ignore write errors such as a full disk, because the file only helps people find whom to ask.
+    // Ignore write errors such as a full disk. The file only serves to show users whom to ask for a missing right.
     this.#saving = this.#saving.then(() => replaceFile(fileIn(this.#dataDir), text)).catch(() => undefined);
   }
 }

@@ -9,7 +9,10 @@ export const GUARDED_TAG = 'PROD';
 /** Restrictions that the configuration file puts on writing to an ensemble and on reading its values. */
 export interface EnsembleRules {
   readonly tag: string | null;
-  /** The least strict safe mode that users may select; null if they may select any. */
+  /**
+   * The least strict write protection (`open`, `review` or `locked`) that users may select; null if they may select
+   * any.
+   */
   readonly least: SafeMode | null;
   /** Whether each person must unlock writes separately and state a reason. */
   readonly isPersonal: boolean;
@@ -17,9 +20,9 @@ export interface EnsembleRules {
   readonly isReasonRequired: boolean;
   /** Whether writes to whole subtrees need approval by a second person. */
   readonly needsApproval: boolean;
-  /** Whether the value at a path is hidden. */
+  /** Whether the value of the znode at `path` is hidden from users. */
   readonly hides: (path: string) => boolean;
-  /** Whether values at or below a path are hidden. */
+  /** Whether the subtree at `path` can contain a znode whose value is hidden from users. */
   readonly hidesBelow: (path: string) => boolean;
 }
 
@@ -36,7 +39,7 @@ export function rulesOfOne(tag: string | null): EnsembleRules {
   };
 }
 
-/** Returns the rules of a declared ensemble. */
+/** Returns the rules that the configuration file sets for an ensemble. */
 export function rulesOf(declared: DeclaredEnsemble): EnsembleRules {
   const { tag, writes, mask } = declared;
   const hides = (path: string): boolean =>

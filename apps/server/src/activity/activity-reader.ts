@@ -37,7 +37,7 @@ export interface ActivityReaderPorts {
   readonly nameOf: (member: number) => string;
   /** Returns the newest zxid and the time at which it was seen; null if the zxid is unknown. */
   readonly newest: () => ZxidMark | null;
-  /** Returns a reader for the local replica of the tree; null if the observer tap is off. */
+  /** Returns a reader for the local copy of the tree; null if the dashboard does not observe transactions. */
   readonly replica: () => ReplicaReader | null;
 }
 
@@ -65,7 +65,8 @@ export class ActivityReader {
     const asked = { ...this.#ports, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
     const events = toldEvents(asked);
     const isListed = (about: ActivityKind): boolean => kind === undefined || kind === about;
-    // Hide normal session closes (their `reason` is 'filter') unless the query has a filter or a `kind`.
+    // Hide the entries of sessions that were closed normally, unless the query has a filter or a `kind`. These entries
+    // are marked with `reason: 'filter'`.
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
     const isQuiet = ({ told }: Dated): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
@@ -112,7 +113,7 @@ export class ActivityReader {
     };
   }
 
-  /** Returns the writes of a `Fold`, grouped by path and operation. */
+  /** Returns the writes of a `Fold` (a collapsed run of writes in the activity list), grouped by path and operation. */
   async groups({ from, to, ...query }: FoldQuery): Promise<FoldGroupsView> {
     const groups = new FoldGroups(this.#filtersOf(query), this.#filterPorts);
     await this.#scan(from, to, (rows, base) => groups.take(rows, base, Number(from), Number(to)));
@@ -127,7 +128,7 @@ export class ActivityReader {
     };
   }
 
-  /** Returns individual writes, not collapsed into folds, oldest first. */
+  /** Returns the matching writes one by one instead of in collapsed groups, oldest first. */
   async writes({ from, to, op, newest, joined, ...query }: WritesQuery): Promise<ActivityWrites> {
     const filters = { ...this.#filtersOf(query), hasJoined: joined === 'true' };
     let found: ToldWrite[] = [];

@@ -1,7 +1,7 @@
 import { FollowedFile } from '../files/followed-file.ts';
 import type { ClientBook } from './client-book.ts';
 
-/** Bytes read from the end of each audit log at startup: about 200,000 lines. */
+/** Number of bytes to read from the end of each audit log at startup. This is about 200,000 lines. */
 const TAIL_BYTES = 33_554_432;
 
 /**

@@ -69,7 +69,7 @@ export class ClientBook {
     return this.#addresses.get(id) ?? null;
   }
 
-  /** Returns the host of a session's client, which stays the same when it connects again; null if unknown. */
+  /** Returns the host of a session's client, or null if unknown. Unlike the port, the host survives a reconnect. */
   hostOf(id: bigint): string | null {
     const address = this.addressOf(id);
     return address === null ? null : hostOf(address);

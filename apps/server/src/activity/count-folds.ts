@@ -8,8 +8,9 @@ export interface ZxidMark {
 }
 
 /**
- * Inserts a `Fold` (a collapsed run of writes) between events when the observer tap is off. The number of writes in the
- * fold is estimated from periodically recorded zxids.
+ * Builds the activity list when individual transactions are not available. Returns the events, and between them a
+ * `Fold` (a summary entry) for each interval that had writes. The number of writes is estimated from the zxid samples
+ * in `marks`.
  */
 export function countFolds(
   marks: readonly ZxidMark[],

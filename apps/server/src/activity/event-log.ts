@@ -17,7 +17,10 @@ export type LoggedFacts =
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   | { readonly kind: 'alert'; readonly alert: AlertView }
-  /** A fact about a session: its client's address, its role in an application, or that it is the dashboard's own. */
+  /**
+   * A fact about a session: its client's address, its client's role (such as "broker 3" in Kafka), or that the session
+   * belongs to the dashboard itself (`own`).
+   */
   | {
       readonly kind: 'client';
       readonly session: string;
@@ -25,9 +28,9 @@ export type LoggedFacts =
       readonly role?: NonNullable<EndedSession['client']>;
       readonly own?: true;
     }
-  /** The end of a session. Recorded only while the observer tap is off. */
+  /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'sessionEnded'; readonly session: string; readonly how: 'expired' | 'closed' }
-  /** A periodic sample of the newest zxid; only recorded while the observer tap is off. */
+  /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 
 export type LoggedEvent = LoggedFacts & { readonly v: number; readonly atMs: number };
@@ -104,8 +107,8 @@ export class EventLog {
   }
 
   /**
-   * Drops the oldest lines of the file. Client addresses, client roles and other events have separate size limits,
-   * because addresses can be very numerous and roles must outlast them.
+   * Drops the oldest lines of the file. Three kinds of events have separate size limits: client addresses, client roles
+   * (such as "broker 3") and all others. This keeps the many address events from pushing out the role events.
    */
   async #shorten(): Promise<void> {
     const lines = (await readFile(this.#file, 'utf8')).split('\n');

@@ -2,15 +2,15 @@ import { EARLY_MS, LATE_MS, type PersonAction } from './person-actions.ts';
 
 export const QUOTAS = '/zookeeper/quota';
 /**
- * Maximum delay between an audit record and its transaction if the session is not known as the dashboard's, ms. This is
- * the case for writes from a shell, which has a separate session. Known sessions get the longer `LATE_MS`.
+ * Maximum delay between an audit record and its transaction, ms, for sessions that are not known to be the dashboard's.
+ * The dashboard's shell uses such a session. Known sessions get the longer `LATE_MS`.
  */
 const SHELL_MS = 1_000;
 
 /** Finds the person who caused a transaction, by matching its path, operation and time against the audit log. */
 export class ActionFinder {
   readonly #byPath = new Map<string, PersonAction[]>();
-  /** Timestamps, in whole seconds, close enough to an audited write that a transaction could match it. */
+  /** The seconds (Unix time) that are close to an audited write. Only a transaction in one of them can match. */
   readonly #seconds = new Set<number>();
   #second = Number.NaN;
   #isNear = false;
@@ -48,7 +48,7 @@ export class ActionFinder {
       return isQuota || action.op === op || action.op === 'multi';
     });
     const action = actions[at] ?? null;
-    // Keep a quota action for further matches, because setting a quota writes several znodes.
+    // Do not remove a `setQuota` action: it writes several znodes, so it can match several transactions.
     if (action !== null && !isQuota) actions.splice(at, 1);
     return action;
   }

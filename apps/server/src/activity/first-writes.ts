@@ -4,8 +4,9 @@ import type { ClientBook } from './client-book.ts';
 const DAY_MS = 86_400_000;
 
 /**
- * Returns the index positions of writes that are a client's first to a subtree in 24 hours. Clients are identified by
- * host, because each connection is a new session. All clients without a known address count as one.
+ * Finds each write whose client had not written to the same top-level subtree in the previous 24 hours. Returns the
+ * positions of these writes in the transaction index. Clients are identified by host, because each connection is a new
+ * session. All clients without a known address count as one client.
  */
 export function firstWrites(
   index: Pick<TxnIndex, 'fromMs' | 'writers'>,
@@ -14,7 +15,7 @@ export function firstWrites(
   toMs: number,
 ): ReadonlySet<number> {
   const found = new Set<number>();
-  // Detecting a first write needs at least 24 hours of indexed history.
+  // The index must cover at least 24 hours to show that a client did not write during that time.
   if (index.fromMs === null || index.fromMs > toMs - DAY_MS) return found;
   const last = new Map<string, number>();
   for (const { session, top, firstMs, lastMs, position } of index.writers(fromMs - DAY_MS, toMs)) {

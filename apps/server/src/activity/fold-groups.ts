@@ -11,7 +11,7 @@ const DEPTH_MAX = 4;
 const SOME_CLIENTS = 1_000;
 
 export interface FoldedGroup {
-  /** Null for paths that may not be shown. */
+  /** Null for the group of writes whose paths are hidden from the user. */
   readonly path: string | null;
   readonly op: string;
   readonly writes: number;
@@ -19,10 +19,10 @@ export interface FoldedGroup {
 }
 
 interface Tally {
-  /** Parent path of the changed znodes; null if their paths may not be shown. */
+  /** Parent path of the changed znodes; null if their paths are hidden from the user. */
   readonly path: string | null;
   readonly op: number;
-  /** The changed znode if there is only one. */
+  /** Path of the changed znode if all these writes changed the same one; otherwise null. */
   only: string | null;
   writes: number;
   readonly clients: Set<bigint>;
@@ -43,7 +43,9 @@ export class FoldGroups {
     const filter = new RowFilter(rows, this.#filters, this.#ports);
     if (filter.isEmpty) return;
     const canary = rows.table.below(CANARY_PATH);
-    /** For each parent and operation: its tally, and the first path that was counted. */
+    /**
+     * Caches, for each parent znode and operation, the tally of writes and the id of the first path that was counted.
+     */
     const known = new Map<number, readonly [Tally, number]>();
     const end = Math.min(rows.rows - 1, to - base);
     for (let row = Math.max(0, from - base); row <= end; row++) {

@@ -4,17 +4,20 @@ import type { Fold } from './story-parts.ts';
 const INTERVALS = 160;
 const INTERVAL_MIN_MS = 250;
 
-/** Collects consecutive ordinary writes into a `Fold`, one collapsed entry of the activity list. */
+/** Groups consecutive ordinary writes into a `Fold`, which the activity list shows as one collapsed entry. */
 export class FoldMaker {
   readonly #fromMs: number;
   readonly #intervalMs: number;
   readonly #numbers = new Map<bigint, number>();
-  /** For each client index, the last fold that listed the client, so that no fold lists it twice. */
+  /**
+   * For each client index, the last `Fold` (group of consecutive writes) to which the client was added. This prevents
+   * adding a client to the same fold twice.
+   */
   readonly #seenIn: number[] = [];
   #count = 0;
   #fold: Fold | null = null;
   #interval = -1;
-  /** Number of writes in the current interval that have not been added to the fold's `bars` yet. */
+  /** Number of writes in the current time interval that have not been added to the bar chart data (`bars`) yet. */
   #writes = 0;
 
   constructor(fromMs: number, toMs: number) {
@@ -22,7 +25,7 @@ export class FoldMaker {
     this.#intervalMs = Math.max(INTERVAL_MIN_MS, (toMs - fromMs) / INTERVALS);
   }
 
-  /** Returns the small integer that stands for a session in calls to `add`, assigning one on first use. */
+  /** Returns the index that identifies a session in calls to `add`. Assigns the next free index on first use. */
   clientOf(session: bigint): number {
     const known = this.#numbers.get(session) ?? this.#numbers.size;
     this.#numbers.set(session, known);
@@ -55,7 +58,10 @@ export class FoldMaker {
     fold.clients.push(client);
   }
 
-  /** Ends the current fold and returns it; null if no writes were added since the last call. */
+  /**
+   * Ends the current `Fold` (group of consecutive writes) and returns it; null if no writes were added since the last
+   * call.
+   */
   end(): Fold | null {
     const fold = this.#fold;
     if (fold !== null) this.#settle(fold, -1);

@@ -1,11 +1,12 @@
 import type { Fold, Told, ToldWrite } from './story-parts.ts';
 
-/** Writes that one session makes within this time are merged into one activity entry, ms. */
+/** Writes that one session makes within this many ms are merged into one activity entry. */
 const TOGETHER_MS = 5_000;
 /** Similar entries that follow each other within this time are merged into one, ms. */
 const REPEAT_MS = 600_000;
 /**
- * A `Fold` (a collapsed run of writes) between two events is merged into the next fold if it lasts less than this, ms.
+ * A `Fold` is an activity entry that collapses a run of writes. If a fold between two events lasts less than this many
+ * ms, it is merged into the next fold.
  */
 const MOMENT_MS = 2_000;
 /** Minimum number of similar entries that are merged into one. */
@@ -16,7 +17,7 @@ export type RoleOf = (session: bigint) => string | null;
 
 /**
  * Shortens the activity list. If a session has several writes close together, keeps the most important one. Merges
- * repeated similar writes into one entry with a count, and adjacent folds into one fold.
+ * repeated similar writes into one entry with a count. Also merges adjacent `Fold` entries (collapsed runs of writes).
  */
 export function joinEntries(entries: readonly Told[], roleOf: RoleOf): Told[] {
   return joinFolds(moveShortFolds(joinRepeats(joinSessions(entries), roleOf)));
@@ -37,7 +38,7 @@ function joinSessions(entries: readonly Told[]): Told[] {
     if (entry.kind !== 'write') continue;
     const before = last.get(entry.session);
     last.set(entry.session, entry);
-    // Never merge away a write that a user made in Vivarium.
+    // Always keep the entry of a write that a user made in Vivarium.
     if (before === undefined || entry.atMs - before.atMs > TOGETHER_MS || entry.reason === 'person') continue;
     const difference = rankOf(entry) - rankOf(before);
     if (difference > 0) {
@@ -73,8 +74,9 @@ function joinRepeats(entries: readonly Told[], roleOf: RoleOf): Told[] {
 }
 
 /**
- * Returns the key by which similar entries are merged. Writes are grouped by operation and parent path. Session ends
- * are grouped by the client's role, so that a lost broker is not hidden among other clients.
+ * Returns the key by which similar entries are merged. Writes are grouped by operation and parent path. Ended sessions
+ * are grouped by the client's role, so that the end of a Kafka broker's session is not merged with those of other
+ * clients.
  */
 function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, roleOf: RoleOf): string {
   if (job !== null) return `job ${job}`;
@@ -84,8 +86,9 @@ function similarityOf({ op, path, reason, who, job, note, session }: ToldWrite, 
 }
 
 /**
- * Moves each short fold past the entries that follow it, so that it can merge with the next fold. A fold moves only
- * past events, alerts and session ends, which are not znode writes, so its write count stays correct.
+ * Moves each short `Fold` (a collapsed run of writes) later in the list, so that it can merge with the next fold. A
+ * fold may skip only over events, alerts and session ends. These are not znode writes, so the fold's write count stays
+ * correct.
  */
 function moveShortFolds(entries: readonly Told[]): Told[] {
   const moved = [...entries];

@@ -1,9 +1,9 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import type { Dated } from './story-parts.ts';
 
-/** If a member comes back within this time, its going down and coming back share one entry, ms. */
+/** If a member is down for at most this many ms, its `memberDown` and `memberBack` events become one entry. */
 const ONE_ENTRY_MS = 60_000;
-/** An outage that begins this soon after a user stopped the member is not listed separately, ms. */
+/** If a member goes down within this many ms after a user stopped it, the outage gets no activity entry of its own. */
 const CAUSED_MS = 5_000;
 /** Members that go down, or come back, within this time of each other share one entry, ms. */
 const TOGETHER_MS = 5_000;
@@ -17,7 +17,7 @@ type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
  */
 export function joinOutages(events: readonly Dated[]): Dated[] {
   const joined: Dated[] = [];
-  /** Time at which somebody last stopped or started a member. */
+  /** Time at which a user last killed, restarted or paused each member. */
   const touched = new Map<string, number>();
   const outages = new Map<string, { readonly at: number; readonly event: Dated; readonly facts: Down }>();
   const wasTouched = (name: string, atMs: number, withinMs: number): boolean =>

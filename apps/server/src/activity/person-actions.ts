@@ -5,7 +5,10 @@ import { readBack } from '../files/whole-lines.ts';
 /** Maximum number of actions kept in memory. */
 const KEPT_MAX = 20_000;
 const AGE_MAX_MS = 30 * 86_400_000;
-/** Maximum time by which a transaction may follow its audit record, or precede it because of clock skew, ms. */
+/**
+ * Tolerances for matching a transaction to its audit record, ms. The transaction may be up to `LATE_MS` later than the
+ * record or, because of clock skew, up to `EARLY_MS` earlier.
+ */
 export const LATE_MS = 10_000;
 export const EARLY_MS = 2_000;
 

@@ -28,7 +28,7 @@ export interface Fold {
   from: number;
   to: number;
   writes: number;
-  /** Indexes of the clients that wrote; see `FoldMaker.clientOf`. */
+  /** The sessions that wrote, each as the small integer that `FoldMaker.clientOf` assigned to it. */
   clients: number[];
   /** Number of writes per time interval, keyed by interval index, for the bar chart. */
   bars: Map<number, number>;
@@ -51,7 +51,7 @@ export interface ToldAlert {
   readonly alert: AlertView;
 }
 
-/** An entry that does not come from the index of transactions. */
+/** An entry of the activity list that does not come from the transaction index. */
 export interface Dated {
   readonly atMs: number;
   readonly about: ActivityKind;

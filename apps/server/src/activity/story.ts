@@ -21,7 +21,7 @@ export interface StoryQuery extends Filters {
   readonly kind?: ActivityKind | undefined;
   /** Whether to keep the newest entries rather than the oldest when the list is truncated. */
   readonly isNewest: boolean;
-  /** Number of entries that the caller will show. Truncation keeps more than this, because entries are merged later. */
+  /** Number of entries that the caller will show. More are collected, because similar entries are merged later. */
   readonly most: number;
 }
 
@@ -29,11 +29,16 @@ export interface StoryPorts extends FilterPorts {
   /** Events in the order of their times. */
   readonly events: readonly Dated[];
   readonly actions: readonly PersonAction[];
-  /** Index positions of writes that are a client's first to a subtree in 24 hours. */
+  /**
+   * Writes by a client that had not written to the same subtree for 24 hours, as positions in the transaction index.
+   */
   readonly firsts: ReadonlySet<number>;
 }
 
-/** An index row chosen to get its own entry. Its path is looked up later, only if the entry survives truncation. */
+/**
+ * A transaction that gets its own entry in the activity list. Its path is looked up later, and only if the entry is not
+ * dropped when the list is truncated.
+ */
 interface Chosen {
   readonly kind: 'row';
   readonly filter: RowFilter;
@@ -43,13 +48,16 @@ interface Chosen {
   readonly action: PersonAction | null;
 }
 
-/** Builds the activity list of a time range: notable rows get their own entry, the rest collapse into folds. */
+/**
+ * Builds the activity list of a time range. Each notable transaction gets its own entry. Runs of ordinary transactions
+ * are collapsed into summary entries (folds).
+ */
 export class Story {
   readonly #query: StoryQuery;
   readonly #ports: StoryPorts;
   readonly #actions: ActionFinder;
   readonly #folds: FoldMaker;
-  /** Whether ordinary writes are listed one by one instead of being collapsed into folds. */
+  /** Whether ordinary writes are listed one by one instead of being collapsed into summary entries. */
   readonly #isUnfolded: boolean;
   /** Number of writes per job id. A job is listed as one entry instead of write by write. */
   readonly #jobs = new Map<string, number>();
@@ -97,7 +105,7 @@ export class Story {
       if (isSession) this.sessions += 1;
       else if ((flags & WITH_SESSION) !== WITH_SESSION) this.writes += 1;
       if (kind !== undefined && kind !== (isSession ? 'sessions' : 'writes')) continue;
-      // Skip znodes that were deleted with an ancestor, whose deletion is listed instead.
+      // Skip the descendants in a recursive delete. Only the delete of the topmost znode is listed.
       if (this.#isUnfolded && this.#query.path === undefined && (flags & RowFlag.joined) !== 0) continue;
       const action = isSession ? null : this.#actionOf(filter, row, op, timeMs, isOwn);
       if (who !== undefined && action?.who !== who) continue;
@@ -130,7 +138,7 @@ export class Story {
       if (entry.kind !== 'row') return [entry];
       const { filter, row, base, reason, action } = entry;
       const path = filter.pathOf(row);
-      // When filtering by path, omit rows whose path may not be shown.
+      // When filtering by path, omit transactions whose path is hidden from the user.
       if (path === null && this.#query.path !== undefined) return [];
       return [toldWrite(filter.rows, row, base, path, reason, action)];
     });
@@ -147,8 +155,8 @@ export class Story {
   ): ActivityReason | null {
     const otherwise = this.#isUnfolded ? 'filter' : null;
     const isUnasked = (flags & RowFlag.unasked) !== 0;
-    // A session expiry is serious only if it deleted ephemeral znodes (`note` > 0). This excludes sessions that are
-    // left over from abandoned connection attempts.
+    // A session expiry is serious only if it deleted ephemeral znodes (`note` is their number). This rule excludes
+    // sessions that are left over from abandoned connection attempts.
     if (op === CLOSE_SESSION) return isUnasked && note > 0 ? 'serious' : otherwise;
     if (op === CREATE_SESSION || isUnasked || (flags & RowFlag.joined) !== 0) return otherwise;
     if (action !== null) return 'person';
@@ -194,7 +202,7 @@ export class Story {
 
   #push(entry: Chosen | Told): void {
     const { isNewest, most } = this.#query;
-    // Similar entries are joined later, so keep more than are shown.
+    // Similar entries are merged later, so collect more entries than the list will show.
     const limit = 10 * most;
     const isFull = this.#entries.length >= (isNewest ? 2 * limit : limit);
     if (isFull) this.isCut = true;

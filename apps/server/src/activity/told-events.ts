@@ -103,8 +103,9 @@ function kindOf({ what }: NoticeFacts): ActivityKind {
 }
 
 /**
- * Converts a user's action to the facts of an activity entry. Returns null for read-only jobs, and for writes that are
- * listed elsewhere: single writes that the tap saw, and the individual writes of a job.
+ * Converts a user's action to an entry of the activity list. Returns null for read-only jobs and for the individual
+ * writes of a job. If the dashboard receives the leader's transactions (`isTapped`), also returns null for any other
+ * single write, because the list already shows its transaction.
  */
 function factsOf(
   { kind, op, path, about, members, job }: PersonAction,

@@ -3,9 +3,12 @@ import type { ActivityPorts } from '../record-ports.ts';
 import type { ClientBook } from './client-book.ts';
 import type { EventLog } from './event-log.ts';
 
-/** Interval of recording the newest zxid while the observer tap is off, ms. */
+/**
+ * Minimum time between two zxid entries in the event log, ms. They are written only if the dashboard does not receive
+ * transactions from the leader.
+ */
 const MARK_MS = 30_000;
-/** How often to check whether the newest zxid must be recorded, ms. */
+/** Interval of the timer that checks whether to write the newest zxid to the event log, ms. */
 const LOOK_MS = 1_000;
 
 export interface EventPorts extends Pick<ActivityPorts, 'watch' | 'members' | 'sources' | 'onAlert'> {
@@ -14,8 +17,8 @@ export interface EventPorts extends Pick<ActivityPorts, 'watch' | 'members' | 's
 }
 
 /**
- * Records member events and client addresses in the event log. If the observer tap is off, it also records session ends
- * and, periodically, the newest zxid.
+ * Records member events and client addresses in the event log. If the dashboard does not receive transactions from the
+ * leader (the observer tap is off), it also records ended sessions and, periodically, the newest zxid.
  *
  * @returns a function that stops recording
  */
@@ -47,7 +50,7 @@ export function watchEvents({ watch, members, sources, onAlert, log, clients }: 
     ),
     watch.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
-      // If the observer tap is on, session ends are already in the transaction index.
+      // If the dashboard receives transactions from the leader, its transaction index already has the closed session.
       if (event.type === 'sessionClosed' && inside.history === null)
         log.add({ kind: 'sessionEnded', session: event.session, how: event.cause });
     }),

@@ -4,7 +4,10 @@ import { type Finding, RULES } from './rules.ts';
 
 /** Interval between reminders of a problem that persists, ms. */
 export const REPEAT_MS = 4 * 3_600_000;
-/** The timer of a pending problem restarts if the problem was not observed for this long, ms. */
+/**
+ * Maximum time between two observations of an alert's condition, ms. An alert fires or resolves only after its new
+ * state has lasted for a while. After a longer gap, that waiting time starts again.
+ */
 const GAP_MS = 60_000;
 
 /** An alert rule with its thresholds. */
@@ -25,13 +28,13 @@ export const KNOWN_RULES: ReadonlyMap<string, boolean> = new Map(
   DEFAULT_RULES.map(({ rule, limit }) => [rule, limit !== null]),
 );
 
-/** A reported problem. */
+/** An alert that has fired and is not resolved yet. */
 export interface Firing extends AlertView {
-  /** Time of the last message about it. */
+  /** Time at which the last notification about this alert was sent. */
   readonly toldMs: number;
 }
 
-/** A problem to report. */
+/** A notification to send about an alert. */
 export interface AlertNews {
   readonly alert: AlertView;
   /** Whether this is a reminder of a problem that was already reported. */
@@ -50,7 +53,7 @@ export class AlertBook {
   readonly #firing = new Map<string, Firing>();
   readonly #turns = new Map<string, Turn>();
 
-  /** `firing` are the problems that were reported before a restart. */
+  /** @param firing the alerts that were firing before the dashboard restarted */
   constructor(rules: readonly ActiveRule[], firing: readonly Firing[] = []) {
     this.#rules = rules;
     for (const each of firing)

@@ -32,7 +32,8 @@ export class Channel {
   }
 
   /**
-   * Host and port of the destination. Falls back to its YAML path in the configuration file if its URL is unreadable.
+   * Host and port of the alert destination. If its URL cannot be read, this is instead the YAML path of the destination
+   * in the configuration file.
    */
   get host(): string {
     try {
@@ -52,7 +53,7 @@ export class Channel {
     return this.#letters.length === 0;
   }
 
-  /** Queues a message. `body` is called for each attempt, and `report` after each one. */
+  /** Queues a message. `body` is called before each delivery attempt, and `report` after each attempt. */
   post(body: Letter['body'], report: Letter['report']): void {
     if (this.#letters.length >= WAITING_MAX)
       this.#letters.splice(1, 1)[0]?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });

@@ -1,6 +1,6 @@
 import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
 
-/** Returns the reason of a failed delivery together with its English text. Pass null for a successful one. */
+/** Returns the `reason` and `cause` (English text) of an alert delivery. Pass null if the delivery succeeded. */
 export function deliveryOutcome(reason: DeliveryReason | null): Pick<AlertDelivery, 'cause' | 'reason'> {
   return reason === null ? { cause: null } : { cause: englishText(reason), reason };
 }

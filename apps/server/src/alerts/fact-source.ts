@@ -9,7 +9,7 @@ import { type CountAt, dayAgo, withCount } from './hourly-counts.ts';
 
 const AUDIT_LOOK_MS = 60_000;
 const CERTIFICATE_LOOK_MS = 6 * 3_600_000;
-/** Grace period for the first election after startup, ms. Until then, a missing first leader raises no alert. */
+/** Time allowed for the first election after startup, ms. During this time, having no leader yet raises no alert. */
 const START_MS = 60_000;
 
 /** Collects the measurements (`Facts`) on which alert rules are evaluated. */
@@ -34,7 +34,7 @@ export class FactSource {
       const [last] = this.#samples.get(sample.member) ?? [];
       this.#samples.set(sample.member, last === undefined ? [sample] : [sample, last]);
     });
-    // Check on every event, because polling could miss a leader that exists only briefly.
+    // Record whether the ensemble has ever had a leader. Use events, because polling could miss a short-lived leader.
     this.#endEvents = ports.watch.subscribe(() => {
       this.#wasLed ||= isLedBy(ports.watch.picture.current.verdict.kind) === true;
     });
@@ -89,7 +89,7 @@ export class FactSource {
     const { audit, dataDir } = this.#ports;
     try {
       await audit.check();
-      // Also check free space, because the empty write of `check` succeeds on a full disk.
+      // Also check free space, because `audit.check()` writes zero bytes and so succeeds even on a full disk.
       this.#canAudit = (await statfs(dataDir)).bavail > 0;
     } catch {
       this.#canAudit = false;

@@ -3,7 +3,7 @@ import { alertText } from './alert-text.ts';
 
 /** Identifies the ensemble and its dashboard in every alert message. */
 export interface Sender {
-  /** Stable name of the ensemble. */
+  /** Name that identifies the ensemble. Unlike `title`, it is stable. */
   readonly ensemble: string;
   /** Display name of the ensemble. */
   readonly title: string;

@@ -19,7 +19,7 @@ import { AlertsFile, type StoredAlerts } from './stored-alerts.ts';
 const LOOK_MS = 1_000;
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
 const RENEW_MS = 60_000;
-/** Interval of writing the number of znodes to disk, ms. */
+/** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
 const SAVE_MS = 3_600_000;
 const MESSAGES_KEPT = 50;
 
@@ -32,7 +32,7 @@ export interface Alerts {
    * undefined if there is no such destination.
    */
   test(to: number): Promise<DeliveryReason | null | undefined>;
-  /** Sends a one-off alert for an event that has no duration, such as a skipped approval. */
+  /** Sends an alert for an event that has no duration, such as an admin's write without the required approval. */
   report(rule: AlertRule, about: string): void;
   /** Calls `listener` whenever an alert fires or resolves. Returns a function that unsubscribes. */
   onAlert(listener: (alert: AlertView) => void): () => void;

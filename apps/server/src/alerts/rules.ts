@@ -2,7 +2,9 @@ import type { AlertRule } from '@vivarium/contract';
 import type { MemberSample } from '../series/member-sample.ts';
 import type { Facts, MemberFacts } from './facts.ts';
 
-/** Result of evaluating a rule. Missing data produce no finding, so the alert keeps its state. */
+/**
+ * Result of evaluating an alert rule. If data is missing, a rule returns no `Finding` and the alert keeps its state.
+ */
 export interface Finding {
   /** Name of the member or server; null for the whole ensemble. */
   readonly about: string | null;
@@ -125,7 +127,7 @@ export const RULES: Readonly<Record<AlertRule, Rule>> = {
     limit: null,
     check: ({ canAudit }) => [{ about: null, holds: !canAudit, value: null }],
   },
-  // This rule has no periodic check: `Alerts.report` sends the alert when an approval is skipped.
+  // This rule has no periodic check. `Alerts.report` sends the alert when an admin skips approval by a second person.
   'no-approval': { forMs: 0, calmMs: 0, limit: null, check: () => [] },
 };
 

@@ -8,7 +8,7 @@ import { replaceFile } from '../state/replace-file.ts';
 const VERSION = 1;
 
 const shape = Type.Object({
-  /** Problems that were reported and have not ended, with the time of the last message. */
+  /** Alerts that are still firing. `toldMs` is the time of the last message that was sent about the alert. */
   firing: Type.Array(Type.Object({ alert: alertView, toldMs: Type.Number() })),
   /** Newest first. */
   messages: Type.Array(alertMessage),

@@ -13,19 +13,19 @@ import type { Recogniser } from './recogniser.ts';
 /** Cache lifetime of the application list, ms. */
 const FRESH_MS = 5_000;
 /**
- * Interval between searches of the tree for new applications, ms. In between, only the known applications are read,
- * unless a znode was created that could be the root of a new one.
+ * Interval between searches of the tree for new applications (such as Kafka or HBase), ms. In between, only the znodes
+ * of known applications are read. A new znode that could be an application's root triggers an earlier search.
  */
 const SEARCH_MS = 30_000;
 /** Maximum number of reads for building the application list once. Each read sends at most two requests. */
 const READS_MAX = 600;
-/** Maximum depth below `/` at which an application's root znode is searched for. */
+/** Maximum depth below `/` at which to search for the root znode of an application, such as `/kafka`. */
 const DEPTH_MAX = 3;
 /** Maximum number of children of each znode that are searched. */
 const WIDTH_MAX = 100;
 const LOOKS_IN_FLIGHT = 8;
 const CLIENTS_MAX = 200;
-/** Maximum number of clients whose role is remembered after their session has ended. */
+/** Maximum number of sessions whose role (such as Kafka broker) is remembered, including sessions that have ended. */
 const REMEMBERED_MAX = 5_000;
 
 /** Internal znodes of ZooKeeper and of the dashboard. */
@@ -55,7 +55,10 @@ export interface ApplicationBookPorts {
   readonly wallMs: () => number;
 }
 
-/** Lists the applications that use the ensemble. It reads znodes only on demand, not in the background. */
+/**
+ * Detects which applications (Kafka, ClickHouse, HBase, …) use the ensemble, from the znodes that they create. Reads
+ * znodes only on demand, not in the background.
+ */
 export class ApplicationBook {
   readonly #ports: ApplicationBookPorts;
   readonly #list: Kept<ApplicationList>;
@@ -66,11 +69,14 @@ export class ApplicationBook {
     readonly isPartial: boolean;
   } | null = null;
 
-  /** Clients by session alias, least recently listed first. Entries remain after their session ends. */
+  /**
+   * Role and name of each application client (such as a Kafka broker), by session alias. The least recently seen client
+   * comes first. Entries remain after their session ends.
+   */
   readonly #clients = new Map<string, KnownClient>();
   #store: StoreClient | null = null;
 
-  /** Whether an application may have been created since the last search. */
+  /** Whether the root znode of a new application, such as `/kafka`, may have been created since the last search. */
   #isChanged = false;
   readonly #unfollow: () => void;
 
@@ -92,7 +98,10 @@ export class ApplicationBook {
     return this.#list.get();
   }
 
-  /** Returns the roots of the subtrees that belong to recognised applications. @throws errors of the reads */
+  /**
+   * Returns the root paths of the subtrees that belong to recognised applications, such as Kafka.
+   * @throws errors of the ZooKeeper reads
+   */
   async owned(): Promise<readonly string[]> {
     await this.list();
     return this.#searched?.owned ?? [];
@@ -104,8 +113,8 @@ export class ApplicationBook {
   }
 
   /**
-   * Restores the clients of earlier runs, keyed by session alias. After this call, `store` is called for each client
-   * that is new or changes its role.
+   * Restores the application clients (such as Kafka brokers) that were saved before a restart, keyed by session alias.
+   * From then on, `store` is called for each client that is new or changes its role.
    */
   continueWith(earlier: ReadonlyMap<string, KnownClient>, store: StoreClient): void {
     const listed = new Map(this.#clients);
@@ -116,7 +125,10 @@ export class ApplicationBook {
     this.#keep(listed);
   }
 
-  /** Returns a session's role and name in its application, even after it ended; null if it was never listed. */
+  /**
+   * Returns the role and name of a session's client, such as Kafka broker 3, even after the session has ended. Returns
+   * null if the session was never recognised as the client of an application.
+   */
   clientOf(session: string): EndedSession['client'] {
     return this.#clients.get(session) ?? null;
   }
@@ -171,7 +183,10 @@ export class ApplicationBook {
   }
 }
 
-/** Searches level by level, so that roots near `/` are found even in a very large tree. */
+/**
+ * Finds the subtrees of known applications, such as Kafka or HBase. The search is breadth-first, so that subtrees near
+ * `/` are found even in a very large tree.
+ */
 export async function findApplications(
   tree: TreeSample,
   aliasOf: (session: bigint) => string,
@@ -213,7 +228,8 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
     applications.push({ root, certainty, facts, clients: named });
   }
   const isGeneral = found.some((recogniser) => GENERAL_RECOGNISERS.includes(recogniser));
-  // Several applications can share `/`; any other root belongs to a single application.
+  // Several applications (such as Kafka and HBase) can keep their znodes directly under `/`. Any other root belongs to
+  // one application, so do not search below it.
   if (found.length > 0 && root !== '/')
     return { applications, owned: isGeneral ? [] : [root], below: [], isCut: false };
   const parts = new Set(found.flatMap((recogniser) => recogniser.parts));

@@ -33,7 +33,7 @@ export async function bookiesAt(tree: TreeSample, root: string): Promise<Bookies
     clientsBelow(tree, available, 'bookie'),
     clientsBelow(tree, readOnlyPath, 'bookie'),
   ]);
-  // The node `readonly` is itself a child of `available`.
+  // Do not count the `readonly` znode: it is a child of `available`, but it is not a bookie.
   const writable =
     all === null || readOnlyNode === 'unknown' ? null : all - (readOnlyNode === 'absent' ? 0 : 1);
   return { writable, readOnly, clients: [...clients, ...others] };

@@ -19,8 +19,8 @@ const DEPTH_MAX = 4;
 const TABLE_PARTS = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'replicas'];
 
 /**
- * ClickHouse with replicated tables. Each replica is a persistent node below `replicas`; its server owns the ephemeral
- * node `is_active` below it (ReplicatedMergeTreeRestartingThread.cpp).
+ * Recognises ClickHouse with replicated tables. Each replica of a table is a persistent node below `replicas`. The
+ * replica's server owns its ephemeral child `is_active`. Source: ReplicatedMergeTreeRestartingThread.cpp.
  */
 export const clickhouse: Recogniser = {
   parts: ['tables', 'task_queue'],

@@ -6,8 +6,9 @@ import { clientsBelow, type Recogniser } from './recogniser.ts';
 const MEMBERS_MIN = 3;
 
 /**
- * Recognises a group: a node whose children are ephemeral nodes of different sessions. Sequential children mean a lock,
- * election or queue, which have their own pages. Runs last, on nodes that belong to no other application.
+ * Recognises group membership: a node whose children are ephemeral nodes of different sessions. Sequential children do
+ * not count, because they indicate a lock, election or queue, which have their own pages. This recogniser runs last, on
+ * nodes where no other recogniser found known software.
  */
 export const group: Recogniser = {
   parts: [],

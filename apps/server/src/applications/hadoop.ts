@@ -9,10 +9,12 @@ const LOCK = 'ActiveStandbyElectorLock';
 const BREADCRUMB = 'ActiveBreadCrumb';
 
 /**
- * Recognises Hadoop high availability: a znode below `/hadoop-ha` for each HDFS name service, and one below
- * `/yarn-leader-election` for each YARN cluster. Both parent paths are configurable. Each such znode has the two
- * children that ActiveStandbyElector.java defines. The children's data are ActiveNodeInfo (HAZKInfo.proto) for HDFS,
- * and ActiveRMInfoProto (yarn_server_common_protos.proto) for YARN. Standby servers own no znodes.
+ * Recognises Hadoop high availability. Each HDFS name service has a znode below `/hadoop-ha`, and each YARN cluster has
+ * one below `/yarn-leader-election`. Both parent paths are configurable.
+ *
+ * Each such znode has two children, a lock and a breadcrumb (see ActiveStandbyElector.java). Their data is an
+ * ActiveNodeInfo (HAZKInfo.proto) for HDFS, or an ActiveRMInfoProto (yarn_server_common_protos.proto) for YARN. Standby
+ * servers own no znodes.
  */
 export const hadoop: Recogniser = {
   parts: [],
@@ -21,7 +23,7 @@ export const hadoop: Recogniser = {
     const lockPath = below(root, LOCK);
     const [lock, breadcrumb] = await Promise.all([tree.node(lockPath), tree.node(below(root, BREADCRUMB))]);
     const known = infoIn(lock) ?? infoIn(breadcrumb);
-    // If the data are unreadable, tell YARN from HDFS by the path.
+    // If the znode's data cannot be read, use the path to distinguish YARN from HDFS.
     const kind = known?.kind ?? (root.includes('yarn') ? 'yarn' : 'hdfs');
     const by = infoIn(lock)?.name;
     const active: RoleHolder =

@@ -3,9 +3,9 @@ import { bookiesAt } from './bookkeeper.ts';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
 /**
- * Pulsar, with the BookKeeper cluster that stores its messages. Brokers register in `loadbalance/brokers`
- * (LoadManager.java). The leader among them owns `loadbalance/leader` (LeaderElectionService.java), whose JSON data are
- * defined in LeaderBroker.java.
+ * Recognises Pulsar and the BookKeeper cluster that stores its messages. Brokers register in `loadbalance/brokers`
+ * (LoadManager.java). The leading broker owns `loadbalance/leader` (LeaderElectionService.java). That node holds JSON
+ * in the format of LeaderBroker.java.
  */
 export const pulsar: Recogniser = {
   parts: [

@@ -16,7 +16,7 @@ export interface NamedClient {
 }
 
 export interface Recognised {
-  /** `probable` if other software could have the same znodes. */
+  /** How sure the detection is. It is only `probable` if other software could create the same znodes. */
   readonly certainty: 'certain' | 'probable';
   readonly facts: ApplicationFacts;
   readonly clients: readonly NamedClient[];
@@ -41,8 +41,8 @@ export async function countBelow(tree: TreeSample, path: string): Promise<number
 }
 
 /**
- * Returns who holds a role such as Kafka's controller. The znode at `path` exists only while the role is held, and
- * `nameIn` parses the holder's name from its data.
+ * Returns the current holder of a role, such as Kafka's controller. The znode at `path` exists only while the role is
+ * held. `nameIn` parses the holder's name from the znode's data.
  */
 export async function holderAt(
   tree: TreeSample,
@@ -82,7 +82,7 @@ export async function ownersOf(
   return clients.filter((client) => client !== null);
 }
 
-/** Returns the path of the first participant in an election with Curator's LeaderLatch; null if there is none. */
+/** Returns the znode path of the leader of a Curator LeaderLatch election; null if there are no participants. */
 export async function latchLeader(tree: TreeSample, path: string): Promise<string | null | 'unknown'> {
   const names = await tree.names(path);
   if (names === 'unknown') return names;

@@ -6,15 +6,15 @@ import { jsonField, type NamedClient, ownersOf, type Recogniser } from './recogn
 /** Maximum number of services whose instances are counted. */
 const SERVICES_MAX = 50;
 /**
- * Number of children that are sampled to decide whether a znode is a service registry. One instance is read from each
- * sampled child.
+ * Number of children that are sampled to decide whether a znode is a service registry. For each sampled child, one
+ * service instance is read.
  */
 const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
 
 /**
- * Service discovery of Curator, which Spring Cloud uses, too. Instances are ephemeral nodes `SERVICE/ID` (pathForInstance in
- * ServiceDiscoveryImpl.java) with the fields of ServiceInstance.java as JSON.
+ * Recognises Curator's service discovery, which Spring Cloud also uses. Each instance is an ephemeral node `SERVICE/ID`
+ * (see pathForInstance in ServiceDiscoveryImpl.java). Its data is JSON with the fields of ServiceInstance.java.
  */
 export const serviceDiscovery: Recogniser = {
   parts: [],

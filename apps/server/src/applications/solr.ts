@@ -2,8 +2,8 @@ import { below } from '../znodes/znode-path.ts';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
 /**
- * SolrCloud. Paths are defined in solrj's ZkStateReader.java; the overseer writes its election id to
- * overseer_elect/leader, which LeaderElector.java builds as `SESSION-NODE-n_NUMBER`.
+ * Recognises SolrCloud. Its paths are defined in solrj's ZkStateReader.java. Solr's coordinating node (the overseer)
+ * writes its election id to overseer_elect/leader. LeaderElector.java formats that id as `SESSION-NODE-n_NUMBER`.
  */
 export const solr: Recogniser = {
   parts: [
@@ -40,7 +40,10 @@ export const solr: Recogniser = {
   },
 };
 
-/** Extracts the Solr node's address from the election id. Drops the session id in it, which is a credential. */
+/**
+ * Returns the address of Solr's overseer (coordinating node) from its election id, `SESSION-NODE-n_NUMBER`. The session
+ * id is left out, because it is a credential.
+ */
 function overseerIn(data: Uint8Array): string | null {
   const node = /^[^-]+-(.+)-n_\d+$/.exec(jsonField(data, 'id') ?? '')?.[1];
   return node === undefined ? null : addressOf(node);

@@ -30,7 +30,7 @@ interface Running {
   items: readonly AttentionItem[];
 }
 
-/** Runs all checks, each at its own interval, and sends the problems found to the pages that show them. */
+/** Runs the health checks, each at its own interval, and sends the problems found to the pages that show them. */
 export class Attention {
   readonly #hub: Hub;
   readonly #checks: readonly Running[];
@@ -57,7 +57,10 @@ export class Attention {
       .sort((a, b) => URGENCY.indexOf(a.code) - URGENCY.indexOf(b.code));
   }
 
-  /** Publishes the current findings and starts due checks. Called when a page starts to show them. */
+  /**
+   * Publishes the problems found so far and starts the checks that are due. Called when a page starts to show these
+   * problems.
+   */
   look(): void {
     this.#hub.publish({ kind: 'attention', items: this.items });
     this.#tick();
@@ -87,7 +90,8 @@ export class Attention {
       each.foundAtMs = this.#hub.nowMs;
       this.#publish();
     } catch {
-      // If the check fails, for example without a connection, keep its previous result until that expires.
+      // If the check fails, for example because there is no connection, keep its previous result until the result
+      // expires.
     } finally {
       each.isRunning = false;
     }

@@ -2,7 +2,7 @@
 const GROWS_FOR_MS = 300_000;
 /** Time between two samples, ms. */
 const SAMPLE_MS = 20_000;
-/** Maximum number of keys whose samples are kept. */
+/** Maximum number of counts, such as queue lengths, that are tracked at a time. */
 const WATCHED_MAX = 1_000;
 
 export interface Growth {
@@ -23,7 +23,7 @@ export class GrowthWatch {
       this.#samples.set(key, samples);
     }
     const last = samples.at(-1);
-    // Discard the samples when the count falls, because that means the consumers keep up.
+    // If the count (such as a queue's length) falls, its consumers are keeping up, so discard the samples.
     if (last !== undefined && count < last.count) samples.length = 0;
     if (last === undefined || count < last.count || nowMs - last.atMs >= SAMPLE_MS)
       samples.push({ atMs: nowMs, count });

@@ -4,12 +4,14 @@ import type { LimitedSample, TreeSample } from '../znodes/tree-sample.ts';
 import { below } from '../znodes/znode-path.ts';
 import type { Check } from './check.ts';
 
-/** Time for which an ISR must stay shrunk before it is reported, ms. This ignores routine lag and broker restarts. */
+/**
+ * An ISR is reported only after staying shrunk for this long, ms, so that routine lag and broker restarts are ignored.
+ */
 const SHRUNK_MS = 300_000;
 const TOPICS_NAMED = 3;
 /**
- * Limits the rechecks in one run, to save reads when there is no local replica of the tree. Rechecking stops once this
- * many partitions are confirmed to still have a shrunk ISR.
+ * A run stops rereading known under-replicated partitions once this many still have a shrunk ISR. The limit saves reads
+ * on the ensemble, so it does not apply if there is a local replica of the tree.
  */
 const RECHECKED_MAX = 50;
 
@@ -32,7 +34,7 @@ interface Shrunk extends Partition {
 
 export interface ApplicationReads {
   readonly applications: () => Promise<readonly ApplicationView[]>;
-  /** Creates a tree reader with the read budget for one run. */
+  /** Creates a tree reader with a read budget. The budget limits the number of reads in one run of a check. */
   readonly sample: () => Sample;
   /** Whether reads come from the local replica of the tree, and so put no load on the ensemble. */
   readonly isFree: () => boolean;
@@ -67,7 +69,7 @@ export function kafkaIsrCheck({ applications, sample, isFree }: ApplicationReads
   };
 }
 
-/** Reads all partitions in turn, over as many runs as the read budget requires. */
+/** Reads the ISR of all partitions in turn. Reads per run are limited, so one pass may take several runs. */
 class IsrScan {
   /** Partitions with a shrunk ISR, keyed by the path of their state znode, least recently read first. */
   readonly #shrunk = new Map<string, Shrunk>();
@@ -80,7 +82,8 @@ class IsrScan {
    * whose ISR was shrunk when they were last read.
    */
   async run(roots: readonly string[], tree: Sample, recheckedMax: number, nowMs: number): Promise<Shrunk[]> {
-    // After a long pause, forget the shrunk partitions: they may have recovered while no page was open.
+    // After a long pause, forget which partitions had a shrunk ISR: they may have recovered in the meantime. Such
+    // pauses occur because, without a local replica of the tree, this check runs only while a page is open.
     if (nowMs - this.#ranAtMs > SHRUNK_MS) this.#shrunk.clear();
     this.#ranAtMs = nowMs;
     const assigned = assignmentReader(tree);

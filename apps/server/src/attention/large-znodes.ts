@@ -20,7 +20,7 @@ export function largeZnodeCheck(
       const counts = counted();
       await counts?.ready();
       const large = counts?.large() ?? [];
-      // A znode larger than the default `jute.maxbuffer` proves that the limit was raised, to an unknown value.
+      // If a znode's data exceeds the default `jute.maxbuffer`, the limit must have been raised, to an unknown value.
       const accepted = Math.max(0, ...large.filter(({ what }) => what === 'data').map(({ bytes }) => bytes));
       const isHigher = limitBytes === null && accepted > DEFAULT_MAX_BUFFER_BYTES;
       return large

@@ -1,8 +1,11 @@
-/** Records the time since which each key has been present in every call to `note`. */
+/** Tracks how long each key has been present without interruption, across the calls to `note`. */
 export class Lasting {
   readonly #sinceMs = new Map<string, number>();
 
-  /** Returns the time at which each of these keys was first reported. Forgets keys that are not in `keys`. */
+  /**
+   * Records that `keys` are present now, and forgets all other keys. Returns the time since which each key has been
+   * present.
+   */
   note(keys: Iterable<string>, nowMs: number): ReadonlyMap<string, number> {
     const current = new Set(keys);
     for (const key of this.#sinceMs.keys()) if (!current.has(key)) this.#sinceMs.delete(key);

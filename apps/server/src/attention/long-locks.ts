@@ -3,7 +3,7 @@ import type { Check } from './check.ts';
 
 /** A lock is reported if it has been held for longer than this while other clients wait for it, ms. */
 const HELD_MS = 300_000;
-/** The lock must also have been held this many times longer than its previous holder held it. */
+/** A lock is reported only if its current holder has held it at least this many times as long as the previous one. */
 const UNUSUAL = 10;
 
 /** Finds locks that are held unusually long while others wait. */

@@ -8,8 +8,8 @@ const DOWN_MS = 5_000;
 /** Longer grace period for a member that times out, ms: the machine may be busy or just back from sleep. */
 const SLOW_MS = 15_000;
 /**
- * Tolerated lag, ms: a member may lack the writes that were committed in this time. Members are polled at different
- * times, so even a healthy member seems to lack the latest writes.
+ * Tolerated lag behind the leader, ms. Members are polled at different times, so even a healthy member seems to lack
+ * the latest writes.
  */
 const POLL_SKEW_MS = 10_000;
 const BEHIND_TXNS = 500;

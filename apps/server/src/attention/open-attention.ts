@@ -17,7 +17,10 @@ import { memberCheck } from './members.ts';
 import { silentSessionCheck } from './silent-sessions.ts';
 import { surveyCheck } from './survey-check.ts';
 
-/** Read budgets for one run of a check: when reading the local copy of the tree, and when reading the ensemble. */
+/**
+ * Maximum number of reads each time a health check runs. `FREE_READS` applies to reads from the local copy of the tree,
+ * and `ASKED_READS` to requests to the ensemble.
+ */
 const FREE_READS = 50_000;
 const ASKED_READS = 200;
 /** Time for which the session list is cached and shared between checks, ms. */
@@ -47,14 +50,14 @@ export function openAttention(ports: AttentionPorts): Attention {
   const survey = recipes.survey(LARGE_ZNODE_SHARE * (maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES));
   const surveying = surveyCheck((nowMs) => {
     if (isFree()) return null;
-    // `client()` throws if there is no connection. Throw before the survey starts, because a failed search of the tree
-    // is not retried for ten minutes.
+    // `client()` throws if there is no connection. Fail here, because after a failure in `survey.read` the tree would
+    // not be searched again for ten minutes.
     watch.client();
     return survey.read(nowMs, ASKED_READS);
   });
   const found = () => surveying.findings(hub.nowMs);
   const surveyedSizes = { ready: async () => undefined, large: () => found().large };
-  // Ignore recipes while the demo is paused, because paused demo clients keep their locks on purpose.
+  // Skip lock and queue checks while the demo is paused, because its clients then keep their locks on purpose.
   const running = <T extends { readonly path: string }>(surveyed: readonly T[]): (RecipeView | T)[] => {
     if (demo.view().isPaused) return [];
     const followed = recipes.latestBelow('/');

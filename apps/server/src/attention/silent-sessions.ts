@@ -9,7 +9,10 @@ const TIMEOUT_MIN_MS = 15_000;
 export interface SilentSessionPorts {
   readonly sessions: () => Promise<SessionList>;
   readonly clients: () => Promise<readonly ApplicationClient[]>;
-  /** Whether the members are embedded. External members are polled less often, because they log each command. */
+  /**
+   * Whether the members run inside this process. External members are polled less often, because they write a log line
+   * for each four-letter command.
+   */
   readonly areOurs: boolean;
 }
 

@@ -2,7 +2,10 @@ import type { Surveyed } from '../recipes/recipe-survey.ts';
 import type { Check } from './check.ts';
 
 const EVERY_MS = 30_000;
-/** Maximum age of the survey's findings, ms. They become stale because the survey runs only while a page is open. */
+/**
+ * How long the results of a scan for locks, queues and large znodes stay valid, ms. They can become stale because the
+ * scan runs only while a page is open.
+ */
 const KEPT_MS = 3 * EVERY_MS;
 const NOTHING: Surveyed = { locks: [], queues: [], large: [] };
 

@@ -73,7 +73,9 @@ export class AppendFile {
     this.#unsynced = '';
   }
 
-  /** Appends text without syncing. The next `append` or `close` syncs it, or rewrites it if this write failed. */
+  /**
+   * Appends text without fsync. The next `append` or `close` syncs the text, and writes it again if this write failed.
+   */
   async note(text: string): Promise<void> {
     this.#unsynced += text;
     if (this.#handle === null || this.#hasFailed) return;

@@ -33,13 +33,13 @@ interface Origin {
   readonly undoes?: string;
 }
 
-/** An action that is about to be done to members of the embedded ensemble. */
+/** An action that is about to be performed on a session or on members of the embedded ensemble. */
 export interface ControlEntry extends Origin {
   readonly op: string;
-  /** Server ids: one, or the two ends of a link. */
+  /** Server ids that the action affects: one member, or the members at both ends of a connection. */
   readonly members: readonly number[];
   readonly forMs: number | null;
-  /** Target of the action if the target is not a member, for example a session's alias. */
+  /** Target of the action if it is not a member. A session is named by its alias, not by its secret id. */
   readonly about?: string;
 }
 
@@ -57,7 +57,7 @@ export interface JobEntry extends Origin {
   readonly op: JobKind;
   readonly path: string;
   readonly job: string;
-  /** Target of a copy, or text of a search. */
+  /** Destination of a copy job, or the text that a search job looks for. */
   readonly about: string | null;
 }
 
@@ -86,14 +86,14 @@ export class AuditLog {
   #last: string;
   #seq: number;
   /**
-   * Whether the next record is the first that this process writes. That record is marked `opens`, which tells readers
-   * that no outcome of an older record can follow it.
+   * Whether the next record is the first that this process writes. That record gets the flag `opens`. The flag tells
+   * readers of the log that actions begun before it will never get an outcome record.
    */
   #isFirst = true;
   /** Running actions by sequence number, kept so that listeners can be notified when they succeed. */
   readonly #begun = new Map<number, AuditedAction>();
   readonly #listeners = new Set<(action: AuditedAction) => void>();
-  /** Lines are written one at a time, because each contains the hash of the one before. */
+  /** Promise chain that runs appends one at a time, because each line contains the hash of the previous line. */
   #turn: Promise<unknown> = Promise.resolve();
 
   private constructor(path: string, month: string | null, end: Chained, wallMs: () => number) {
@@ -203,7 +203,7 @@ export class AuditLog {
       this.#month = month;
     }
     if (!(await this.#file.ready())) {
-      // The folder may have been replaced, so continue the sequence numbers of the log that is now on disk.
+      // The data folder may have been replaced. If the log now on disk has later records, continue after them.
       const end = await chainEnd(await auditFiles(this.path));
       if (end.seq > this.#seq) this.#move(end);
     }

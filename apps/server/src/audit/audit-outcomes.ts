@@ -1,25 +1,25 @@
 import { readOn } from '../files/whole-lines.ts';
 
-/** A record, and where to start searching for its outcome. */
+/** An audit record's sequence number, and the position in the log from which to search for its outcome. */
 export interface Place {
   readonly seq: number;
-  /** Index in the list of files. */
+  /** Index in the list of audit log files. */
   readonly file: number;
-  /** Byte offset in that file, at or before the start of the record. */
+  /** Byte offset in the audit log file, at or before the start of the record. */
   readonly from: number;
 }
 
 /**
- * Matches the first record that a process wrote, or an outcome record. User text cannot match, because its quotes are
- * escaped.
+ * Matches two kinds of audit record: the first one after a server start (`opens`), and one that holds an action's
+ * outcome. Text from users cannot match, because its quotes are escaped.
  */
 const MARKS =
   /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")/g;
 
 /**
- * Finds the outcomes of records. An outcome usually follows its record within a few lines; a job's outcome follows all
- * of the job's writes. Outcomes are never written after a restart, so the search stops at the first record of a later
- * process.
+ * Finds the outcomes of audited actions. An outcome is a separate line of the audit log, usually a few lines after the
+ * action's record. A job's outcome follows all of the job's writes. Only the process that wrote a record writes its
+ * outcome, so the search stops at the next restart in the log.
  *
  * @param places in the order of the log
  */
@@ -38,10 +38,10 @@ export async function findOutcomes(
 }
 
 /**
- * Reads forward until it finds the outcome of the record at `place`. Any outcome in `wanted` that it reads on the way
- * is added to `found`.
+ * Searches the audit log for the outcome of the record at `place`. Outcomes of other `wanted` records that it passes
+ * are also added to `found`.
  *
- * @returns a sequence number; earlier records whose outcome was not found will never have one
+ * @returns a sequence number. For records before that number, an outcome that has not been found does not exist.
  */
 async function follow(
   files: readonly string[],

@@ -3,7 +3,7 @@ import { readOn } from '../files/whole-lines.ts';
 import { chained } from './chain-check.ts';
 
 const NEWLINE = 0x0a;
-/** Once the binary search has narrowed the range to this size, the remaining lines are read one by one. */
+/** The binary search stops at a range of this many bytes. The lines in that range are then read one by one. */
 const NEAR_BYTES = 262_144;
 
 /**

@@ -13,7 +13,7 @@ import { findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck } from './chain-check.ts';
 
-/** Number of bytes that one `partial` query reads. Reading them takes about a tenth of a second. */
+/** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
 const PART_BYTES = 33_554_432;
 
 type Line = Readonly<Record<string, unknown>>;

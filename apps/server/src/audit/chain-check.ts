@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 /** Value of `prev` in the first record of the hash chain. */
 export const FIRST_HASH = '0'.repeat(64);
 
-/** Every record ends with `,"prev":"…","hash":"…"}`. */
+/** Length of the suffix `,"prev":"…","hash":"…"}` that ends every audit record. */
 const END_BYTES = 149;
 /** Length of the suffix `,"hash":"…"}`. The hash is computed with this suffix replaced by `}`. */
 const HASH_BYTES = 75;
@@ -35,10 +35,10 @@ export class ChainCheck {
   torn = 0;
   firstBrokenLine: number | null = null;
   lastHash = FIRST_HASH;
-  /** First unreadable line since the last record. */
+  /** Number of the first unparsable line after the last parsed record; null if there is no such line. */
   #tornLine: number | null = null;
 
-  /** Adds complete lines; the last one may lack its line feed. */
+  /** Verifies each line in `bytes`. The buffer must hold whole lines, but the last line feed may be missing. */
   addAll(bytes: Buffer): void {
     for (let from = 0; from < bytes.length; ) {
       const end = bytes.indexOf(NEWLINE, from);

@@ -8,7 +8,7 @@ import type { Principal } from './may.ts';
 import { noSession } from './no-session.ts';
 import { isApiToken, type Secrets } from './secrets.ts';
 
-/** The author of a request, and the secret of their session or their API token. */
+/** The sender of a request. `secret` is their session secret or their API token. */
 export interface Caller {
   readonly principal: Principal;
   readonly secret: string;
@@ -34,7 +34,7 @@ export function callerOf(deps: ServerDeps, request: FastifyRequest): Caller {
   if (session === null || !isProven(secrets, request, secret)) throw refuse(noSession(deps));
   const { principal, how } = session;
   if (how === 'proxy' && !isSamePerson(principal.person, proxyPerson(deps, request))) {
-    // The proxy no longer reports the same user and groups, so end the session. The next visit opens a new session.
+    // The authenticating proxy reports a different user or groups, so end the session. The next visit opens a new one.
     secrets.end(secret);
     throw refuse(noSession(deps));
   }

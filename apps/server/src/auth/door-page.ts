@@ -148,7 +148,7 @@ function documentOf(fault: Fault, isChinese: boolean, nonce: string, basePath: s
 <p class="code"><code>${inert(fault.code)}</code></p></main></body></html>`;
 }
 
-/** Returns the API's own text for an error. It is the fallback for errors that have no text in this file. */
+/** Builds the error page's text from the API's own message. Used for errors that have no page-specific text. */
 function wordsOf({ meaning, next }: Fault): Words {
   return { title: 'Vivarium', says: inert(meaning), next: inert(next) };
 }

@@ -10,8 +10,8 @@ export function entryUrl(secrets: Secrets, address: string, rights?: Iterable<Ri
 }
 
 /**
- * Returns a callback that prints a new sign-in URL, for when somebody opens a used or expired one. As with the first
- * URL, only people who can read the server's output can use it.
+ * Returns a callback that prints a new sign-in URL. It is called when somebody opens a used or expired URL. This is
+ * safe, because only people who can read the server's output see the new URL.
  */
 export function newUrlPrinter(
   secrets: Secrets,

@@ -13,9 +13,10 @@ declare module 'fastify' {
     /** Right that the route needs; `open` for routes that work without a session. */
     right?: Right | 'open';
     /**
-     * How a request proves, beyond the cookie, that it comes from the session's own page. Default: the secret in the
-     * `KEY_HEADER` header. `cookie` accepts the cookie alone, for resources that a browser loads by itself and that
-     * contain no ensemble data. `ticket` requires a one-time ticket, for links.
+     * Extra proof, besides the cookie, that a request comes from the signed-in page.
+     * - Default: the secret in the `KEY_HEADER` header.
+     * - `cookie`: no extra proof. For resources that a browser loads by itself and that contain no ensemble data.
+     * - `ticket`: a one-time ticket. For links.
      */
     proof?: 'cookie' | 'ticket';
     /** Marks a health-probe route, which accepts any Host header. */
@@ -24,7 +25,7 @@ declare module 'fastify' {
   interface FastifyRequest {
     /** Secret of the request's session; empty on open routes. */
     sessionSecret: string;
-    /** Owner of that session. */
+    /** The user or program that sent the request. */
     principal: Principal;
   }
 }

@@ -33,8 +33,8 @@ export type May = (principal: Principal, right: Right, ensemble: string | null, 
 export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
 
 /**
- * Maps a right to a broader right that includes it. A session opened by a printed sign-in URL has the narrower right if
- * it has the broader one.
+ * Maps a right to a broader right that includes it. This applies only to sessions opened with the URL that the server
+ * prints in the terminal, not to users with an account.
  */
 const INCLUDED_IN: Partial<Record<Right, Right>> = {
   export: 'view',
@@ -51,6 +51,6 @@ export function isWrite(right: Right | 'open' | undefined): boolean {
   return right === 'edit' || right === 'operate' || right === 'maintain';
 }
 
-/** Grants the rights of the session, for every ensemble and path. */
+/** Permission check that uses only the rights stored in the session. These rights apply to every ensemble and path. */
 export const mayBySession: May = ({ rights }, right) =>
   rights.includes(right) || rights.includes(INCLUDED_IN[right] ?? right);

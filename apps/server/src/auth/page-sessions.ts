@@ -11,7 +11,10 @@ export interface SessionTimes {
   readonly longestMs: number;
 }
 
-/** Kind of client that owns a session: a browser, or a program. Only a program can keep its cookie private. */
+/**
+ * Kind of client that owns a sign-in session: a browser, or a program such as a script. Only a program can keep its
+ * cookie private; a browser sends it to every port of the host.
+ */
 export type Visitor = 'browser' | 'program';
 
 /** A session that is about to begin. */
@@ -26,28 +29,34 @@ export interface NewSession {
 }
 
 export interface OpenSession extends NewSession {
-  /** Digest of the secret that browsers send in `KEY_HEADER` besides the cookie; null for programs. */
+  /**
+   * Digest of the second secret, which a browser sends in the header `KEY_HEADER` in addition to the cookie. Null if
+   * the client is not a browser.
+   */
   readonly key: string | null;
   readonly sinceMs: number;
   usedAtMs: number;
 }
 
-/** Secrets for the owner of a new session. */
+/** Secrets that are returned to the client when its sign-in session is opened. */
 export interface Entry {
   /** Value of the cookie. */
   readonly secret: string;
-  /** Value of the header `KEY_HEADER`; null for programs. */
+  /** Second secret, which a browser must send in the header `KEY_HEADER`; null if the client is not a browser. */
   readonly key: string | null;
 }
 
-/** Maximum number of sessions: `PERSON_MAX` per person, `NAMELESS_MAX` for all sessions opened by printed URLs. */
+/**
+ * Maximum number of sign-in sessions. `PERSON_MAX` applies to each person. `NAMELESS_MAX` applies to all anonymous
+ * sessions together, which are opened with the sign-in URL that the server prints.
+ */
 const PERSON_MAX = 5;
 const NAMELESS_MAX = 20;
 
 /**
- * The sessions of all pages. Browsers send a cookie to every port of a host, so a page on another port of 127.0.0.1
- * receives ours. The session of a browser therefore has a second secret, which the page stores for its own origin and
- * sends in a header.
+ * The sign-in sessions of the dashboard. Browsers send a cookie to every port of a host, so a server on another port of
+ * 127.0.0.1 also receives our cookie. A browser's session therefore has a second secret, which the page stores for its
+ * own origin and sends in a header.
  */
 export class PageSessions {
   readonly #byId = new Map<string, OpenSession>();
@@ -59,7 +68,7 @@ export class PageSessions {
     this.#times = times;
   }
 
-  /** Opens a session. If the person has too many, the one that was unused longest ends. */
+  /** Opens a session. If the person has too many sessions, ends the least recently used one. */
   open(session: NewSession): Entry {
     this.#makeRoom(session.principal.person?.id);
     const nowMs = this.#nowMs();
@@ -74,7 +83,9 @@ export class PageSessions {
     return { secret, key };
   }
 
-  /** Returns a session by the digest of its secret; null if there is none. Counts as use of the session. */
+  /**
+   * Finds a session by the digest of its secret and resets its idle timer. Returns null if there is no such session.
+   */
   find(id: string): OpenSession | null {
     const found = this.#byId.get(id);
     if (found === undefined) return null;

@@ -30,7 +30,7 @@ export function basePathOf(served: Pick<Shared, 'team'>): string {
  * Checks that the Host header names this server, to prevent DNS rebinding.
  *
  * @returns the host
- * @throws BAD_HOST; on a team server OTHER_HOST, which carries the server's public URL
+ * @throws BAD_HOST, or OTHER_HOST if a public URL is configured; OTHER_HOST includes that URL
  */
 export function checkedHost(served: Served, { host = '' }: IncomingHttpHeaders): string {
   const url = publicUrlOf(served);

@@ -13,9 +13,9 @@ import {
 
 /** Lifetime of the token in a one-time sign-in URL, ms. */
 export const TOKEN_MS = 12 * 3_600_000;
-/** Idle timeout of a session, ms. An open page keeps its session from becoming idle. */
+/** Idle timeout of a login session, ms. A session is not idle while one of its pages is open. */
 export const IDLE_MS = 24 * 3_600_000;
-/** Maximum lifetime of a session, even if it is in use, ms. */
+/** Maximum lifetime of a login session, even if it is in use, ms. */
 export const SESSION_MS = 30 * 24 * 3_600_000;
 const TICKET_MS = 30_000;
 const TICKETS_MAX = 100;
@@ -29,7 +29,7 @@ interface Token {
 }
 
 export interface SecretsOptions {
-  /** Session timeouts. Default: one day idle, 30 days in total. */
+  /** Returns the timeouts of login sessions. Default: one day idle, 30 days in total. */
   readonly times?: () => SessionTimes;
   /** Resolves an API token to its principal; null if it is invalid. Default: no token is valid. */
   readonly program?: (token: string) => Principal | null;
@@ -65,7 +65,7 @@ export class Secrets {
     return token;
   }
 
-  /** Opens a session; returns null for a token that is unknown, used or expired. */
+  /** Exchanges a sign-in token for a login session. Returns null if the token is unknown, used or expired. */
   redeem(token: string, visitor: Visitor = 'program'): Entry | null {
     const bought = digest(token);
     const found = this.#tokens.get(bought);
@@ -77,7 +77,7 @@ export class Secrets {
     return this.open({ principal, how: 'address', visitor });
   }
 
-  /** Opens a session for somebody who has proven who they are. */
+  /** Opens a login session for a user who has already been authenticated. */
   open(session: NewSession): Entry {
     return this.#sessions.open(session);
   }
@@ -87,7 +87,10 @@ export class Secrets {
     return this.#spent.has(digest(token));
   }
 
-  /** Returns the owner of a session or an API token; null if there is none. Counts as use of the session. */
+  /**
+   * Returns the owner of a login session or an API token; null if `secret` is invalid. Resets the session's idle
+   * timeout.
+   */
   session(secret: string | undefined): Principal | null {
     if (secret === undefined) return null;
     return isApiToken(secret) ? this.#program(secret) : (this.details(secret)?.principal ?? null);
@@ -99,14 +102,17 @@ export class Secrets {
     return found === null ? null : { ...found, untilMs: this.#sessions.untilMs(found) };
   }
 
-  /** Checks the secret that a browser sends in a header besides its cookie. Sessions of programs need none. */
+  /**
+   * Checks `key`, a second secret that a browser must send in a header in addition to its session cookie (`secret`).
+   * Sessions of non-browser clients need no key.
+   */
   hasKey(secret: string, key: string | undefined): boolean {
     const wanted = this.#sessions.find(digest(secret))?.key;
     if (wanted === undefined) return false;
     return wanted === null || (key !== undefined && isSame(digest(key), wanted));
   }
 
-  /** Ends a session. Its sockets notice within a second. */
+  /** Ends a login session. Its WebSockets notice this within a second. */
   end(secret: string): void {
     this.#sessions.end(digest(secret));
   }
@@ -121,7 +127,7 @@ export class Secrets {
     return ticket;
   }
 
-  /** Whether a ticket is valid and belongs to the session of the cookie. */
+  /** Consumes a one-time ticket. Returns true if it was valid and was issued to the login session `secret`. */
   useTicket(ticket: string, secret: string): boolean {
     const key = digest(ticket);
     const found = this.#tickets.get(key);

@@ -10,7 +10,7 @@ export interface ConnectConfig {
   readonly ensemble: string | null;
 }
 
-/** Options for an ensemble that runs elsewhere. */
+/** Options for connecting to an external ensemble. */
 export interface ConnectedOptions {
   readonly connect?: string;
   readonly connectConfig?: ConnectConfig;
@@ -27,19 +27,22 @@ export interface ConnectedEnsemble {
   readonly clients: EnsembleClients;
   /** Name on the page and in the audit log. */
   readonly label: string;
-  /** Display name: the label without its tag, such as PROD. Default: the label. */
+  /** Display name without the ensemble's tag, such as PROD. Defaults to `label`, which includes the tag. */
   readonly title?: string;
   /** Display names of the servers, in the order of the connect string. Default: their addresses. */
   readonly memberNames?: readonly string[];
   /** Tag from the configuration file, such as PROD; null if the ensemble has no tag. */
   readonly tag: string | null;
-  /** Name under which the ensemble's state is stored. If missing, the state is found by the hosts and the tree. */
+  /**
+   * Name under which the dashboard stores its data about this ensemble. If absent, that data is found by comparing the
+   * ensemble's server addresses and tree with those of known ensembles.
+   */
   readonly name?: string;
-  /** Interval of polling the members, ms; null for the default. */
+  /** Interval between polls of the members, ms; null for the default. */
   readonly pollMs: number | null;
   readonly probe: boolean;
   readonly tap: boolean;
-  /** Whether to contact only servers in the connect string, not addresses that the ensemble reports. Default: no. */
+  /** If true, contact only the servers in the connect string, never addresses that the ensemble reports. */
   readonly isPinned?: boolean;
   /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
   readonly auditLogs: readonly string[];
@@ -115,8 +118,8 @@ export async function declaredEnsemble(
 }
 
 /**
- * Returns the protected `paths`, plus the chroot-relative form of each path that starts with the chroot. The page's
- * paths are relative to the chroot, so such a path could be meant either way, and both forms are protected.
+ * Returns the paths to protect. The dashboard uses paths relative to the chroot. A configured path that starts with the
+ * chroot could be meant as relative or as absolute, so it is returned both as written and with the chroot removed.
  */
 function below(chroot: string, paths: readonly string[]): string[] {
   const own = paths.filter((path) => chroot !== '' && isWithin(chroot, path) && path !== chroot);

@@ -9,10 +9,16 @@ import {
 import type { Where } from '@vivarium/observe';
 import { digestIdsIn, ShellClient } from '../shell/shell-client.ts';
 
-/** Number of session ids to remember: more than a dashboard opens within one session timeout. */
+/**
+ * Maximum number of ids that the dashboard remembers of its own ZooKeeper sessions. This is more than the number of
+ * sessions that it opens within one session timeout.
+ */
 const OPENED_MAX = 1_000;
 
-/** Connection settings of an ensemble. For a declared one, `connectionOf` of `@vivarium/host` returns them. */
+/**
+ * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/host`
+ * returns these settings.
+ */
 export interface EnsembleConnection {
   readonly connectString: string;
   readonly options: Pick<ZooKeeperOptions, 'tls' | 'auth' | 'sasl' | 'beforeRead'>;
@@ -40,7 +46,7 @@ export class EnsembleClients {
     this.login = options;
   }
 
-  /** Creates clients without TLS, login or chroot, for members of this process. */
+  /** Creates clients without TLS, login or chroot, for members that run inside this process. */
   static plain(servers: readonly Endpoint[]): EnsembleClients {
     return new EnsembleClients({
       connectString: formatConnectString({ hosts: servers, chroot: '' }),
@@ -54,7 +60,10 @@ export class EnsembleClients {
     return new EnsembleClients({ connectString, options: this.login });
   }
 
-  /** Returns the digest logins of all clients as they appear in ACLs. @throws ConfigError if a secret cannot be read */
+  /**
+   * Returns the ACL ids (`user:hash`) of the digest credentials that these clients use.
+   * @throws ConfigError if a secret cannot be read
+   */
   get digestIds(): string[] {
     return digestIdsIn(this.login);
   }
@@ -63,7 +72,7 @@ export class EnsembleClients {
     return this.#remember(new ZooKeeper(this.connectString, { ...options, ...this.login }));
   }
 
-  /** Whether one of these clients opened `session`, an unsigned session id. Sessions of shells do not count. */
+  /** Whether one of these clients opened `session`, an unsigned session id. Sessions from `openShell` do not count. */
   hasOpened(session: bigint): boolean {
     return this.#opened.has(session);
   }

@@ -17,7 +17,7 @@ export interface PageOptions {
   readonly log: (text: string) => void;
 }
 
-/** Serves the page of an ensemble that runs elsewhere, from its own folder. */
+/** Serves the dashboard of an external ensemble. Each such ensemble stores its state in its own folder. */
 export async function openConnected(
   server: DashboardServer,
   elsewhere: ConnectedEnsemble,
@@ -40,7 +40,8 @@ export async function openConnected(
     separate,
     log,
   });
-  // To treat the servers as another ensemble, rebuild the dashboard: jobs, undo and safe mode are per ensemble.
+  // Called when the user confirms that a different ensemble now answers at the same addresses. Rebuilds the dashboard
+  // with fresh state, because the old jobs, undo steps and safe mode apply only to the old ensemble.
   const separate: Separate = async (tree) => {
     const next = await openSeparateState(opened, clients.servers.map(formatEndpoint), tree);
     return () =>

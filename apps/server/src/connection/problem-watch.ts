@@ -6,11 +6,14 @@ import { checkSession, readRoot } from './session-check.ts';
 
 /** Delay before diagnosing a lost connection, so that the client can first fail over to another member. */
 const PATIENCE_MS = 500;
-/** Interval between checks while a problem lasts. Each check connects to every server. */
+/** Interval between checks while a problem lasts. A check may connect to as many as `SERVERS_MAX` servers. */
 const AGAIN_MS = 10_000;
 const SERVERS_MAX = 5;
 
-/** Steps of a check in order. The server that got furthest is most likely the intended one, so it is reported. */
+/**
+ * Steps of a connection check, in order. If the check fails for all servers, the server that passed the most steps is
+ * reported, because the user most likely meant that one.
+ */
 const ORDER: readonly ConnectionStep[] = ['resolve', 'port', 'tls', 'srvr', 'login', 'permissions'];
 
 export interface ProblemWatchOptions {
@@ -28,7 +31,7 @@ export class ProblemWatch {
   #told = 'null';
   #isClosed = false;
   #isChecking = false;
-  /** Whether the state changed during a check. */
+  /** Whether the ZooKeeper client's state changed while a connection check was running. */
   #isOutdated = false;
 
   constructor(options: ProblemWatchOptions) {
@@ -96,7 +99,7 @@ export class ProblemWatch {
     }
   }
 
-  /** Returns the failure of the server that passed the most steps; null if one accepts the session after all. */
+  /** Checks the servers. Returns the failure of the one that passed the most steps; null if one accepts a session. */
   async #reachServers(): Promise<ConnectionProblem | null> {
     const { clients } = this.#options;
     const servers = clients.servers.slice(0, SERVERS_MAX);
@@ -104,7 +107,7 @@ export class ProblemWatch {
     const open = reached.findIndex((steps) => steps.every(({ ok }) => ok));
     const server = servers[open];
     if (server !== undefined) {
-      // The login is the same on all servers, so one session is enough.
+      // The credentials are the same for all servers, so test the login on only one of them.
       const steps = new CheckSteps();
       await checkSession(clients, formatEndpoint(server), steps);
       return problemIn(formatEndpoint(server), steps.done);

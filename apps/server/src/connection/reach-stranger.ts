@@ -5,8 +5,8 @@ import { type Answer, fourLetterWord } from '@vivarium/observe';
 import { checkedAddress } from '../auth/address-policy.ts';
 
 /**
- * Failures are reported after exactly this time, because their real duration would reveal what is behind the
- * address.
+ * A failed connection test is always reported after exactly this time. Its real duration would reveal whether the port
+ * is closed, filtered or used by another service.
  */
 const FAILURE_MS = 2_000;
 const PLAIN_MS = 1_000;

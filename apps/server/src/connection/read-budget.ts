@@ -11,7 +11,7 @@ export function readBudget(
   perSecond: number,
   nowMs = () => performance.now(),
 ): () => Promise<void> | undefined {
-  /** Time at which all reads so far would be finished if they ran at exactly `perSecond`. */
+  /** Time at which all reads so far would be finished if they ran at a rate of exactly `perSecond`. */
   let spentMs = Number.NEGATIVE_INFINITY;
   return () => {
     const now = nowMs();

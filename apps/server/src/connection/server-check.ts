@@ -66,8 +66,8 @@ export class CheckSteps {
 }
 
 /**
- * Checks one server of the dashboard's own ensemble step by step until the first failure: name, port, TLS, ZooKeeper
- * and, if `withSession`, login and permissions.
+ * Checks the connection to one server step by step, and stops at the first failure. The steps are DNS lookup, TCP
+ * connection, TLS and ZooKeeper's reply. If `withSession` is true, login and permissions are checked too.
  */
 export async function checkServer(
   clients: EnsembleClients,

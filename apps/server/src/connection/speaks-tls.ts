@@ -4,7 +4,7 @@ import type { Endpoint } from '@vivarium/client';
 
 const TLS_HINT_MS = 1_500;
 
-/** Whether a port answers a TLS handshake, even with a refusal. No data are sent over it. */
+/** Whether a port speaks TLS. Also true if the server rejects the handshake with a TLS alert. Sends no other data. */
 export function speaksTls(server: Endpoint, addresses?: LookupFunction): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connectTls({

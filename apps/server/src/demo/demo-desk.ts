@@ -19,7 +19,7 @@ import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const TELL_MS = 500;
-/** Writes per second that the demo leaves unused, to allow for deleting the nodes of expired sessions. */
+/** The demo's write rate is limited. This many writes per second are reserved for deleting expired sessions' nodes. */
 const WRITES_SPARED = 1;
 const NO_DEMO: DemoView = {
   isAvailable: false,
@@ -29,7 +29,7 @@ const NO_DEMO: DemoView = {
   actors: [],
 };
 
-/** `large` adds simulated products with about 40,000 znodes. */
+/** Size of the demo. `large` adds about 40,000 znodes that imitate products such as Kafka, HBase and Solr. */
 export type DemoSize = 'small' | 'large';
 
 export interface DemoDeskOptions {
@@ -123,7 +123,7 @@ export class DemoDesk {
       if (actor === null) await this.#run?.end();
       removing = demo.remove(actor satisfies DemoActorId | null);
     });
-    // If the deletion fails, update the pages. They still show the remaining data, so the user can retry.
+    // If the deletion fails, send the state of the demo to the browsers. The user sees what is left and can retry.
     removing.catch(() => this.#tell());
     return this.view();
   }

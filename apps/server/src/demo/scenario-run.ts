@@ -33,7 +33,7 @@ export class ScenarioRun {
     this.#stage = stage;
     this.#onChange = onChange;
     this.#startedAtMs = wallMs();
-    // Include the time, so that the names differ from those of an earlier run of the server.
+    // Include the start time in the path, so that it differs from the paths used before a server restart.
     this.#root = `${DEMO_ROOT}/scenarios/${scenario}-${this.#startedAtMs.toString(36)}`;
     this.#log = new FactLog(wallMs);
     this.#log.subscribe(() => this.#tell());

@@ -12,7 +12,7 @@ interface Options {
   readonly client: () => ZooKeeper;
   readonly serverIds: ServerIds;
   readonly writes: GuardedWrites;
-  /** The observed members; the list may change in place. */
+  /** The members that the dashboard polls. The array may be modified in place later. */
   readonly observed: readonly PolledMember[];
 }
 
@@ -29,7 +29,7 @@ export class MemberChanges {
     return this.#viewOf(data);
   }
 
-  /** Returns the server id of an observed member; null if it is unknown. */
+  /** Maps the dashboard's number for a polled member to its ZooKeeper server id. Returns null if the id is unknown. */
   async serverOf(member: number): Promise<number | null> {
     const { observed } = await this.view();
     return observed.find((each) => each.member === member)?.server ?? null;

@@ -22,8 +22,8 @@ export interface Connected {
 
 const NAMES: readonly MeansName[] = ['member-feed', 'status-poll', 'election-probe', 'observer-tap'];
 /**
- * Timing precision of the observer tap, ± ms. `idle` is the delay until a commit is reported. `busy` applies during an
- * election, and is the interval at which the tap searches for the leader.
+ * Timing precision of the dashboard's observer connection to the leader, ± ms. `idle` is the delay until a commit is
+ * reported. `busy` applies during an election; it is the interval between attempts to find the new leader.
  */
 const TAP_RESOLUTION_MS = { idle: 5, busy: 20 };
 const FEED_RESOLUTION_MS = { idle: 1, busy: 1 };

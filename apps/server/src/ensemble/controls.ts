@@ -29,7 +29,10 @@ export class EnsembleControls {
     this.#connection = connection;
   }
 
-  /** Resolves when the action took effect, with the consequences that were predicted before it. */
+  /**
+   * Performs the action. Resolves once it has taken effect, and returns the consequences that were predicted
+   * beforehand.
+   */
   async act(control: ControlBody, author: Author): Promise<ControlResult> {
     const { verdict } = this.#picture.current;
     // Read each member's thread state directly, because the cached view may lag behind a recent action.
@@ -114,7 +117,10 @@ export class EnsembleControls {
   }
 }
 
-/** Returns the members that an action is about: one, the two ends of a link, or a leader and its successor. */
+/**
+ * Returns the ids of the members that an action affects: one member, both ends of a link, or a leader and its
+ * successor.
+ */
 function namedIn(control: ControlBody): number[] {
   if (control.action === 'handOver' && control.to !== null) return [control.member, control.to];
   return 'member' in control ? [control.member] : [control.a, control.b];

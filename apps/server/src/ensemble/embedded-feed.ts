@@ -18,7 +18,8 @@ export function feedFrom(
   const meter = new LinkMeter(wallMs());
   const sids = new Set(ensemble.members.map(({ sid }) => sid));
   const endEvents = ensemble.subscribe((event) => {
-    // Drop events about our own election probe and observer tap, which members see as unknown server ids.
+    // Drop events about the dashboard's own connections to the election and quorum ports. Members report these
+    // connections under server ids that are not in the ensemble.
     const partner = partnerOf(event);
     if (partner !== 0 && !sids.has(partner)) return;
     if (event.type === 'voteSent') meter.add(event.member, event.to, 'votes');
@@ -46,7 +47,7 @@ export function feedFrom(
   };
 }
 
-/** Returns the other member that an event is about; the member itself if there is none. */
+/** Returns the id of the other member involved in an event. If there is no other, returns the reporting member's id. */
 function partnerOf(event: TimelineEvent): number {
   switch (event.type) {
     case 'voteSent':

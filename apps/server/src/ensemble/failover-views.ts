@@ -3,8 +3,8 @@ import { hex64 } from '@vivarium/jute';
 import { electionMsOf, type FailoverMark, type FailoverRecord, type VoteFacts } from '@vivarium/timeline';
 
 /**
- * Timing precision of each data source, ms: for example the interval of canary writes during an election, the delay
- * until a commit is reported, or the poll interval.
+ * Precision of the times that each data source reports, ms. Depending on the source, it is the interval of canary
+ * writes during an election, the delay until a commit is reported, or the poll interval.
  */
 const RESOLUTION_MS = { canary: 20, commit: 5, tap: 20, probe: 20, poll: 1_000 } as const;
 

@@ -29,7 +29,7 @@ export interface Search {
   readonly client: () => ZooKeeper;
   /** Emits an event about the ensemble. */
   readonly tell: (body: EventBody) => void;
-  /** Whether clients reach the members over TLS. Then members may use TLS with each other too. */
+  /** Whether clients connect to the members over TLS. If so, the members might also use TLS with each other. */
   readonly isTls: boolean;
   /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
   readonly versions: () => readonly (string | null)[];
@@ -68,8 +68,8 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (wanted.tap) tell({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
       return;
     }
-    // The tap can start without the server ids of members that are down, which may become known later. Neither probe
-    // nor tap starts until at least one member has reported its version.
+    // Wait until a member has reported its version: the election probe and the observer tap are unsafe on some
+    // versions. After `TRIES_FOR_NAMES` tries, start the tap even if the ids of unreachable members are still unknown.
     const isKnown = search.versions().some((version) => version !== null);
     if (found.members.size > 0 && isKnown && (isNamed || tries >= TRIES_FOR_NAMES)) {
       const unsafe = unsafeOn(search.versions());
@@ -114,8 +114,8 @@ export const resolves = (host: string): Promise<boolean> =>
   );
 
 /**
- * Returns the members to poll, using each member's server id as its `id`. These are `members`, plus any other member
- * whose `server.N` line has a client port.
+ * Returns the members to poll, each with its server id as `id`. The list contains the given `members`, plus every other
+ * server whose `server.N` line has a client port.
  */
 export function named(members: readonly PolledMember[], { members: known, sids }: Discovery): PolledMember[] {
   const polled: PolledMember[] = [];

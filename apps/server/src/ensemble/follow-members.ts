@@ -35,7 +35,7 @@ async function follow({ members, relist, client, serverIds }: Followed, signal: 
     if (text !== null && /^version=0$/m.test(text)) return;
     if (text === null || text === seen) continue;
     const found = await serverIds.of(members, text);
-    // After the first pass, each member's `id` is already its server id.
+    // Once a configuration has been processed (`seen` is set), each member's `id` is already its server id.
     const sids = seen === null ? found.sids : members.map(({ id }) => id);
     const reachable = await reachableMembers({ ...found, sids }, members, resolves);
     const next = named(members, { ...found, members: reachable, sids });

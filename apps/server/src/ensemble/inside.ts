@@ -18,21 +18,21 @@ import { because, type EnsembleView, type Reason, type TimelineEvent } from '@vi
 import type { AgedReplica, Replica } from '../replica/replica.ts';
 
 /**
- * Range from which the server id of the election probe and the observer tap is chosen. These ids are above any
+ * Range of the server id that the dashboard uses on the members' election and quorum ports. These ids are above any
  * configured id, but small enough to be exact as JavaScript numbers.
  */
 const SID_MIN = 2 ** 40;
 const SID_MAX = SID_MIN + 2 ** 47;
-/** How long the replica is still used after the tap has lost its connection to the leader, ms. */
+/** How long the local copy of the tree is still used after the connection to the leader is lost, ms. */
 const STALE_AFTER_MS = 3_000;
 /** Default of `jute.maxbuffer`. */
 export const DEFAULT_MAX_BUFFER_BYTES = 1_048_575;
 
-/** Data sources that are wanted in addition to the status poll. */
+/** Selects further data sources besides the status poll: `probe` polls votes, `tap` receives transactions. */
 export interface InsideOptions {
   readonly probe: boolean;
   readonly tap: boolean;
-  /** Folder for the history of this ensemble and for our server id. */
+  /** Folder that stores the ensemble's transaction history and the dashboard's own server id. */
   readonly directory: string;
   /** The members' `jute.maxbuffer`, if it is known. */
   readonly maxBufferBytes?: number;
@@ -41,14 +41,14 @@ export interface InsideOptions {
 export interface InsidePorts {
   readonly accept: (event: TimelineEvent) => void;
   readonly view: () => EnsembleView;
-  /** Identities with which the replica is read: those of the dashboard's own connection. */
+  /** Identities of the dashboard's own connection. ACL checks on the local replica of the tree use them. */
   readonly identities: () => readonly Identity[];
   readonly wallMs: () => number;
 }
 
 /**
- * Observes an ensemble over its internal ports: votes with the election probe, transactions with the observer
- * tap.
+ * Observes an ensemble through its internal ports. The election probe polls the members' votes on their election ports.
+ * The observer tap connects to the leader as an observer and receives its transactions.
  */
 export class Inside {
   readonly #options: InsideOptions;
@@ -63,7 +63,7 @@ export class Inside {
   #counts: SubtreeCounts | null = null;
   #isStreaming = false;
   #lostAtMs = Number.NEGATIVE_INFINITY;
-  /** Wall-clock time at which the replica was last in sync; null until the tap first receives transactions. */
+  /** Wall-clock time at which the local copy of the tree was last in sync with the leader; null if it never was. */
   #inStepAtMs: number | null = null;
   #fault: Reason | null = null;
   readonly #listeners: TxnListener[] = [];
@@ -76,7 +76,7 @@ export class Inside {
   }
 
   /**
-   * Starts the election probe and the observer tap.
+   * Starts the election probe, which polls the members' votes, and the observer tap, which receives transactions.
    *
    * @param isNamed whether the server ids of the polled members are known; the probe starts only if they are
    */
@@ -129,8 +129,8 @@ export class Inside {
   }
 
   /**
-   * Opens the transaction history; null if its folder is not writable. The tap must not run without a history, because
-   * it would request full snapshots again and again.
+   * Opens the transaction history. Returns null if its folder is not writable. The dashboard must then not connect as
+   * an observer, because it would request full snapshots from the leader again and again.
    */
   async #open(options: TreeHistoryOptions): Promise<TreeHistory | null> {
     try {
@@ -147,7 +147,10 @@ export class Inside {
     }
   }
 
-  /** Call after each event. Speeds up the probe during a failover, and notifies the tap of a new leader. */
+  /**
+   * Call after each timeline event. Polls the members' votes more often during a failover, and tells the observer tap
+   * (our connection to the leader) when the leader changes.
+   */
   look(view: EnsembleView): void {
     const isAfoot = view.gap !== null || view.failovers.at(-1)?.state === 'running';
     if (isAfoot) this.#probe?.hurry();
@@ -157,13 +160,13 @@ export class Inside {
     if (leader !== null) this.#tap?.leaderChanged(leader);
   }
 
-  /** Returns the replica, the tap's local copy of the tree; null if it is missing or out of date. */
+  /** Returns the local copy of the znode tree; null if there is none or it is out of date. */
   replica(): Replica | null {
     const isFresh = this.#isStreaming || performance.now() - this.#lostAtMs < STALE_AFTER_MS;
     return this.#replica !== null && isFresh ? this.#replica.reader : null;
   }
 
-  /** Returns the last known replica, whatever its age. */
+  /** Returns the local copy of the tree, even if it is out of date, and the time at which it was last in sync. */
   lastKnown(): AgedReplica | null {
     const inStepAtMs = this.#isStreaming ? this.#ports.wallMs() : this.#inStepAtMs;
     return this.#replica === null || inStepAtMs === null
@@ -175,7 +178,9 @@ export class Inside {
     return this.#replica?.reader ?? null;
   }
 
-  /** Sizes of all subtrees; null if there is no replica. Counting starts when this getter is first used. */
+  /**
+   * Sizes of all subtrees; null if there is no local copy of the tree. The first use of this getter starts counting.
+   */
   get counts(): SubtreeCounts | null {
     if (this.#counts === null && this.#replica !== null)
       this.#counts = new SubtreeCounts(
@@ -195,12 +200,12 @@ export class Inside {
     return this.#replica?.history ?? null;
   }
 
-  /** The replica's tree, without ACL checks. Used to compare it with the ensemble's tree. */
+  /** The local copy of the znode tree, read without ACL checks. Used to compare the copy with the ensemble's tree. */
   get tree(): TreeReplica['tree'] | null {
     return this.#replica?.tree.tree ?? null;
   }
 
-  /** Makes the election probe poll the members' votes more often for a while. */
+  /** Temporarily polls the members' election ports for their votes more often. */
   hurry(): void {
     this.#probe?.hurry();
   }
@@ -209,7 +214,7 @@ export class Inside {
     return this.#isStreaming;
   }
 
-  /** Returns the state of the observer tap; null if the tap has not been started. */
+  /** Returns the state of the observer tap (our connection to the leader as an observer); null if it never started. */
   async standing() {
     const replica = this.#replica;
     if (replica === null || this.#tap === null) return null;
@@ -250,8 +255,8 @@ export class Inside {
   }
 
   /**
-   * Returns a member's rank in the order of connection attempts; the likely leader ranks first. The order matters
-   * because a port that hangs costs a second, while one that refuses costs little.
+   * Returns a sort key for connection attempts, so that the likely leader is tried first. Trying another member first
+   * wastes a second if its port hangs, though little time if it refuses the connection.
    */
   #rank(id: number): number {
     const { verdict } = this.#ports.view();
@@ -260,8 +265,8 @@ export class Inside {
   }
 
   /**
-   * Returns our server id. It is chosen once for this installation and ensemble, because members remember every server
-   * id that ever connected.
+   * Returns the server id that the dashboard uses on the members' election and quorum ports. The id is chosen once per
+   * installation and ensemble and then stored, because members remember every server id that ever connected.
    */
   async #sid(): Promise<number> {
     const { directory } = this.#options;

@@ -1,15 +1,15 @@
 /** A member of a ClickHouse Keeper cluster, as listed in a member's report of the cluster. */
 export interface KeeperMember {
   readonly id: number;
-  /** host:port of its Raft port, which does not accept clients. */
+  /** host:port of the member's Raft port, which does not accept clients. */
   readonly endpoint: string;
   readonly isObserver: boolean;
   readonly isLeader: boolean;
-  /** Whether it is the member that was asked. */
+  /** Whether this is the member that reported the member list. */
   readonly isSelf: boolean;
   /** Whether the member is alive. Only the leader knows this; null in reports from other members. */
   readonly isAlive: boolean | null;
-  /** Time since its last answer to the leader, ms. */
+  /** Time since the member last answered the leader, ms. */
   readonly silentMs: number | null;
 }
 

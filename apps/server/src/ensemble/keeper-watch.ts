@@ -9,7 +9,7 @@ const CONTENT = '/dashboard/content';
 const FIRST_ID = 1_000;
 
 export interface KeeperWatchOptions {
-  /** Members of the connect string. */
+  /** The members that the connect string names. */
   readonly members: readonly PolledMember[];
   /** Whether a member reported that it is a ClickHouse Keeper. */
   readonly isKeeper: (id: number) => boolean;
@@ -19,10 +19,10 @@ export interface KeeperWatchOptions {
 }
 
 /**
- * Adds the members of a ClickHouse Keeper cluster that are not in the connect string, with the role and health that the
- * other members report for them. The added members are never contacted.
+ * Discovers the members of a ClickHouse Keeper cluster that are not in the connect string, and adds them to the
+ * dashboard. They are never contacted; their role and health come from the reports of the other members.
  *
- * @returns a function that stops it
+ * @returns a function that stops the discovery
  */
 export function watchKeepers(options: KeeperWatchOptions): () => void {
   const watch = new KeeperWatch(options);
@@ -43,7 +43,7 @@ export function watchKeepers(options: KeeperWatchOptions): () => void {
 class KeeperWatch {
   isOver = false;
   readonly #options: KeeperWatchOptions;
-  /** Server ids of the members in the connect string, by their ids on the page. */
+  /** Keeper `server_id` of each member in the connect string, keyed by the id that the dashboard gave the member. */
   readonly #serverIds = new Map<number, number>();
   readonly #told = new Map<number, string>();
   #seq = 0;
@@ -101,7 +101,7 @@ class KeeperWatch {
   }
 }
 
-/** Prefers the report of the leader; else any report. */
+/** Picks one of several reports about the same member: the leader's report if there is one, otherwise the first. */
 function bestOf(views: readonly KeeperMember[]): KeeperMember {
   return views.find(({ isAlive }) => isAlive !== null) ?? (views[0] as KeeperMember);
 }

@@ -89,7 +89,7 @@ export class KeptFailovers {
   }
 }
 
-/** Reads synchronously, because the first view must already contain the records. */
+/** Reads the file synchronously, so that the stored elections are available when the ensemble is first shown. */
 function linesOf(file: string): string[] {
   try {
     return readFileSync(file, 'utf8').split('\n');

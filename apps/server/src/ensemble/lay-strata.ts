@@ -2,12 +2,12 @@ import type { Hub } from '../stream/hub.ts';
 import type { Inside } from './inside.ts';
 import type { EnsemblePicture } from './picture.ts';
 
-/** Time span of one bar of the transaction timeline while the observer tap is streaming, ms. */
+/** Time span of one bar of the transaction timeline while the dashboard receives transactions as an observer, ms. */
 const TAPPED_MS = 250;
 
 /**
- * Periodically adds a bar to the transaction timeline. The zxids come from the observer tap while it is streaming,
- * otherwise from the status poll.
+ * Periodically adds a bar to the dashboard's transaction timeline. The zxids come from the dashboard's observer
+ * connection to the leader. While that connection is down, they come from polling the members.
  *
  * @returns a function that stops adding bars
  */

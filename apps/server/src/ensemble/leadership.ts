@@ -14,7 +14,7 @@ interface Options {
   readonly client: () => ZooKeeper;
   readonly writes: GuardedWrites;
   readonly picture: EnsemblePicture;
-  /** Returns the server id of a member in the view; null if it is unknown. */
+  /** Maps the dashboard's id for a member to its ZooKeeper server id; null if the server id is unknown. */
   readonly serverOf: (member: number) => Promise<number | null>;
 }
 
@@ -29,7 +29,7 @@ export class Leadership {
     this.#options = options;
   }
 
-  /** @throws CANNOT_HAND_OVER, NOT_HANDED_OVER, NOAUTH, and the errors of the guard */
+  /** @throws CANNOT_HAND_OVER, NOT_HANDED_OVER, NOAUTH, and the errors of `GuardedWrites` */
   async handOver(
     control: Extract<ControlBody, { action: 'handOver' }>,
     author: Author,
@@ -55,7 +55,8 @@ export class Leadership {
       oldSha256: null,
       newSha256: null,
     } as const;
-    // Mark the write as reviewed and confirmed: the user has confirmed on the page, and the membership is unchanged.
+    // A handover counts as a write to the configuration znode. Mark it as reviewed and confirmed for safe mode: the
+    // user has already confirmed the handover on the page, and it does not change the membership.
     const confirm = writes.safeMode.protecting(CONFIG_PATH);
     const guard = { ...author.guard, reviewed: true, ...(confirm === null ? {} : { confirm }) };
     try {

@@ -3,7 +3,7 @@ import type { LinkCounts } from '@vivarium/contract';
 type Pair = LinkCounts['pairs'][number];
 type Kind = Exclude<keyof Pair, 'from' | 'to'>;
 
-/** Counts messages by sender and receiver per interval. */
+/** Counts the messages between members in each interval, by sender and receiver. */
 export class LinkMeter {
   #pairs = new Map<number, Pair>();
   #sinceMs: number;

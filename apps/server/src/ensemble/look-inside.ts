@@ -18,8 +18,9 @@ interface Parts {
 }
 
 /**
- * Starts the election probe and the observer tap, and follows membership changes. The internal ports of embedded
- * members are known; those of external members must be discovered first.
+ * Starts two data sources: the election probe, which asks the members for their votes, and the observer tap, which
+ * streams the leader's transactions. Also follows membership changes. The election and quorum ports of embedded members
+ * are known; those of external members must be discovered first.
  */
 export function lookInside(
   watched: WatchedEnsemble,

@@ -17,7 +17,7 @@ export function connectedBy(watched: WatchedEnsemble): Connected {
   return { label, embedded, pollIntervalMs, off, fed: ensemble !== undefined };
 }
 
-/** Sends pages the state of the data sources when it changes. */
+/** Sends the state of the data sources to the connected browsers whenever that state changes. */
 export class MeansNews {
   readonly #hub: Hub;
   readonly #connected: Connected;

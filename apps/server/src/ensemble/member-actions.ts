@@ -13,7 +13,11 @@ import type { EnsembleWatch } from './watch-ensemble.ts';
 export interface MemberActions {
   /** Returns all details of an election; null if no record of that election is stored. */
   failover(id: number): FailoverView | null;
-  /** Runs an action on members. @throws NOT_EMBEDDED if it needs control of an external member's process */
+  /**
+   * Runs an action on members.
+   *
+   * @throws NOT_EMBEDDED if the action would have to control the process of an external member
+   */
   control(body: ControlBody, author: Author): Promise<ControlResult>;
   members(): Promise<MembersView>;
   changeMembers(body: MembersBody, author: Author): Promise<MembersView>;

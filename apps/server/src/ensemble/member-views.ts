@@ -10,7 +10,7 @@ import { type EnsembleView, isCut, isSilent, type MemberView, type Verdict } fro
 import { reasonsOf } from './reasons.ts';
 import { txnsBetween } from './txns-between.ts';
 
-/** Converts a member for the page. */
+/** Converts a member's state to the form that is sent to the browser. */
 export function memberForPage(member: MemberView, view: EnsembleView, embedded: boolean): MemberForPage {
   const { id, failure } = member;
   const { vote } = member;
@@ -71,8 +71,8 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
 }
 
 /**
- * Converts the state of the whole ensemble for the page. `derived` are the problems found by comparing the members'
- * configurations.
+ * Converts the state of the whole ensemble to the form that is sent to the browser. `derived` lists the problems found
+ * by comparing the members' configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
   const { verdict, canary, gap } = view;

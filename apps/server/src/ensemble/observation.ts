@@ -16,7 +16,7 @@ export interface ObservationOptions {
   readonly connection: () => Promise<ConnectionView>;
 }
 
-/** Gives the routes access to the data sources. */
+/** Gives the HTTP routes access to what the dashboard observes of the ensemble, such as its transactions. */
 export class Observation {
   readonly #options: ObservationOptions;
   readonly #views: TxnViews;
@@ -34,7 +34,10 @@ export class Observation {
     return this.#options.connection();
   }
 
-  /** Returns transactions: the newest from memory as far as possible, the others from the history on disk. */
+  /**
+   * Returns the transactions that match the query. An unfiltered query is answered from memory if enough transactions
+   * are there. All other queries search the history on disk.
+   */
   async txns({ from, to, path, session }: TxnsQuery): Promise<TxnsPage> {
     const { inside, aliases } = this.#options;
     const { history, reader } = inside;
@@ -58,7 +61,10 @@ export class Observation {
     return { txns: txns.map((each) => this.#views.of(each, maySee)), more, keptFrom };
   }
 
-  /** Returns the newest transactions that the observer tap received, oldest first. Empty if the tap is not running. */
+  /**
+   * Returns the newest transactions that the dashboard received as an observer of the leader, oldest first. The list is
+   * empty if that observer connection (the tap) is not running.
+   */
   latest(): readonly TxnView[] {
     return this.#feed.latest(TXNS_MAX).txns;
   }

@@ -7,7 +7,10 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 /** Timeout of the session held at each member. It is longer than an election, so that the session survives one. */
 const LINK_SESSION_MS = 30_000;
 
-/** Creates the `EnsembleObserver` that polls the members. If `busyPollMs` is set, it keeps a session open to each. */
+/**
+ * Creates the `EnsembleObserver` that polls the members. If `busyPollMs` is set, the observer also keeps a session open
+ * on each member.
+ */
 export function observeMembers(
   watched: WatchedEnsemble,
   members: readonly PolledMember[],
@@ -22,8 +25,8 @@ export function observeMembers(
     ask,
     failovers,
     tellsFaults: ensemble === undefined,
-    // Embedded members' events arrive slightly late. Merge the poll's events with them; otherwise a failed poll could
-    // overtake the kill that caused it, and the failover would be recorded with the wrong cause.
+    // Events of embedded members arrive slightly late, so send the poll's events through the same stream. Otherwise a
+    // failed poll could arrive before the kill event that explains it, and the failover would get the wrong cause.
     ...(ensemble === undefined ? {} : { onPolled: (event) => ensemble.publish(event) }),
     ...(busyPollMs === undefined ? {} : { busyIntervalMs: busyPollMs, openLink: linkOpener(clients) }),
   });

@@ -18,26 +18,26 @@ export interface PictureOptions {
   readonly embeddedSize?: EnsembleForPage['embeddedSize'];
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
-  /** Length of a bar of the transaction timeline. Default: the poll's interval. */
+  /** Time that one bar of the transaction timeline covers, ms. Default: the poll interval. */
   readonly stratumMs?: number;
 }
 
 /** Maximum number of election events (`FailoverMark`) in one message to pages. */
 const MARKS_AT_ONCE = 200;
 
-/** Converts the view of the ensemble for pages, and finds what has changed. */
+/** Holds the current state of the ensemble, converts it to the format sent to browsers, and reports its changes. */
 export class EnsemblePicture {
   readonly #options: PictureOptions;
   readonly #strata: Strata;
   #view: EnsembleView;
-  /** The last view whose changes were all sent to pages. */
+  /** State of the ensemble at the last call of `changes`; the next call reports the differences from it. */
   #told: EnsembleView;
   #derived: readonly ReasonView[] = [];
   #toldDerived: readonly ReasonView[] = [];
   #client: ClientView;
   #treeMeans: EnsembleForPage['treeMeans'] = 'recursive watch';
 
-  /** @param failovers recorded elections of earlier runs */
+  /** @param failovers elections that were recorded before this process started */
   constructor(options: PictureOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
     this.#options = options;
     this.#view = { ...EMPTY_VIEW, failovers };
@@ -91,8 +91,8 @@ export class EnsemblePicture {
   }
 
   /**
-   * Adds a bar to the transaction timeline. `tapped` is the newest zxid that the observer tap saw; null while the tap
-   * is not streaming.
+   * Adds a bar to the transaction timeline. `tapped` is the newest zxid received from the leader through the observer
+   * tap; null while the tap is not streaming.
    */
   lay(wallMs: number, tapped: number | null = null): Stratum {
     return this.#strata.lay(this.#view, wallMs, tapped);

@@ -9,14 +9,18 @@ import {
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { addressOf } from './observe-members.ts';
 
-/** Retry interval for asking members whose server id is unknown, ms. Apache ZooKeeper logs a line per request. */
+/**
+ * Retry interval for asking members whose server id is unknown, ms. It is long because Apache ZooKeeper logs a line for
+ * each request.
+ */
 const ASK_AGAIN_MS = 30_000;
 const CONNECT_MS = 3_000;
 const unasked: Ask = async () => ({ outcome: 'text', text: '' });
 
 /**
- * Finds the server ids of observed members. If the configuration is ambiguous, asks the members with `conf`. If a
- * member's id is still unknown, opens a session there, because the first byte of a session id is the server id.
+ * Finds the server ids of the monitored members. If the configuration is ambiguous, sends `conf` to the members. If a
+ * member's id is still unknown, opens a session on that member, because the first byte of a session id is the server
+ * id.
  */
 export class ServerIds {
   readonly #clients: EnsembleClients;
@@ -26,7 +30,7 @@ export class ServerIds {
     this.#clients = clients;
   }
 
-  /** Returns the members of a configuration, and the server id of each observed member. */
+  /** Parses the members from the configuration `text`, and finds the server id of each address in `observed`. */
   async of(observed: readonly PolledMember[], text: string): Promise<Discovery> {
     const config = async () => text;
     const found = await discoverEnsemble({ targets: observed, ask: unasked, config });

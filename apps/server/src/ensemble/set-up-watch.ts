@@ -8,23 +8,23 @@ import { configOf } from './config-of.ts';
  */
 const LOOK_MS = 60_000;
 /**
- * Retry interval while no member has answered, ms. Only `FIRST_LOOKS` attempts use it, because a 3.4 server that
- * refuses `conf` never returns a configuration.
+ * Retry interval while no member has returned its configuration, ms. These fast retries stop after `FIRST_LOOKS`
+ * attempts, because a 3.4 server that refuses `conf` never returns a configuration.
  */
 const FIRST_LOOK_MS = 2_000;
 const FIRST_LOOKS = 5;
 
 export interface SetUpWatchOptions {
-  /** Members to ask; the list may change in place. */
+  /** Members to query. The caller may modify this array later. */
   readonly members: readonly PolledMember[];
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
-  /** Called after each check. */
+  /** Called after each check with the configuration problems that were found. */
   readonly onReasons: (reasons: readonly ReasonView[]) => void;
 }
 
 /**
- * Periodically checks the members' configuration for problems, for ensembles whose members do not report problems
+ * Periodically checks the members' configuration for problems. This is for members that do not report such problems
  * themselves. Uses the four-letter command `conf` if it is allowed, otherwise /zookeeper/config.
  *
  * @returns a function that stops the checks

@@ -5,13 +5,13 @@ import { txnsBetween } from './txns-between.ts';
 
 const STRATA_MAX = 2_400;
 
-/** Counts committed transactions per interval. There is no count for an interval without a leader. */
+/** Counts committed transactions per interval, for the timeline. An interval without a leader has the count null. */
 export class Strata {
   readonly #spanMs: number;
   #layers: Stratum[] = [];
   #zxid: number | null = null;
 
-  /** `spanMs` is the assumed length of the first interval. */
+  /** @param spanMs duration to assume for the timeline's first bar, which has no previous bar to measure from */
   constructor(spanMs: number) {
     this.#spanMs = spanMs;
   }
@@ -20,7 +20,7 @@ export class Strata {
     return this.#layers.slice(-most);
   }
 
-  /** Ends the current interval and returns its bar of the transaction timeline. */
+  /** Ends the current interval and returns its transaction count, which is drawn as one bar of the timeline. */
   lay(view: EnsembleView, wallMs: number, tapped: number | null = null): Stratum {
     const zxid = tapped ?? zxidOf(view);
     const last = this.#layers.at(-1);

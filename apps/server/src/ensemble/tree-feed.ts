@@ -13,7 +13,10 @@ const STATS_IN_FLIGHT = 16;
  */
 const ROUND_MS = 100;
 const ROUND_MAX = 64;
-/** If more stats than this are outdated, pages are asked to reload their nodes, at most once per `REREAD_MS`. */
+/**
+ * If more znodes than this are waiting for their stat to be read, ask the browsers to reload the znodes that they show
+ * instead. This happens at most once per `REREAD_MS`.
+ */
 const DIRTY_MAX = 2_000;
 const REREAD_MS = 2_000;
 
@@ -26,18 +29,18 @@ const CHANGES = {
 } as const satisfies Record<string, { change: ZnodeChange; what: EventView['what'] }>;
 
 /**
- * Forwards the tree observer's changes to pages. A watch event contains no stat, so the stats of znodes that a page
- * shows are read afterwards, once per path however often it changed.
+ * Forwards znode changes to the connected browsers. A watch event contains no stat, so the stat is read afterwards if a
+ * browser shows the znode. Several changes of the same path need only one read.
  */
 export class TreeFeed {
   readonly #hub: Hub;
   readonly #sources: readonly ChangedNodes[];
-  /** Paths to read, each with the transaction that changed it last. */
+  /** Paths whose stat must be read again, each with the zxid of its last change. */
   readonly #dirty = new Map<string, number | null>();
   #isReading = false;
   #rereadAtMs = 0;
 
-  /** @param sources where to read changed znodes, tried in order; the last one must always answer */
+  /** @param sources readers of changed znodes. They are tried in order, and the last one must never return null. */
   constructor(hub: Hub, sources: readonly ChangedNodes[]) {
     this.#hub = hub;
     this.#sources = sources;
@@ -45,7 +48,7 @@ export class TreeFeed {
 
   /**
    * Publishes a znode change. Set `isRecursive` if the change comes from a recursive watch. Such a watch reports each
-   * created or deleted child, so pages need not read the list of children again.
+   * created or deleted child, so browsers need not read the list of children again.
    */
   take(told: ZnodeTold, isRecursive: boolean): void {
     const { path, zxid } = told;
@@ -55,13 +58,13 @@ export class TreeFeed {
       return;
     }
     const { change, what } = CHANGES[told.type];
-    // Leave the canary's periodic test writes out of the event list.
+    // The dashboard periodically writes to `CANARY_PATH` as a health check. Leave these writes out of the event list.
     if (path !== CANARY_PATH) this.#hub.tell(what, { path });
     this.#hub.publish({ kind: 'znode', change, path, stat: null });
     if (told.type !== 'deleted') this.#soil(path, zxid);
   }
 
-  /** Tells pages to read everything again, because changes may have been missed. */
+  /** Asks the connected browsers to reload the znodes that they show, because changes may have been missed. */
   reread(isAfterLoss: boolean): void {
     this.#dirty.clear();
     if (isAfterLoss) this.#hub.tell('changesMissed');
@@ -104,7 +107,7 @@ export class TreeFeed {
         return;
       }
     } catch (error) {
-      // If the connection is lost, skip the stat. After a reconnect, pages read everything that they show again.
+      // If the connection is lost, skip the stat. After a reconnect, browsers reload all znodes that they show.
       if (!(error instanceof ZooKeeperError)) throw error;
     }
   }

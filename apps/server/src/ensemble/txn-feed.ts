@@ -4,8 +4,8 @@ import { factsOf, type ReplicaReader, type TxnFacts, type TxnListener } from '@v
 import type { Hub } from '../stream/hub.ts';
 
 /**
- * Transactions are sent to pages every `TELL_MS`, at most `TOLD_AT_ONCE` per message. Any further transactions are only
- * counted, because nobody could read them that fast.
+ * Every `TELL_MS`, the browsers receive one message with at most `TOLD_AT_ONCE` transactions. Any further transactions
+ * are only counted, because nobody could read them that fast.
  */
 const TELL_MS = 50;
 const TOLD_AT_ONCE = 20;
@@ -41,7 +41,7 @@ export class TxnViews {
   }
 }
 
-/** Passes on transactions as the tap sees them commit, and keeps the newest. */
+/** Sends committed transactions from the local replica of the tree to the browsers, and keeps the newest in memory. */
 export class TxnFeed implements TxnListener {
   readonly #hub: Hub;
   readonly #views: TxnViews;

@@ -23,14 +23,14 @@ import { ServerIds } from './server-ids.ts';
 import { watchSetUp } from './set-up-watch.ts';
 import { watchTree } from './watch-tree.ts';
 
-/** Interval at which changes are sent, ms. */
+/** Interval at which changes of the ensemble's state are sent to open pages, ms. */
 const TELL_MS = 50;
 const NOTHING_WANTED: InsideOptions = { probe: false, tap: false, directory: '' };
 
 export interface WatchedEnsemble {
   /** The members to poll; at least one. */
   readonly members: readonly PolledMember[];
-  /** Creates all clients. Default: plain clients of the members. */
+  /** Factory for all ZooKeeper clients of this ensemble. Default: `EnsembleClients.plain(members)`. */
   readonly clients?: EnsembleClients;
   readonly label: string;
   /** Numbers of voters and observers, shown in the label of the embedded ensemble. */
@@ -39,18 +39,19 @@ export interface WatchedEnsemble {
   /** HTTP admin ports, used as a fallback for four-letter commands that members refuse. Default: no fallback. */
   readonly adminPorts?: AdminPorts;
   /**
-   * Poll interval during an election, ms. Setting it also reduces the members' log output: each regular poll sends only
-   * one four-letter command, and a session is kept open to each member, because reads over a session are not logged.
-   * Missing for embedded members, which are polled at a constant rate.
+   * Poll interval during an election, ms. Not set for embedded members, which are polled at a constant rate.
+   *
+   * If it is set, the dashboard also causes fewer log lines on the members. Each regular poll sends only one
+   * four-letter command, and each member is also checked with reads over a session, which members do not log.
    */
   readonly busyPollMs?: number;
-  /** Length of a bar of the transaction timeline. Default: the poll's interval. */
+  /** Time span that one bar of the transaction timeline covers. Default: `pollIntervalMs`. */
   readonly stratumMs?: number;
   /** Audit logs of the members, which name the addresses of their clients. Default: none. */
   readonly auditLogs?: readonly string[];
   /** Whether the canary, a periodic test write that measures latency, is enabled at startup. */
   readonly canary: boolean;
-  /** Verifies for each new session of the dashboard that the servers still hold the same tree. */
+  /** Detects that another ensemble has taken over the servers' addresses. Runs for each new ZooKeeper session. */
   readonly check?: TreeCheck | null;
   /** Whether to treat the members as embedded. Tests may set this flag without passing `ensemble`. */
   readonly embedded: boolean;
@@ -58,13 +59,16 @@ export interface WatchedEnsemble {
   readonly ensemble?: EmbeddedEnsemble;
   /** Data sources in addition to the status poll. Default: none. */
   readonly inside?: InsideOptions;
-  /** Whether to observe members that `reconfig` adds, which contacts addresses that the ensemble names. Default: no. */
+  /**
+   * Whether to also monitor members that a `reconfig` adds. The dashboard then connects to addresses that it reads from
+   * the ensemble's configuration. Default: false.
+   */
   readonly follows?: boolean;
 }
 
 /** An observed ensemble. Provides the state that pages show, and the ZooKeeper client through which they write. */
 export interface EnsembleWatch {
-  /** The polled members under the ids that the page uses. Changes in place when server ids become known. */
+  /** The polled members, with the ids that the page uses for them. Updated in place when server ids become known. */
   readonly members: readonly PolledMember[];
   /** Returns the local replica of the tree. Returns null if it is missing or outdated; reads then use `client`. */
   readonly replica: ReplicaSource;
@@ -83,20 +87,20 @@ export interface EnsembleWatch {
   readonly failover: (id: number) => FailoverView | null;
   readonly switchCanary: (enabled: boolean) => Promise<StandingView>;
   /**
-   * Sets the permission check that runs before each canary write. The canary writes nothing until this check is set;
-   * then it starts if it is enabled.
+   * Sets the permission check that runs before each periodic test write (the canary). No test write is sent before this
+   * call. If the canary is enabled, this call starts it.
    */
   readonly guardCanary: (permit: () => Promise<boolean>) => void;
   /** Calls `listener` for each event from any data source. Returns a function that unsubscribes. */
   readonly subscribe: (listener: (event: TimelineEvent) => void) => () => void;
-  /** Accepts events about the members from another source. */
+  /** Adds a member event that other code has observed, for example `watchKeepers`. */
   readonly accept: (event: TimelineEvent) => void;
   close(): Promise<void>;
 }
 
 /**
- * Observes an ensemble with the status poll and the client protocol; embedded members also report events
- * themselves.
+ * Observes an ensemble by polling its members' status and through a ZooKeeper client. Embedded members also report
+ * their events directly.
  */
 export function watchEnsemble(
   watched: WatchedEnsemble,
@@ -119,7 +123,7 @@ export function watchEnsemble(
         members.filter((member) => clients.reaches(member)),
       ),
     open: (candidate, options) => clients.openAt(candidate, options),
-    // Embedded members' events arrive slightly late. Merge the canary's events with them to keep the order.
+    // Embedded members' events are slightly delayed. Publish the canary's events on their stream to keep the order.
     onEvent: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),
   });
   const news = new MemberNews(hub);
@@ -210,8 +214,8 @@ export function watchEnsemble(
 }
 
 /**
- * Returns the members' addresses in the order in which the canary tries them: the leader, which acknowledges writes
- * first, then voters that answer, then all other members.
+ * Returns the members' addresses in the order in which to try them for the periodic test write. The leader is first,
+ * because it acknowledges writes soonest. Voters that answer are next, then all other members.
  */
 function byLikelihood(view: EnsembleView, members: readonly PolledMember[]): string[] {
   const rank = ({ id }: PolledMember): number => {

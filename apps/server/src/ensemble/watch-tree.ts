@@ -30,7 +30,7 @@ export interface TreePorts {
   readonly onLost?: () => void;
 }
 
-/** Observes the tree over one session that survives the loss of its member. */
+/** Observes the tree over a single ZooKeeper session, which moves to another member if its current member fails. */
 export function watchTree(
   clients: EnsembleClients,
   picture: EnsemblePicture,

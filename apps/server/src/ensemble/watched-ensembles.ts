@@ -3,18 +3,21 @@ import type { EmbeddedEnsemble } from '@vivarium/host';
 import type { ConnectedEnsemble } from '../connection/connected-ensemble.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
-/** Poll intervals for embedded members, ms. They can be short, because nobody reads the log lines that polls cause. */
+/**
+ * Poll intervals for embedded members, ms. They can be short: an embedded member logs each poll, but nobody reads its
+ * log.
+ */
 const SINGLE_POLL_MS = 250;
 const EMBEDDED_POLL_MS = 500;
 /** HTTP admin ports: Apache ZooKeeper's default, and the one in ClickHouse Keeper's docs (Keeper has no default). */
 const ADMIN_PORTS = { zookeeper: 8080, keeper: 9182 };
 /**
- * Poll interval for external members, ms. Apache ZooKeeper logs a line for each four-letter command. An interval of 6 s
- * keeps the commands at least 5 s apart, even if a timer fires late.
+ * Poll interval for external members, ms. It is long because Apache ZooKeeper logs a line for each four-letter command.
+ * The goal is at least 5 s between two commands; the extra second allows for a timer that fires late.
  */
 const CONNECTED_POLL_MS = 6_000;
 const CONNECTED_BUSY_POLL_MS = 50;
-/** Interval of reading each external member's newest zxid over the session kept open to it, ms. */
+/** Interval between reads of each external member's newest zxid, ms. The reads use one open session per member. */
 const CONNECTED_STRATUM_MS = 1_000;
 
 /** Returns the settings for observing the embedded ensemble. `history` is the folder for the transaction history. */
@@ -38,12 +41,16 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
     canary: !isAlone,
     embedded: true,
     ensemble,
-    // A standalone server has no election or quorum port for the probe and the tap to connect to.
+    // The election probe connects to the election port, and the observer tap to the quorum port. A standalone server
+    // has neither port.
     ...(isAlone ? {} : { inside: { probe: true, tap: true, directory: history, maxBufferBytes } }),
   };
 }
 
-/** Describes how to observe an external ensemble. The canary is off, so nothing is written unless a user asks. */
+/**
+ * Returns the settings for observing an external ensemble. The canary (a session that writes regularly to measure
+ * outages) is off, so nothing is written unless a user asks.
+ */
 export function connectedWatch(
   { clients, label, memberNames, pollMs, probe, tap, auditLogs, isPinned = false }: ConnectedEnsemble,
   adminPort: number | undefined,
@@ -66,7 +73,8 @@ export function connectedWatch(
     canary: false,
     auditLogs,
     embedded: false,
-    // The observer tap would see the whole tree, so it is turned off if the connection has a chroot.
+    // The observer tap receives every transaction from the leader, including those outside a chroot. So turn the tap
+    // off if the connection has a chroot.
     inside: { probe, tap: tap && clients.chroot === '', directory: history },
     follows: !isPinned,
     ...(adminPort === 0

@@ -15,7 +15,7 @@ const HOSTS_MAX = 16;
 /** Retry delay for an ensemble whose host names do not resolve to a usable address, ms. */
 const RETRY_MS = 30_000;
 
-/** An ensemble that was added on the page, as it is stored. Secrets never leave the server. */
+/** Stored settings of an ensemble that the user added in the browser. Its secrets are never sent to the browser. */
 export interface StoredEnsemble {
   readonly name: string;
   readonly title: string;
@@ -139,7 +139,8 @@ export class AddedEnsembles {
       name,
       memberNames: servers.flatMap((each) => (each.server === null ? [] : [each.name])),
       pollMs: null,
-      // Do not probe, tap or follow `reconfig`: each would contact unchecked addresses that the ensemble reports.
+      // Contact only the servers that the user entered. Probing election ports, joining as an observer (`tap`) and
+      // following a `reconfig` would all connect to unchecked addresses that the ensemble reports.
       probe: false,
       tap: false,
       isPinned: true,
@@ -151,7 +152,7 @@ export class AddedEnsembles {
   }
 }
 
-/** Tests all servers of an ensemble, with login and permissions. */
+/** Runs the connection check on every server of an ensemble, including the checks of login and permissions. */
 async function test({ servers, clients }: Pinned): Promise<ReachResult> {
   const hosts = await Promise.all(
     servers.map(async ({ name, server }) => ({

@@ -1,10 +1,10 @@
 import type { AlertView, EnsembleCard, EnsembleView, MemberView, Stratum } from '@vivarium/contract';
 
-/** An unreachable ensemble is shown as unknown after this long without an answer, ms. */
+/** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
 /** A lag of up to this many transactions is ignored, because members are not polled at the same time. */
 const LAG_MIN = 500;
-/** Time over which writes are counted, ms. */
+/** Time window over which the transaction rate is averaged, ms. */
 const RATE_MS = 10_000;
 /** Alerts that warn of an upcoming expiry instead of a current problem. */
 const SOON: ReadonlySet<AlertView['rule']> = new Set(['certificate']);
@@ -100,7 +100,7 @@ function wellSince(
   return changes.length === 0 ? null : Math.max(...changes);
 }
 
-/** Returns the transactions per second; null if the newest timeline bar has no transaction count. */
+/** Returns the recent transactions per second; null if the count of the newest interval is unknown. */
 function rateOf(strata: readonly Stratum[]): number | null {
   const newest = strata.at(-1);
   if (newest === undefined || newest.txns === null) return null;

@@ -8,9 +8,12 @@ import { LastHour } from './last-hour.ts';
 
 /** Cache lifetime of the list of applications that use the ensemble, ms. Searching for them reads many znodes. */
 const USES_MS = 600_000;
-/** Retry delay after a failed search, ms. */
+/** Retry delay after a failed search for the applications that use the ensemble, ms. */
 const RETRY_MS = 30_000;
-/** Number of timeline bars read for the current write rate: enough for ten seconds even with the shortest bars. */
+/**
+ * The current write rate is computed from this many recent bars (`strata`) of the transaction timeline. That covers at
+ * least ten seconds, even at the shortest poll interval.
+ */
 const STRATA = 40;
 
 export interface SummaryPorts {
@@ -58,7 +61,7 @@ export class EnsembleSummary {
     };
   }
 
-  /** Writes per second in each minute of the last hour, oldest first. */
+  /** Returns the write rate (writes/s) for each minute of the last hour, oldest first. */
   hour(): Promise<(number | null)[]> {
     return this.#hour.read();
   }

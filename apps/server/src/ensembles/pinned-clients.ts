@@ -15,7 +15,7 @@ export interface PinnedServer {
 
 export interface Pinned {
   readonly servers: readonly PinnedServer[];
-  /** Null if no server may be contacted. */
+  /** Clients for the usable servers; null if every server's name failed to resolve or its address is forbidden. */
   readonly clients: EnsembleClients | null;
 }
 
@@ -50,7 +50,7 @@ export async function pinnedClients(
           tls: {
             ...(tls.ca === '' ? {} : { ca: tls.ca }),
             ...(tls.own === '' ? {} : { cert: tls.own, key: tls.own }),
-            // The clients know only addresses, so compare the certificate with the typed names.
+            // The clients connect by IP address, so check the certificate against the host names that the user typed.
             checkServerIdentity: (
               _address: string,
               certificate: Parameters<typeof checkServerIdentity>[1],

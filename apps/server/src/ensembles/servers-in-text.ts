@@ -24,7 +24,7 @@ export function connectStringIn(text: string, isTls: boolean): string | null {
     const own = /^(?:(.*):)?(\d+)$/.exec(client.trim());
     const [, quorumHost = ''] = /^(\[[^\]]+\]|[^:|]+):/.exec(quorum.trim()) ?? [];
     const host = own?.[1] === undefined || WILDCARDS.has(own[1]) ? quorumHost : own[1];
-    // The client port in a `server.N` line is plain text, so ignore it for TLS.
+    // The client port in a `server.N` line does not use TLS, so ignore that port when connecting with TLS.
     const port = isTls ? common : (own?.[2] ?? common);
     return host === '' || port === null
       ? null

@@ -4,7 +4,7 @@ const LOOK_MS = 5_000;
 
 interface Fold {
   readonly sinceMs: number;
-  /** The latest repeat. */
+  /** The most recent occurrence of the repeated log line. */
   last: string;
   count: number;
 }

@@ -18,7 +18,7 @@ const PARTS: readonly (readonly [RegExp, Part])[] = [
 export async function folderUse(folder: string): Promise<StorageView> {
   const use = { members: 0, history: 0, records: 0, audit: 0, log: 0 };
   for (const path of await readdir(folder, { recursive: true })) {
-    // Files may be deleted meanwhile.
+    // A file may have been deleted since the folder was read.
     const found = await lstat(join(folder, path)).catch(() => null);
     if (found === null || !found.isFile()) continue;
     const name = path.replaceAll('\\', '/');
@@ -28,7 +28,7 @@ export async function folderUse(folder: string): Promise<StorageView> {
   return { folder, ...use, freeBytes: disk.bavail * disk.bsize };
 }
 
-/** Returns a function that measures a folder at most once in `ms`. */
+/** Returns a function that measures a folder's disk usage. The result is cached for `ms`. */
 export function folderMeter(folder: string, ms = 10_000): () => Promise<StorageView> {
   let last: { readonly atMs: number; readonly use: Promise<StorageView> } | null = null;
   return () => {

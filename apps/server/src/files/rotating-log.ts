@@ -7,7 +7,7 @@ export interface RotatingLogOptions {
   readonly files: number;
 }
 
-/** Default: 40 MB in all. */
+/** Default limits: 4 files of 10 MB each. */
 const DEFAULTS: RotatingLogOptions = { bytesMax: 10_000_000, files: 4 };
 
 /** A log file that is renamed when it is full. `NAME.1` is the newest rotated file. Write errors are ignored. */

@@ -2,8 +2,8 @@ import { type FileHandle, open } from 'node:fs/promises';
 
 const CHUNK = 262_144;
 /**
- * Maximum line length, bytes. No record or znode needs a longer line, so such a line means that the file is damaged,
- * for example by the zeros that a power loss can leave.
+ * Maximum line length, bytes. No record or znode needs a longer line. A longer line means that the file is damaged, for
+ * example by the zeros that a power loss can leave.
  */
 const LINE_BYTES_MAX = 134_217_728;
 const NEWLINE = 0x0a;
@@ -55,7 +55,7 @@ export async function* readBack(path: string, end?: number): AsyncGenerator<Piec
       const from = Math.max(0, at - CHUNK);
       const chunk = await readAt(file, from, at - from);
       at = from;
-      // Everything before the first line feed belongs to a line that starts earlier.
+      // The bytes before the chunk's first line feed belong to a line that starts in an earlier chunk.
       const start = from === 0 ? 0 : chunk.indexOf(NEWLINE) + 1;
       if (from > 0 && start === 0) {
         restBytes += chunk.length;

@@ -8,7 +8,7 @@ import { Certificate, type CertificateFiles } from './certificate.ts';
 
 /** URL prefix of an ensemble's API. The rest of the URL is the route within that ensemble. */
 const NAMED = /^\/api\/c\/([^/?]+)(?=\/)/;
-/** Routes of the server itself: pages, signing in, and `/api/server`. */
+/** Routes that belong to no particular ensemble: pages, signing in, and `/api/server`. */
 const OF_SERVER = /^\/(?!api\/|metrics\b)|^\/api\/(server\/|ticket\b|leave\b)/;
 
 export interface FrontOptions {
@@ -73,7 +73,7 @@ export class Front {
     });
   }
 
-  /** Sets an ensemble's Fastify app, which must be ready. While it is null, requests to the ensemble are dropped. */
+  /** Sets an ensemble's Fastify app, which must be ready. If `app` is null, requests to the ensemble are dropped. */
   set(name: string, app: FastifyInstance | null): void {
     this.#ensembles.set(name, app);
   }
@@ -82,7 +82,7 @@ export class Front {
     this.#ensembles.delete(name);
   }
 
-  /** Puts ensembles into this order. */
+  /** Reorders the ensembles to match `names`. The first ensemble receives the API requests that name no ensemble. */
   arrange(names: readonly string[]): void {
     for (const name of names) {
       const app = this.#ensembles.get(name);

@@ -1,7 +1,7 @@
 import type { WriteGuard } from '@vivarium/contract';
 import type { Principal } from '../auth/may.ts';
 
-/** Author of a write, with the rights and confirmations that the write checks and the audit record need. */
+/** The user who makes a write, with their rights and confirmations. Used to check the write and to audit it. */
 export interface Author extends Principal {
   readonly from: string;
   readonly guard?: WriteGuard | undefined;

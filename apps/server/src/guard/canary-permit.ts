@@ -61,7 +61,10 @@ export class CanaryPermit {
     if (record !== null) await this.#audit.end([[record, 'ok']]).catch(() => undefined);
   }
 
-  /** Checks a canary write. It counts as reviewed, because all are identical and `author` switched the canary on. */
+  /**
+   * Checks that `author` may make a canary write. The write needs no separate review by the user, because all canary
+   * writes are identical and `author` switched the canary on.
+   */
   #check(author: Author): void {
     this.#writes.permit(CANARY_PATH, { ...author, guard: { ...author.guard, reviewed: true } });
   }

@@ -19,7 +19,7 @@ export type WriteRight = Extract<Right, 'edit' | 'operate' | 'maintain'>;
  */
 export interface PlannedWrite<T> {
   readonly intent: WriteIntent;
-  /** Default: `edit`. */
+  /** Right that the author needs for this write. Default: `edit`. */
   readonly right?: WriteRight;
   /** Called with the audit record's sequence number before the write is sent. Its errors are ignored. */
   readonly before?: (seq: number) => Promise<void>;
@@ -34,10 +34,12 @@ export type Written<T> = { readonly seq: number } & (
 
 /**
  * Sends all writes to the ensemble, whether they come from the page, a job or the shell. For each write it checks the
- * author's right and the safe mode, stores an audit record on disk, sends the write, and records the result.
+ * author's right and the connection's write protection (`SafeMode`). It then stores an audit record on disk, sends the
+ * write, and records the result.
  *
  * No other code in this server may call a client's `create`, `setData`, `delete`, `setACL` or `multi`. The two
- * exceptions are the demo and the canary. The canary calls `permit` before each write.
+ * exceptions are the demo and the canary, a session that writes regularly to measure outages. The canary calls `permit`
+ * before each write.
  */
 export class GuardedWrites {
   readonly safeMode: SafeMode;
@@ -100,7 +102,8 @@ export class GuardedWrites {
 
 async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck | null): Promise<Written<T>> {
   try {
-    // Check the tree's identity again: a new session may have started while the audit record was written.
+    // Check again that this is still the expected ensemble's tree. The client may have opened a new session, possibly
+    // with another ensemble, while the audit record was written.
     check?.permit();
     return { ok: true, value: await write(), seq };
   } catch (error) {

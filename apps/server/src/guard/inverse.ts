@@ -47,23 +47,28 @@ export const inverse = Type.Union([
     op: Type.Literal('setQuota'),
     path: Type.String(),
     limits: Type.Union([quotaLimits, Type.Null()]),
-    /** The limits that the original write set. The undo is refused if they have changed since. */
+    /**
+     * The quota limits that the original write set. The undo is refused if the limits have changed since that write.
+     */
     left: Type.Union([quotaLimits, Type.Null()]),
   }),
 ]);
 export type Inverse = Static<typeof inverse>;
-/** The inverse of a create whose reply has not arrived, so that the znode's czxid is unknown. */
+/** The undo step for a create whose reply has not arrived. Without the reply, the znode's czxid is unknown. */
 export type UnheardCreate = Extract<Inverse, { czxid: null }>;
-/** Inverses that write one znode. Setting a quota needs several writes. */
+/** Undo steps that write a single znode. Excludes `setQuota`, which needs several writes. */
 export type NodeInverse = Exclude<Inverse, { op: 'setQuota' }>;
 
-/** Returns the inverse of a create whose outcome is not known yet: a delete that first identifies the znode. */
+/**
+ * Returns the undo step for a create whose outcome is not known yet. The step deletes the znode only if it matches what
+ * the create would have made.
+ */
 export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: number): UnheardCreate {
   const madeAfter = hex64(lastZxid);
   return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };
 }
 
-/** Whether a znode is the one that a create with a lost reply would have made. */
+/** Returns whether a znode matches what a create request would have made. Used when the request's reply was lost. */
 export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: Stat): boolean {
   const { czxid, version, ephemeralOwner } = stat;
   return (

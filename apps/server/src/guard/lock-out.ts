@@ -2,7 +2,7 @@ import { BlockList, isIP } from 'node:net';
 import { type AclView, type FaultCode, isHashedDigest, isPlainDigest } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
 
-/** Identity of a session on the servers. */
+/** The identities that a ZooKeeper session has authenticated with. */
 export interface Standing {
   /** Answer of `whoAmI`; null if the servers do not support it. */
   readonly identities: readonly { readonly scheme: string; readonly id: string }[] | null;
@@ -36,10 +36,10 @@ function canBeMatched({ scheme, id }: AclView): boolean {
 }
 
 function isOurs({ scheme, id }: AclView, { identities, digestIds }: Standing): boolean {
-  // In place of `auth`, servers store the identities of the session that sets the ACL.
+  // An `auth` entry always matches: the server replaces it with the identities of the session that sets the ACL.
   if (scheme === 'world' || scheme === 'auth') return true;
   if (scheme === 'digest') return digestIds.includes(id);
-  // Without `whoAmI` the address and names of this session are unknown, so assume that the entry matches.
+  // If the servers lack `whoAmI`, the session's other identities are unknown. Assume that the entry matches.
   if (identities === null) return true;
   return identities.some(
     (mine) => mine.scheme === scheme && (mine.id === id || (scheme === 'ip' && isWithinRange(mine.id, id))),

@@ -9,7 +9,7 @@ import { type Asker, Unlocks } from './unlocks.ts';
 export const ALWAYS_PROTECTED = '/zookeeper';
 
 export interface SafeModeOptions {
-  /** File that stores the mode and the protected paths chosen for this ensemble. */
+  /** File that stores the safe mode and the protected paths that users chose for this ensemble. */
   readonly file: string;
   /** Label of the connection. Users type it to unlock. */
   readonly connection: string;
@@ -21,7 +21,10 @@ export interface SafeModeOptions {
   readonly least?: Mode | undefined;
   /** Paths that are always protected, in addition to `/zookeeper`. */
   readonly prefixes: readonly string[];
-  /** Blocks writes if the servers hold a different tree than before. Default: no such check. */
+  /**
+   * Blocks writes if the servers hold a different znode tree than before, for example because another ensemble took
+   * over their addresses. By default, this is not checked.
+   */
   readonly check?: TreeCheck | null;
   /** Returns the current restrictions from a team's configuration file. Missing in single-user mode. */
   readonly rules?: () => EnsembleRules;
@@ -30,8 +33,8 @@ export interface SafeModeOptions {
 }
 
 /**
- * Safe mode of one connection: whether it accepts writes, and which paths need a confirmation. The choices are stored,
- * but an unlocked connection is locked again after a restart.
+ * Safe mode of one ensemble connection: whether writes are allowed, and which paths need a confirmation. These settings
+ * survive a restart, but a temporary unlock does not.
  */
 export class SafeMode {
   readonly check: TreeCheck | null;
@@ -53,8 +56,8 @@ export class SafeMode {
   }
 
   /**
-   * Reads the stored choices. A file with invalid contents locks the connection.
-   * @throws errors of reading, except for a missing file
+   * Loads the stored safe mode and protected paths. If the file's content is invalid, the mode is `locked`.
+   * @throws the file system's error if the file exists but cannot be read
    */
   static async open(options: SafeModeOptions): Promise<SafeMode> {
     return new SafeMode(options, (await readGuard(options.file)) ?? { mode: null, prefixes: [] });
@@ -196,8 +199,8 @@ export function isWithin(path: string, top: string): boolean {
 }
 
 /**
- * Returns the protected path `prefix` relative to the chroot `root`, as a list with one element. The list is empty if
- * the protected subtree lies entirely outside the chroot.
+ * Converts the protected path `prefix` to a path relative to the chroot `root`. Returns a list with that one path, or
+ * an empty list if the protected subtree lies entirely outside the chroot.
  */
 export function seenFrom(root: string, prefix: string): string[] {
   if (root === '/') return [prefix];

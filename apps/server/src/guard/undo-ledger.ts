@@ -11,10 +11,11 @@ export interface LedgerFile {
 }
 
 /**
- * Collects a job's inverses: the writes that would undo it. Each inverse is stored before the job's write is sent, so
- * undo works even if the server is killed. If that write was never sent, its inverse does nothing, because it applies
- * only to the state that the write leaves. After `close`, the file holds the inverses of all completed writes,
- * including those of earlier runs.
+ * Collects a job's undo steps (inverses). Each step is stored before the job sends the write that it would undo, so
+ * undo works even if the server is killed. If that write was never sent, the step has no effect, because it applies
+ * only to the state that the write would have produced.
+ *
+ * After `close`, the file holds the undo steps of all completed writes, including those of the job's earlier runs.
  */
 export class UndoLedger {
   readonly #file: LedgerFile | null;
@@ -25,12 +26,15 @@ export class UndoLedger {
     this.#file = file;
   }
 
-  /** Stores inverses before their writes are sent. Storage errors are ignored, so that the job continues. */
+  /**
+   * Stores undo steps (`inverses`) before the job sends the writes that they would undo. Storage errors are ignored, so
+   * that the job continues.
+   */
   async plan(inverses: readonly Inverse[]): Promise<void> {
     if (inverses.length > 0) await this.#file?.append(linesOf(inverses)).catch(() => undefined);
   }
 
-  /** Notes that a write has happened. */
+  /** Records that a write of the job has completed. `inverse` is the write that would undo it. */
   did(inverse: Inverse): void {
     if (this.#file !== null) this.#done.push(inverse);
   }
@@ -41,7 +45,7 @@ export class UndoLedger {
   }
 }
 
-/** Returns one inverse per line, in the order of their writes. */
+/** Serializes undo steps as JSON, one per line, in the order of the writes that they would undo. */
 export function linesOf(inverses: readonly Inverse[]): string {
   return inverses.map((each) => `${JSON.stringify(each)}\n`).join('');
 }

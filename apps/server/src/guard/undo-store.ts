@@ -66,14 +66,17 @@ export class UndoStore {
   }
 
   /**
-   * Stores the inverses of a write or job, in the order of its writes. Returns null if there are none or they are too
-   * large.
+   * Stores the undo steps of a job or a single write. Pass them in the order of the original writes. Returns null if
+   * there are no steps or they are too large.
    */
   async keep(id: string, inverses: readonly Inverse[]): Promise<UndoOffer | null> {
     return this.#replace(id, linesOf(inverses));
   }
 
-  /** Starts to store the inverses of a job, after those of its earlier runs. If `isKept` is false, none are stored. */
+  /**
+   * Starts to store a job's undo steps. For a resumed job, they are appended to the steps of its earlier runs. If
+   * `isKept` is false, nothing is stored.
+   */
   async begin(id: string, isKept = true): Promise<UndoLedger> {
     if (!isKept) return new UndoLedger(null);
     const earlier = this.has(id) ? await this.#wholeLines(id) : '';
@@ -155,7 +158,7 @@ export class UndoStore {
     if (!this.#kept.has(id)) throw this.#missing(id);
     const text = withoutHead(await readFile(this.#file(id), 'utf8'));
     const inverses: Inverse[] = [];
-    // A retried write has its inverse stored twice, so drop duplicates. Also drop a partly written last line.
+    // A retried write stores its undo step twice, so drop duplicates. Also drop a partly written last line.
     const lines = text.slice(0, text.lastIndexOf('\n') + 1).split('\n');
     for (const line of new Set(lines.reverse())) {
       if (line === '') continue;
@@ -166,7 +169,7 @@ export class UndoStore {
     return inverses;
   }
 
-  /** Deletes the inverses, so that nothing is undone twice. */
+  /** Deletes the undo steps of a job or write, so that it cannot be undone twice. */
   async forget(id: string): Promise<void> {
     this.#bytes -= this.#kept.get(id) ?? 0;
     this.#kept.delete(id);

@@ -11,14 +11,14 @@ export interface Unlock {
 }
 
 export interface UnlocksOptions {
-  /** Whether an unlock counts only for the person who made it. */
+  /** Whether unlocking writes applies only to the user who unlocked them. If false, it applies to all users. */
   readonly isPersonal: () => boolean;
   readonly wallMs: () => number;
-  /** Called when an unlock ends by itself. */
+  /** Called when an unlock expires. */
   readonly onEnd: () => void;
 }
 
-/** Tracks who has temporarily unlocked a locked connection, and until when. */
+/** Tracks who has temporarily unlocked writes to a write-locked ensemble, and until when. */
 export class Unlocks {
   readonly #options: UnlocksOptions;
   readonly #byId = new Map<string, Unlock>();

@@ -177,8 +177,8 @@ export class JobDesk {
     this.#past.delete(id);
     this.#jobs.set(id, job);
     this.#soon(job);
-    // Return the job only once it is stored, so that it can be found after a crash. If storing fails, the job itself
-    // reports it.
+    // Return the job only once it is stored, so that it can be found after a crash. Ignore a storage error here: `#run`
+    // fails the job with that error.
     await kept.catch(() => undefined);
     return job.view;
   }

@@ -13,7 +13,8 @@ export const WRITES_AT_ONCE = 64;
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before'> {
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**
-   * Returns the inverse as far as it is known before the write is sent; null if the write cannot be undone.
+   * Returns the operation that undoes this write, with the details that are known before the write is sent. Returns
+   * null if the write cannot be undone.
    *
    * @param lastZxid the newest transaction that the connection has seen
    */

@@ -188,7 +188,7 @@ export class Job {
     this.#onChange(this);
   }
 
-  /** Marks the job as interrupted, because the server stops. */
+  /** Interrupts the job. Called when the dashboard server shuts down. */
   interrupt(): void {
     this.#cancel.abort(new Interrupted());
   }
@@ -222,7 +222,7 @@ export class Job {
     await delay(WAIT_MS, undefined, { signal: this.signal });
   }
 
-  /** Pauses the job until it is approved. @throws the rejection of `decision`, or the abort reason if cancelled */
+  /** Pauses the job until it is approved. Rejects if `decision` rejects or if the job is cancelled. */
   async waitFor(fault: Fault, decision: Promise<void>): Promise<void> {
     this.#state = 'waiting';
     this.#fault = fault;

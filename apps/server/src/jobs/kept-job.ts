@@ -11,10 +11,10 @@ import type { JobSpec } from './job.ts';
 /** Format version of a stored job. Version 1 differs only in having no version field. */
 const VERSION = 2;
 
-/** A job as it is stored for the next start. */
+/** A job as it is stored on disk, so that it survives a server restart. */
 export interface KeptJob {
   view: JobView;
-  /** Null if the job cannot be started again. */
+  /** Parameters for starting the job again; null if it cannot be restarted. */
   readonly spec: JobSpec | null;
 }
 
@@ -52,7 +52,7 @@ export async function readKept(dir: string): Promise<KeptJob | null> {
       return fits(jobView, shown) ? { view: shown, spec: null } : null;
     }
     const view = knownPart(jobView, value.view, DEFAULTS);
-    // Each kind of job checks the spec itself.
+    // `spec` is not validated here, because each kind of job validates its own.
     return fits(jobView, view) ? { view, spec: (value.spec ?? null) as JobSpec | null } : null;
   } catch {
     return null;
@@ -72,7 +72,7 @@ export async function readItems(dir: string): Promise<JobItem[]> {
   });
 }
 
-/** Returns the fields that this release knows, with defaults for missing or invalid ones. */
+/** Copies the fields that the schema declares from `value`. Missing or invalid fields are taken from `defaults`. */
 function knownPart(
   { properties }: { readonly properties: Readonly<Record<string, TSchema>> },
   value: Readonly<Record<string, unknown>>,

@@ -17,23 +17,23 @@ const IN_FLIGHT = 32;
 /** A node that still has the temporary ACL entry that lets the job create its children; see `UnfinishedMark`. */
 interface Unfinished {
   readonly path: string;
-  /** Its final ACL. */
+  /** The ACL that the node must have when the job is done. */
   readonly acl: readonly AclView[];
-  /** The node's `aversion` while it has the temporary ACL entry. */
+  /** The node's ACL version (`aversion`) before the job sets the final ACL. */
   readonly version: number;
   /**
-   * Builds the undo step for setting the final ACL; `version` is the `aversion` after that write. Null if the job
-   * created the node, because undo then deletes the node.
+   * Builds the undo step that restores the node's previous ACL. `version` is the node's `aversion` after the job has
+   * set the final ACL. `back` is null if the job created the node, because undo then simply deletes the node.
    */
   readonly back: ((version: number) => Inverse | null) | null;
 }
 
-/** The czxid of a created node; null if an identical node existed already. */
+/** Result of creating a node. The value is the node's czxid, or null if an identical node already existed. */
 export type Made = JobWritten<string | null>;
 
 /**
- * Creates subtrees for a job, parents first. If a node's ACL might forbid creating its children, `finish` sets that ACL
- * after the children exist. Until then the ACL has an additional entry, see `UnfinishedMark`.
+ * Creates subtrees for a job, parents first. If a node's ACL might forbid creating its children, the node gets a
+ * temporary ACL entry that allows it (`UnfinishedMark`). `finish` removes that entry once the children exist.
  */
 export class TreeMaker {
   readonly #job: Job;
@@ -41,8 +41,8 @@ export class TreeMaker {
   readonly #ledger: UndoLedger;
   readonly #unfinished = new Map<string, Unfinished>();
   /**
-   * Extra session that has both the dashboard's logins and the login of `UnfinishedMark`. Null until a node needs the
-   * temporary ACL entry.
+   * Extra session that may access nodes with the temporary ACL entry (`UnfinishedMark`). It also has the dashboard's
+   * usual credentials. Null until a node needs that entry.
    */
   #session: ZooKeeper | null = null;
   #identified: Promise<boolean> | null = null;
@@ -65,8 +65,9 @@ export class TreeMaker {
   };
 
   /**
-   * Opens the extra session that gives `client` access to unfinished nodes, including those of earlier runs. Resolves
-   * to false if the servers accept no digest login.
+   * Opens an extra session that may access nodes with the job's temporary ACL entry (`UnfinishedMark`), including nodes
+   * from earlier runs of the job. From then on, `client` returns that session. Resolves to false if the servers do not
+   * accept digest logins.
    */
   identify(): Promise<boolean> {
     this.#identified ??= this.#job
@@ -82,8 +83,8 @@ export class TreeMaker {
   async make(nodes: readonly NewNode[]): Promise<Made[]> {
     const isMarked = this.#session !== null || (nodes.some(mayForbidChildren) && (await this.identify()));
     const marked = nodes.map(
-      // An ACL with the scheme `auth` needs `finish` too, because servers expand `auth` to all identities of this
-      // session, including that of `UnfinishedMark`.
+      // Also set the final ACL later if it uses the scheme `auth`. Servers expand `auth` to all identities of this
+      // session, so the ACL gets the job's temporary identity (`UnfinishedMark`), which `finish` must remove.
       (node) => isMarked && (mayForbidChildren(node) || node.acl.some(({ scheme }) => scheme === 'auth')),
     );
     const { entry } = this.#tools.unfinished;
@@ -106,24 +107,26 @@ export class TreeMaker {
   }
 
   /**
-   * Returns the ACL to set on an existing node before its children are created: `acl`, plus the temporary entry if that
-   * is needed. If the entry was added, call `finishLater` afterwards.
+   * Returns the ACL that an existing node should have while the job creates its children. If `acl` might forbid
+   * creating them, this adds a temporary entry that allows it. The caller must then call `finishLater`, which arranges
+   * for the entry to be removed.
    */
   async aclForNow(acl: readonly AclView[], hasChildren: boolean): Promise<readonly AclView[]> {
     if (!mayForbidChildren({ acl, hasChildren }) || !(await this.identify())) return acl;
     return [...acl, this.#tools.unfinished.entry];
   }
 
-  /** Lets `finish` set the final ACL of an existing node. */
+  /** Records that an existing node has a temporary ACL entry, so that `finish` will set the node's final ACL. */
   finishLater(node: Unfinished): void {
     this.#unfinished.set(node.path, node);
   }
 
   /**
-   * Sets the final ACLs of unfinished nodes; refused ones count as failed. Do not call it if the job stopped early:
-   * after a resume, the final ACLs could forbid creating the missing children.
+   * Sets the final ACL of each node that still has the temporary ACL entry. A node whose setACL is refused counts as
+   * failed. Do not call this if the job stopped early: after a resume, the final ACLs could forbid creating the missing
+   * children.
    *
-   * @param isKept selects nodes that stay unfinished, because something below them will be tried again
+   * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
    */
   async finish(isKept: (path: string) => boolean = () => false): Promise<void> {
     const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
@@ -131,7 +134,7 @@ export class TreeMaker {
       left.push(...(await this.#finishAll(left.slice(at, at + WRITES_AT_ONCE))));
   }
 
-  /** Ends the session that was opened for unfinished nodes. */
+  /** Closes the extra session, if `identify` opened one. */
   close(): void {
     void this.#session?.close();
   }
@@ -141,8 +144,8 @@ export class TreeMaker {
     try {
       await session.connect();
       await this.#tools.unfinished.identify(session);
-      // Some servers acknowledge the login and then close the session; `sync` detects that. It also updates the
-      // session's last seen zxid.
+      // Some servers acknowledge the login and then close the session, which makes this `sync` fail. The `sync` also
+      // updates the session's last seen zxid.
       await session.sync('/');
       return session;
     } catch (error) {
@@ -154,8 +157,8 @@ export class TreeMaker {
   }
 
   /**
-   * Whether the node exists as planned, for example from an earlier run. If it is unfinished, `finish` will complete
-   * it.
+   * Whether the node already exists with the planned data and ACL, for example from an earlier run of the job. If the
+   * node still has the temporary ACL entry, this also queues it for `finish`.
    */
   async #isThere(node: NewNode): Promise<boolean> {
     const { path } = node;
@@ -172,7 +175,7 @@ export class TreeMaker {
     return !isComparable || aclKey(now.acl) === aclKey(node.acl);
   }
 
-  /** Returns null for a node that may not be read or does not exist. */
+  /** Reads a node's data and ACL. Returns null if the node does not exist or may not be read. */
   async #look(path: string) {
     const client = this.client();
     try {
@@ -185,8 +188,8 @@ export class TreeMaker {
   }
 
   /**
-   * Sets the final ACLs. Returns the nodes that somebody else changed meanwhile and that still have the temporary ACL
-   * entry, each with its current ACL.
+   * Sets the final ACLs. Returns the nodes to retry, each with its current ACL. A node is retried if somebody else
+   * changed its ACL meanwhile and left the temporary entry in place.
    */
   async #finishAll(batch: readonly Unfinished[]): Promise<Unfinished[]> {
     const finals = await inParallel(batch, IN_FLIGHT, (node) =>

@@ -9,9 +9,9 @@ const PASSWORD = /^[0-9a-f]{64}$/;
 const ALL_PERMS = 31;
 
 /**
- * Temporary ACL entry that a job adds to a node whose final ACL might forbid creating its children. The entry grants
- * all permissions to an identity whose password exists only in this data folder. So if the server is killed and the
- * entry remains, nobody else has more access than the final ACL gives.
+ * Temporary ACL entry that lets a job create the children of a node whose final ACL might forbid that. The entry grants
+ * all permissions to a digest identity whose password is stored only in the dashboard's data folder. If the dashboard
+ * is killed and the entry stays behind, it therefore gives nobody else any extra access.
  */
 export class UnfinishedMark {
   readonly entry: AclView;
@@ -23,7 +23,10 @@ export class UnfinishedMark {
     this.entry = { scheme: 'digest', id: `${USER}:${digest}`, perms: ALL_PERMS };
   }
 
-  /** Reads or creates the password. It is stored, so that a restarted server can finish the nodes. */
+  /**
+   * Reads the password from `file`, or creates and stores a new one. After a restart, the dashboard needs the same
+   * password to finish the nodes that still have the temporary ACL entry.
+   */
   static async open(file: string): Promise<UnfinishedMark> {
     const kept = (await readStored(file)) ?? '';
     if (PASSWORD.test(kept)) return new UnfinishedMark(kept);
@@ -32,7 +35,10 @@ export class UnfinishedMark {
     return new UnfinishedMark(password);
   }
 
-  /** Gives a session access to marked nodes. @throws AUTHFAILED, which ends the session */
+  /**
+   * Authenticates the client as the user of the temporary ACL entry, so that it can access nodes that have this entry.
+   * @throws AUTHFAILED, which ends the session
+   */
   identify(client: ZooKeeper): Promise<void> {
     return client.addAuth('digest', this.#credentials);
   }

@@ -47,9 +47,9 @@ export class Uploads {
   }
 
   /**
-   * Receives, converts and stores a file.
+   * Receives, converts and stores a file. On any error, nothing is stored.
    *
-   * @throws TOO_LARGE, TOO_MANY_NODES, BAD_UPLOAD, and disk errors such as DISK_FULL; then nothing is stored
+   * @throws TOO_LARGE, TOO_MANY_NODES, BAD_UPLOAD, and disk errors such as DISK_FULL
    */
   async save(body: Readable): Promise<UploadResult> {
     const id = newId(this.#wallMs());
@@ -69,7 +69,11 @@ export class Uploads {
     }
   }
 
-  /** Returns the first line of an upload. @throws OTHER_ENSEMBLE, and BAD_UPLOAD if it is missing or invalid */
+  /**
+   * Returns the header line of an uploaded file.
+   *
+   * @throws OTHER_ENSEMBLE if the upload belongs to another ensemble; BAD_UPLOAD if it is missing or invalid
+   */
   async head(id: string): Promise<UploadHead> {
     if (!ID.test(id)) throw refuse('BAD_UPLOAD');
     const path = this.#path(id);
@@ -116,7 +120,7 @@ export class Uploads {
     return bytes;
   }
 
-  /** Writes the converted file completely or not at all. */
+  /** Converts the received file `from` to the stored upload format. The result is written atomically. */
   async #convert(id: string, from: string): Promise<UploadHead> {
     const draft = `${this.#path(id)}.draft`;
     try {

@@ -24,9 +24,9 @@ export interface Walked {
   readonly path: string;
   readonly stat: Stat;
   readonly made: NodeKind;
-  /** Undefined if not requested or not readable. */
+  /** The node's data; undefined if the caller did not request it or it could not be read. */
   readonly data: Uint8Array | null | undefined;
-  /** The node's ACL, without the temporary entry of `UnfinishedMark`. */
+  /** The node's ACL. Omits the entry that a job adds temporarily while it creates children (see `UnfinishedMark`). */
   readonly acl: readonly AclView[] | undefined;
   /** Error code if part of the node, such as its data or ACL, could not be read. */
   readonly fault: string | null;
@@ -38,8 +38,8 @@ export interface WalkWants {
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
   /**
-   * Set this if no write depends on the result. The nodes are then read from the local replica, provided that it
-   * catches up with the ensemble in time.
+   * Allows reading the nodes from the local copy of the tree, if that copy catches up with the ensemble in time. Set
+   * this only if no write depends on the result.
    */
   readonly isOnlyLook?: boolean;
 }
@@ -93,8 +93,8 @@ export async function* walk(
 }
 
 /**
- * Waits until the connection can read every write that was acknowledged to any client before the job started, because
- * its member may be behind. Without a quorum the job waits and reports that.
+ * Calls `sync`, because the connected member may be behind. Afterwards, reads see every write that was acknowledged to
+ * any client before the job started. If there is no quorum, the job waits and reports that it is waiting.
  */
 export function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
   return job.patiently(() => client().sync('/'));
@@ -145,7 +145,8 @@ export async function readNode(
   return {
     node: {
       path,
-      // Return the stat that was read with the data, because later writes require exactly this version.
+      // Return the stat that was read together with the data, so that a later conditional write expects the version of
+      // exactly this data.
       stat: isRead ? read.stat : stat,
       made,
       data: isRead ? read.data : undefined,

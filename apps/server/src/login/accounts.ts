@@ -11,7 +11,7 @@ export interface Account {
   readonly name: string;
   /** argon2id hash of the password; null until the person has chosen a password. */
   readonly hash: string | null;
-  /** Time at which the password was set, ISO 8601. Sessions opened before it are invalid. */
+  /** When the password was set, ISO 8601. Login sessions that began before this time are invalid. */
   readonly since: string;
   /** The pending link for choosing a password; null if the account has no such link. */
   readonly invitation: { readonly digest: string; readonly untilMs: number } | null;
@@ -47,7 +47,10 @@ export class Accounts {
     return (await isPassword(password, found?.hash ?? null)) ? found : null;
   }
 
-  /** Sets a password, creating the account if necessary. Invalidates its sessions and its invitation link. */
+  /**
+   * Sets an account's password, creating the account if necessary. Invalidates the account's login sessions and its
+   * invitation link.
+   */
   async setPassword(name: string, password: string): Promise<Account> {
     const account = { name, hash: await hashPassword(password), since: this.#now(), invitation: null };
     await this.#put(account);
@@ -62,12 +65,12 @@ export class Accounts {
     return secret;
   }
 
-  /** Returns the account that a link is for; null if it was used or has expired. */
+  /** Returns the account that an invitation link belongs to; null if the link was used or has expired. */
   invited(secret: string): Account | null {
     return this.#invitedIn(this.list(), secret);
   }
 
-  /** Sets the password of the account that a link is for; null if the link was used or has expired. */
+  /** Sets a password through an invitation link and returns the account; null if the link was used or has expired. */
   async choosePassword(secret: string, password: string): Promise<Account | null> {
     const hash = await hashPassword(password);
     let chosen: Account | null = null;

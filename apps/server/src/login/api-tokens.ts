@@ -9,7 +9,7 @@ const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 export interface ApiToken {
   /** Access rules refer to the token as `token:NAME`. */
   readonly name: string;
-  /** The token itself is not stored. */
+  /** Hash of the token. The token itself is not stored. */
   readonly digest: string;
   /** Creation time, ISO 8601. */
   readonly since: string;

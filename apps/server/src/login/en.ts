@@ -1,4 +1,4 @@
-/** Texts of the sign-in page. Placeholders such as `{…}` are replaced with HTML. */
+/** Texts of the sign-in page, as HTML. Each `{name}` placeholder is replaced with an HTML-escaped value. */
 export const en = {
   title: 'Sign in',
   where: 'ZooKeeper ensembles at {host}',

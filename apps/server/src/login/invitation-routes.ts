@@ -20,7 +20,7 @@ const choice = Type.Object({
   again: Type.String({ maxLength: 200 }),
 });
 
-/** Routes of the link that `vivarium account` prints: the owner of an account chooses a password. */
+/** Routes of the page on which a user chooses a password. `vivarium account` prints the link to this page. */
 export const invitationRoutes =
   (deps: ServerDeps, login: TeamLogin): FastifyPluginAsyncTypebox =>
   async (app) => {

@@ -4,8 +4,8 @@ import type { ServerDeps } from '../deps.ts';
 import { recordSignIn } from './sign-in-log.ts';
 
 /**
- * Ends the request's session. Returns the URL for the browser to open next: the OpenID provider's logout URL or the
- * sign-in page. Returns null if the server has no sign-in page because it prints a sign-in URL in the terminal.
+ * Signs the user out. Returns the URL for the browser to open next: the OpenID provider's logout URL or the sign-in
+ * page. Returns null if there is no sign-in page, that is, if users sign in with a URL printed in the terminal.
  */
 export async function leave(deps: ServerDeps, request: FastifyRequest): Promise<string | null> {
   const session = deps.secrets.details(request.sessionSecret);

@@ -41,7 +41,10 @@ interface Detail {
   readonly claim?: string;
 }
 
-/** Returns an error and its chain of causes. The last may be a plain object naming the claim that failed a check. */
+/**
+ * Returns an error and its chain of causes. The last cause may be a plain object that names the token claim that failed
+ * validation.
+ */
 function chainOf(error: Failure): Detail[] {
   const chain: Detail[] = [];
   for (let each: unknown = error; typeof each === 'object' && each !== null; each = (each as Error).cause)

@@ -76,7 +76,7 @@ export class OidcProvider {
     return { claims: { ...more, ...claims }, idToken: tokens.id_token ?? null };
   }
 
-  /** Returns the address at which the provider ends its session; null if it offers none. */
+  /** Returns the provider's sign-out URL; null if the provider has none. */
   async endUrl(idToken: string, next: URL): Promise<URL | null> {
     if (this.declared === null) return null;
     const client = await import('openid-client');

@@ -82,7 +82,7 @@ class Counter {
     if (this.#failures.size > REMEMBERED_MAX && oldest !== undefined) this.#failures.delete(oldest);
   }
 
-  /** Subtracts one failure from a caller's count and lifts the lockout. */
+  /** Subtracts one failure from the count of `caller` (an account or an IP address) and ends its lockout. */
   take(caller: string): void {
     const found = this.#find(caller);
     if (found === undefined) return;

@@ -22,7 +22,7 @@ export function proxyPerson({ team }: Pick<ServerDeps, 'team'>, request: Fastify
   const peer = request.raw.socket.remoteAddress ?? '';
   if (name === null || shown === null || !isWithinNetworks(server.trustedProxies, peer)) return null;
   if (!isSame(digest(shown), digest(readSecret(secret, 'login.proxy.secret')))) return null;
-  // Reject several values: they mean that the proxy forwarded the visitor's own header instead of replacing it.
+  // A comma means that the proxy appended to a user header that the visitor sent, instead of replacing it. Reject it.
   if (name.includes(',')) return null;
   const listed = groups === null ? null : headerOf(request, groups);
   return {
@@ -35,7 +35,7 @@ export function proxyPerson({ team }: Pick<ServerDeps, 'team'>, request: Fastify
   };
 }
 
-/** Whether the proxy still names the same person with the same groups as when their session began. */
+/** Whether `now`, from the proxy's current headers, has the same id and groups as the person who began the session. */
 export function isSamePerson(known: Person | undefined, now: Person | null): boolean {
   return now !== null && known?.id === now.id && known.groups.join('\n') === now.groups.join('\n');
 }

@@ -17,8 +17,8 @@ export function refuseVisit(
   const place = placeOf(deps);
   const isWithoutSession =
     code === 'SESSION_ENDED' || (code === 'NO_SESSION' && !request.url.startsWith('/enter'));
-  // Browsers omit a SameSite=Strict cookie when following a link from another site, such as a chat. Repeat the
-  // navigation from our own page, so that they send the cookie.
+  // A browser omits a SameSite=Strict cookie when the user follows a link from another site, such as a chat. Reply with
+  // a page that navigates to the same URL again; the browser then sends the cookie.
   const isFromElsewhere = ['cross-site', 'same-site'].includes(String(request.headers['sec-fetch-site']));
   if (isWithoutSession && isFromElsewhere && cookieOf(request.headers.cookie, place.cookie) === undefined)
     return sendOnward(reply, place.path + request.url.slice(1));

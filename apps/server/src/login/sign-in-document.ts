@@ -31,7 +31,7 @@ export function texts(acceptLanguage: string | undefined): { readonly lang: stri
   return { lang: isChinese ? 'zh-CN' : 'en', say };
 }
 
-/** Returns a page with one card. `content` is HTML. */
+/** Returns an HTML document in the layout of the sign-in page, with the HTML `content` inside its single box. */
 export function signInDocument(
   { lang, say }: ReturnType<typeof texts>,
   base: string,

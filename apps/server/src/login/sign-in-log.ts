@@ -3,7 +3,7 @@ import type { ServerDeps } from '../deps.ts';
 
 export interface SignInEvent {
   readonly op: 'sign-in' | 'sign-out' | 'set-password';
-  /** The person's id as written in access rules; for a refused attempt, the claimed id. */
+  /** The user's id, in the form that access rules use. For a refused sign-in, the id that the user claimed to have. */
   readonly who: string;
   /** Sign-in method, such as `password` or `oidc`. For a failed OpenID sign-in it also includes the reason. */
   readonly about: string;

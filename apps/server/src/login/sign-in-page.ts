@@ -82,7 +82,7 @@ export function noteOf(note: SignInNote | null, say: Say): string {
     : `<p class="note" role="${note.isError ? 'alert' : 'status'}">${note.text(say)}</p>`;
 }
 
-/** Sends a page with one card. `content` is HTML. */
+/** Sends an HTML page in the layout of the sign-in page, with the HTML `content` inside its single box. */
 export function sendPage(
   deps: ServerDeps,
   request: FastifyRequest,

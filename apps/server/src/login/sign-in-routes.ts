@@ -24,7 +24,7 @@ const OPEN = { right: 'open' } as const;
 
 const target = Type.Object({
   to: Type.Optional(Type.String({ maxLength: 2_000 })),
-  /** Reason for the visit: the session ended, or the person signed out. */
+  /** Why the sign-in page is shown: the session ended (`end`), or the person signed out (`leave`). */
   after: Type.Optional(Type.Union([Type.Literal('end'), Type.Literal('leave')])),
 });
 const credentials = Type.Object({
@@ -113,7 +113,7 @@ function wrongText(tries: number): SignInNote['text'] {
   };
 }
 
-/** Returns a time as minutes and seconds. */
+/** Formats a duration as minutes and seconds, such as `2:05`. */
 function timeText(ms: number): string {
   const seconds = Math.ceil(ms / 1_000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

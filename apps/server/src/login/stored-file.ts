@@ -7,7 +7,7 @@ import { isNewer } from '../state/refuse-newer.ts';
 import { replaceFile } from '../state/replace-file.ts';
 
 const VERSION = 1;
-/** Longest time until a changed file is read again, ms. */
+/** Minimum time between two checks of whether the file has changed, ms. */
 const NOTICED_MS = 1_000;
 const LOCK_TRIES = 40;
 const LOCK_PAUSE_MS = 50;
@@ -73,8 +73,8 @@ interface Stored<Entry> {
 }
 
 /**
- * If running as root, as with `sudo vivarium account add`, gives the file to its folder's owner, so that the server can
- * read it.
+ * If this process is root, changes the file's owner to the owner of its folder. Otherwise the server could not read a
+ * file written by `sudo vivarium account add`.
  */
 async function giveToOwner(path: string): Promise<void> {
   if (process.getuid?.() !== 0) return;

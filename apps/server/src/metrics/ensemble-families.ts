@@ -4,15 +4,15 @@ import type { Family } from './prometheus.ts';
 const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member: String(id), name });
 
 /**
- * Wraps a metric getter so that it returns null for a member that does not answer. Such a member's values are stale.
- * The page shows their age, but a Prometheus sample cannot.
+ * Wraps a metric getter so that it returns null for a member that does not answer. That member's values are stale, and
+ * a Prometheus sample, unlike the dashboard page, cannot show how old a value is.
  */
 const fresh =
   <T>(of: (member: MemberView) => T | null) =>
   (member: MemberView): T | null =>
     member.state === 'up' && member.cause === null ? of(member) : null;
 
-/** Returns metrics of the ensemble as the page shows it. Unknown values have no sample. */
+/** Returns Prometheus metrics for the ensemble state that the page shows. Unknown values are omitted. */
 export function ensembleFamilies({ members, standing, failovers, client }: EnsembleView): Family[] {
   const gauge = (name: string, text: string, of: (member: MemberView) => number | null): Family => ({
     name: `vivarium_member_${name}`,

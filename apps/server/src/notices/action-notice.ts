@@ -5,7 +5,10 @@ import type { AuditedAction } from '../audit/audit-log.ts';
 /** Jobs that change nothing. */
 const READING = new Set(['export', 'search', 'sizes', 'deletePlan', 'importPlan']);
 
-/** Converts an audited action to a notice; null for a job's individual writes, canary writes and read-only jobs. */
+/**
+ * Converts an action from the audit log to a notice for the event list. Returns null for read-only jobs, for the
+ * individual writes of a job, and for the dashboard's own test writes to `CANARY_PATH`.
+ */
 export function actionNotice(action: AuditedAction, nameOf: (member: number) => string): NoticeFacts | null {
   switch (action.kind) {
     case 'write':

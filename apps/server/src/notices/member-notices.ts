@@ -16,7 +16,7 @@ export class MemberNotices {
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
   readonly #elections = new Set<number>();
-  /** The latest election while it is unfinished: members are still joining, or no write is acknowledged yet. */
+  /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
   #running: FailoverSummary | null = null;
   /** Whether the ensemble has had a leader yet. Until it has, a missing leader is not reported as a lost quorum. */
   #wasLed: boolean;
@@ -37,7 +37,7 @@ export class MemberNotices {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Stops listening, and immediately reports any unfinished election and any recovery that is not yet reported. */
+  /** Stops listening. Immediately reports an unfinished election, and any outage whose end is not yet reported. */
   close(): void {
     this.#unfollow();
     this.#outages.close();
@@ -78,7 +78,7 @@ export class MemberNotices {
   #elected({ id, toLeader, toEpoch, fromLeader, gapMs }: FailoverSummary, nowMs: number): void {
     if (toLeader === null || this.#elections.has(id)) return;
     this.#elections.add(id);
-    // If there is no new epoch and the leader is the same, it was only briefly unresponsive. Report no election.
+    // If the epoch and the leader are unchanged, the leader was only briefly unresponsive. Do not report an election.
     if (toEpoch === null && toLeader === fromLeader) return;
     const { nameOf } = this.#picture;
     const from = fromLeader === null ? null : nameOf(fromLeader);

@@ -24,7 +24,7 @@ export class NoticeList {
   }
 }
 
-/** Returns a text that is equal for repeats of the same event. */
+/** Returns a key for merging events: all repeats of the same event have the same key. */
 function keyOf(facts: NoticeFacts): string {
   switch (facts.what) {
     case 'elected':

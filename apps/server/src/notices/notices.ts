@@ -63,7 +63,7 @@ export class Notices {
     this.#saving ??= setTimeout(() => void this.#save(), SAVE_MS);
   }
 
-  /** Called when a page starts to show the events. */
+  /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   look(): void {
     this.#tell();
   }
@@ -82,7 +82,8 @@ export class Notices {
     clearTimeout(this.#saving);
     this.#saving = undefined;
     const text = JSON.stringify({ version: VERSION, events: this.#list.all });
-    // Ignore write errors: the events stay in memory, and an unwritable data folder blocks znode writes anyway.
+    // Ignore write errors. The events stay in memory, and users notice an unwritable data folder anyway, because the
+    // dashboard then refuses to write znodes.
     await replaceFile(this.#file, text).catch(() => undefined);
   }
 }

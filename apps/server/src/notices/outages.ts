@@ -1,12 +1,12 @@
 /** Minimum duration of a reported outage, ms. Filters out quick restarts and single late answers. */
 const SHORT_MS = 1_000;
-/** A recovery must last this long to end an outage, ms, because an overloaded member answers intermittently. */
+/** An outage counts as over only after this long without a failure, ms. An overloaded member answers intermittently. */
 const STEADY_MS = 3_000;
 
 export interface OutageListener {
-  /** Called once the outage has lasted long enough to count. */
+  /** Called once the outage has lasted long enough to be reported (`SHORT_MS`). */
   readonly onBegun: () => void;
-  /** Called once the outage is over for good, with the time at which it ended. */
+  /** Called once the recovery has lasted for `STEADY_MS`. `endMs` is the time at which the outage ended. */
   readonly onEnded?: (endMs: number) => void;
 }
 
@@ -46,7 +46,7 @@ export class Outages {
     outage.timer = setTimeout(() => this.#settle(key), STEADY_MS);
   }
 
-  /** Immediately reports the end of each outage that has ended, without waiting for `STEADY_MS`. */
+  /** Reports all pending outage ends now, without waiting `STEADY_MS` for the recovery to prove stable. */
   close(): void {
     for (const [key, { timer, endMs }] of this.#outages) {
       clearTimeout(timer);

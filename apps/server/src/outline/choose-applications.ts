@@ -2,9 +2,12 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { parentOf } from '../znodes/znode-path.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
-/** A child with more than this share of all znodes is only a wrapper: its children are examined in its place. */
+/**
+ * Threshold, as a fraction of all znodes. A child that holds more is treated as a mere folder, and the applications are
+ * looked for among its children.
+ */
 const ALMOST_ALL = 0.8;
-/** Maximum number of such wrapper levels to skip. */
+/** Maximum number of folder levels to skip. A node is skipped if it holds almost all znodes (see `ALMOST_ALL`). */
 const SKIPPED_MAX = 3;
 const COMPARED = 8;
 const LARGEST_PARTS = 3;
@@ -12,7 +15,7 @@ const LARGEST_PARTS = 3;
 /** Internal znodes of ZooKeeper and of the dashboard. */
 export const OWN_NODES: ReadonlySet<string> = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
 
-/** Returns the children of a node, largest first, without those of ZooKeeper and Vivarium. */
+/** Returns the `most` largest children of a node, largest first. Skips ZooKeeper's and Vivarium's internal znodes. */
 export async function usedBelow(source: TreeSource, path: string, most: number): Promise<PartSize[]> {
   const paths = await source.largestBelow(path, most + OWN_NODES.size);
   const used = paths.filter((each) => !OWN_NODES.has(each)).slice(0, most);
@@ -21,17 +24,23 @@ export async function usedBelow(source: TreeSource, path: string, most: number):
 
 /** Result of dividing the znode tree into one subtree per application. */
 export interface Division {
-  /** Most applications are children of this node: the root, or a node that holds almost everything, such as `/demo`. */
+  /**
+   * The node whose children are treated as applications. This is `/`, unless one node such as `/demo` holds almost all
+   * znodes. In that case it is that node, and its siblings also count as applications.
+   */
   readonly root: string;
   /** The largest applications, largest first. */
   readonly found: readonly PartSize[];
-  /** Number of znodes in all applications, including their ancestor nodes; null if unknown. */
+  /** Total number of znodes, except `/` and the internal ones of ZooKeeper and Vivarium; null if unknown. */
   readonly znodes: number | null;
   /** Totals for the applications that are not in `found`. */
   readonly others: { readonly count: number; readonly znodes: number | null };
 }
 
-/** Divides a tree into at most `most` applications. A node that is known as one application is never divided. */
+/**
+ * Finds the subtrees that each belong to one application, such as `/kafka`, and lists the `most` largest. If
+ * `isApplication` is true for a node, its subtree is never split further.
+ */
 export async function divide(
   source: TreeSource,
   isApplication: (path: string) => boolean,
@@ -46,7 +55,8 @@ export async function divide(
     if (largest === undefined || isApplication(largest.path)) break;
     const all = children.reduce((sum, { znodes }) => sum + (znodes ?? Number.POSITIVE_INFINITY), 0);
     if ((largest.znodes ?? 0) <= ALMOST_ALL * all) break;
-    // If at most one child has children of its own, the node is itself an application, for example a queue.
+    // Stop descending if at most one child of `largest` has children of its own. `largest` then belongs to a single
+    // application, for example a queue.
     const below = await usedBelow(source, largest.path, COMPARED);
     if (below.filter(({ children: n }) => n > 0).length < 2) break;
     root = largest.path;
@@ -85,8 +95,10 @@ async function ownSizes(source: TreeSource): Promise<PartSize[]> {
 }
 
 /**
- * Returns the subtrees to draw for an application: the largest ones, and the one with most clients. A child that holds
- * almost everything is replaced by its children, so that `/kafka` shows topics and brokers, not only `brokers`.
+ * Returns the subtrees to draw for an application: the largest ones, plus the one with the most ephemeral nodes.
+ *
+ * If one child holds almost all znodes, its children are drawn instead. For example, `/kafka` shows `brokers/topics`
+ * and its siblings, not just `brokers`.
  */
 export async function partsOf(source: TreeSource, application: PartSize): Promise<PartSize[]> {
   let parts = await usedBelow(source, application.path, COMPARED);
@@ -107,7 +119,7 @@ export async function partsOf(source: TreeSource, application: PartSize): Promis
   return clients === undefined ? shown : [...shown, clients];
 }
 
-/** Whether most znodes of a subtree are ephemeral, which suggests that it lists clients. */
+/** Whether most znodes of a subtree are ephemeral, which suggests that clients register themselves there. */
 export function holdsClients({ ephemerals, znodes, children }: PartSize): boolean {
   return children > 0 && (ephemerals ?? 0) > 0 && 2 * (ephemerals ?? 0) >= (znodes ?? 0) - 1;
 }

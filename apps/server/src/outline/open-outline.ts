@@ -9,14 +9,20 @@ import { countedSource } from './counted-source.ts';
 import { Outline } from './outline.ts';
 import type { TreeSource } from './tree-source.ts';
 
-/** Interval between searches for applications and recipes while a page shows the outline, ms. */
+/**
+ * Interval between searches of the tree for recipes and for applications such as Kafka, ms. The searches run only while
+ * a page shows the tree summary (`Outline`).
+ */
 const LOOK_MS = 10_000;
 /** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
 const SEARCHED_MAX = 500;
 /** Above this number of znodes, `getAllChildrenNumber` is not used, because each call scans all paths. */
 const COUNTED_MAX = 200_000;
 
-/** Creates the outline of the tree. It reads the local copy of the tree if there is one, otherwise the ensemble. */
+/**
+ * Creates the `Outline`, which sends pages a size-limited summary of the znode tree. The data comes from the local copy
+ * of the tree if there is one, otherwise from the ensemble.
+ */
 export function openOutline(
   watch: EnsembleWatch,
   applications: ApplicationBook,
@@ -68,7 +74,10 @@ export function openOutline(
   });
 }
 
-/** Maps a refused `getAllChildrenNumber` to null: servers before 3.6 lack it, and it needs permission. */
+/**
+ * Returns null if the server refused `getAllChildrenNumber`, for example because it is older than 3.6 or the ACL
+ * forbids the call. Rethrows other errors, such as a lost connection.
+ */
 function nullIfRefused(error: unknown): null {
   if (error instanceof ZooKeeperError && error.codeName !== 'CONNECTIONLOSS') return null;
   throw error;

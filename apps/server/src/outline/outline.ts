@@ -7,30 +7,33 @@ import { readOutline } from './read-outline.ts';
 import type { TreeSource } from './tree-source.ts';
 import { WritePace } from './write-pace.ts';
 
-/** Shortest time between two outlines, ms. */
+/** Minimum time between two updates of the tree summary (`Outline`), ms. */
 const REDRAW_MS = 1_000;
-/** Update interval while nothing is written, ms. Write counts cover the last minute, so they change even when idle. */
+/**
+ * Update interval while nothing is written, ms. Updates are still needed, because the write counts cover the last
+ * minute and so keep falling.
+ */
 const IDLE_MS = 3_000;
 
 export interface OutlinePorts {
   readonly hub: Hub;
   readonly soil: PlantSoil;
-  /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
+  /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
   readonly nodeCount: () => number | null;
   /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
   readonly areWritesReported: () => boolean;
-  /** Whether the path is the root znode of a recognised application. */
+  /** Whether the path is the root znode of software that the dashboard recognises, such as Kafka. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
-  /** Called while a page shows the outline, to look for new recipes and applications. */
+  /** Called on each update of the outline, to trigger a search for new recipes and known software such as Kafka. */
   readonly onLook: (znodes: number | null) => void;
 }
 
 /**
- * Sends pages an outline of the tree: its applications, with their sizes and write rates. The outline is built only
- * while a page shows it, at most once a second.
+ * Sends browser pages an outline of the znode tree: its main subtrees (called "applications"), with their sizes and
+ * write rates. The outline is built only while a page shows it, at most once a second.
  */
 export class Outline {
   readonly #ports: OutlinePorts;
@@ -53,7 +56,7 @@ export class Outline {
     this.#idle = setInterval(() => this.#renew(), IDLE_MS);
   }
 
-  /** Called when a page starts to show the outline: sends the known state immediately and updates it. */
+  /** Call when a page starts to show the outline. Sends the last outline immediately, then starts an update. */
   look(): void {
     if (this.#view !== null) this.#ports.hub.publish({ kind: 'outline', outline: this.#view });
     this.#renew();
@@ -112,8 +115,8 @@ export class Outline {
       if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
       this.#text = text;
     } catch {
-      // If the read fails, as when disconnected, pages keep the last outline and show its age. The next change triggers
-      // another update.
+      // The read failed, for example while disconnected. Pages keep the last outline and show its age. The next change
+      // to the tree triggers another update.
       this.#known.clear();
     } finally {
       this.#isDrawing = false;

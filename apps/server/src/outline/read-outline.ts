@@ -32,14 +32,14 @@ export interface OutlineSources {
   readonly nodeCount: number | null;
   /** Returns a source of subtree sizes, for a tree that is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
-  /** Whether the path is the root znode of a recognised application. */
+  /** Whether the path is the root znode of a recognised system that uses ZooKeeper, such as Kafka. */
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
-  /** Returns the writes of the last minute below a path. The function itself is null if writes are not reported. */
+  /** Returns the write counts of the last minute below a path. The field is null if no data source reports writes. */
   readonly writes: ((path: string) => TimedSum | null) | null;
 }
 
-/** Builds the outline of the tree: its applications, with their sizes and write rates. */
+/** Builds a summary of the tree: its top-level subtrees (`applications`), with their sizes and write rates. */
 export async function readOutline(sources: OutlineSources): Promise<OutlineView> {
   const { known, recency, nodeCount, sizes, isApplication, atMs } = sources;
   const isSmall = (nodeCount ?? 0) <= OUTLINE_NODES_MAX + UNDRAWN;

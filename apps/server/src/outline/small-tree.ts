@@ -17,8 +17,8 @@ export interface SmallTree {
 }
 
 /**
- * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more znodes than
- * the outline can draw.
+ * Reads every znode except the internal ones of ZooKeeper and Vivarium. Returns null if the tree has more than
+ * `OUTLINE_NODES_MAX` such znodes, which is too many to draw.
  */
 export async function readSmallTree(known: KnownNodes, recency: Recency): Promise<SmallTree | null> {
   const read: { readonly path: string; readonly found: Known }[] = [];

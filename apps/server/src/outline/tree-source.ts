@@ -3,9 +3,9 @@ import type { OutlinePart } from '@vivarium/contract';
 /** Size of a subtree. */
 export type PartSize = Omit<OutlinePart, 'writes'>;
 
-/** Provides subtree sizes, with a limited number of requests to the ensemble. */
+/** Provides the sizes of subtrees. Implementations must limit how many requests they send to the ensemble. */
 export interface TreeSource {
-  /** Returns null if the node does not exist. */
+  /** Returns the size of the subtree at `path`; null if the node does not exist. */
   size(path: string): Promise<PartSize | null>;
   /** Returns the paths of the children with the largest subtrees, largest first. */
   largestBelow(path: string, most: number): Promise<readonly string[]>;

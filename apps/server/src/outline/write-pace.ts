@@ -3,25 +3,28 @@ import { parentOf } from '../znodes/znode-path.ts';
 
 /** Number of counting intervals in one minute. */
 const STEPS = 60_000 / OUTLINE_STEP_MS;
-/** A write counts towards each ancestor of its node, down to this depth. */
+/** A write is counted for each ancestor of the written znode that is at most this deep. */
 const DEPTH_MAX = 5;
-/** Down to this depth a write also counts towards the written znode itself, which may be an application's root. */
+/**
+ * A write to a znode at most this deep is also counted for the znode itself, not only for its ancestors. Such a znode
+ * may be the root of an application's subtree, such as `/kafka`.
+ */
 const SELF_DEPTH_MAX = 2;
-/** Number of paths whose writes are counted. */
+/** Maximum number of paths whose writes are counted. */
 const PATHS_MAX = 5_000;
 const KINDS = ['created', 'deleted', 'changed'] as const;
 
 interface Entry {
-  /** Index of the newest counting interval, counted from 1970. */
+  /** Index of the newest counting interval: the number of `OUTLINE_STEP_MS` intervals since 1970. */
   step: number;
   writtenAtMs: number;
-  /** For each kind of change the number of writes in each interval, oldest first. */
+  /** Number of writes per interval, oldest first, for each kind of change. */
   readonly counts: Readonly<Record<(typeof KINDS)[number], number[]>>;
 }
 
 const emptyMinute = (): number[] => new Array<number>(STEPS).fill(0);
 
-/** Counts the writes of the last minute at and below each path near the root. */
+/** Counts the writes of the last minute per subtree. Only subtrees near the root are tracked (see `DEPTH_MAX`). */
 export class WritePace {
   readonly #entries = new Map<string, Entry>();
 

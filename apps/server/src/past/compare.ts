@@ -12,11 +12,11 @@ import { refuse } from '../faults.ts';
 import { statViewOf } from '../znodes/stat-view.ts';
 import { below } from '../znodes/znode-path.ts';
 
-/** A comparison is cached for `FRESH_MS`, or for `REST` times as long as it took to compute, whichever is longer. */
+/** A comparison is cached for at least `FRESH_MS`. A slow one is cached for `REST` times its computation time. */
 const FRESH_MS = 1_000;
 const REST = 20;
 
-/** A later state to compare with: another moment in the past, or the present. */
+/** State of the tree that a past state is compared with: either a later past state or the current one. */
 export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader'>;
 
 export interface Both {
@@ -31,7 +31,7 @@ interface Compared {
   readonly untilMs: number;
 }
 
-/** Compares moments in the past with each other and with the present. */
+/** Compares a past state of the tree with a later state or with the current tree. */
 export class Comparisons {
   readonly #inside: Pick<Inside, 'tree' | 'reader'>;
   readonly #compared = new WeakMap<PastTree, Compared>();
@@ -40,14 +40,18 @@ export class Comparisons {
     this.#inside = inside;
   }
 
-  /** Returns the current tree from the replica. @throws PAST_NOT_KEPT without an observer tap */
+  /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
   present(): Later {
     const { tree, reader } = this.#inside;
     if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
     return { tree, reader, zxid: reader.zxid };
   }
 
-  /** Returns a page of a node's children that exist at either moment, sorted by name. @throws NONODE */
+  /**
+   * Returns one page of a node's children, sorted by name. It includes every child that exists in either of the two
+   * compared trees.
+   * @throws NONODE
+   */
   children({ then, later }: Both, path: string, after: string | undefined): ChildrenPage {
     const ids = then.reader.identities;
     const difference = this.#of(then, later);
@@ -106,7 +110,7 @@ export class Comparisons {
   }
 }
 
-/** Returns a znode's stat at the earlier moment, or at the later one if it did not exist yet. @throws NONODE */
+/** Returns a znode's stat from the earlier tree, or from the later tree if it did not exist yet. @throws NONODE */
 function statOf(then: PastTree, later: Later, path: string) {
   try {
     return then.reader.node(path).stat;

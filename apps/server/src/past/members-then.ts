@@ -10,8 +10,8 @@ export interface Moment {
 }
 
 /**
- * Returns the leader and each member's role at a past moment, from recorded events. The leader is looked up by the
- * epoch of the moment's zxid, because an epoch has only one leader.
+ * Returns the leader and each member's role at a past point in time, from recorded events. An epoch has only one
+ * leader, so the leader is looked up by the epoch of `zxid`.
  */
 export function membersThen(
   { zxid, timeMs }: Moment,
@@ -43,7 +43,10 @@ function leaderOf(epoch: number, events: readonly LoggedEvent[]): string | null 
   return null;
 }
 
-/** Whether the member was down at `atMs`. An outage without a recorded end counts only if it is still going on. */
+/**
+ * Whether the member was down at `atMs`. An outage whose end was not recorded counts only if the member is still down
+ * now.
+ */
 function wasDown(member: MemberView, atMs: number, events: readonly LoggedEvent[]): boolean {
   let fromMs: number | null = null;
   for (const event of events) {

@@ -13,10 +13,13 @@ import { LimitedSample } from '../znodes/tree-sample.ts';
 import { ZnodeReader } from '../znodes/znode-reader.ts';
 import { pastClient } from './past-client.ts';
 
-/** Maximum number of reads spent on recognising applications. They read the local past tree, not the ensemble. */
+/**
+ * Maximum number of reads used to detect applications, such as Kafka, in a past tree. The reads are local and do not
+ * reach the ensemble.
+ */
 const READS_MAX = 5_000;
 
-/** The outline of a past tree includes the state of recipes only if the tree has at most this many znodes. */
+/** The summary of a past tree includes the state of its recipes only if the tree has at most this many znodes. */
 const SEARCHED_MAX = 500;
 
 /** Readers of znodes, recipes and applications, for either the live tree or a past one. */
@@ -26,7 +29,7 @@ export interface TreeReaders {
   readonly applications: Pick<ApplicationBook, 'list'>;
 }
 
-/** Readers of a moment in the past. */
+/** Readers for a past state of the znode tree. */
 export interface PastReaders extends TreeReaders {
   outline(): Promise<OutlineView>;
 }
@@ -81,7 +84,7 @@ const STILL: ConstructorParameters<typeof ZnodeReader>[1] = {
   list: () => Promise.reject(new Error('the past is not watched')),
 };
 
-/** Returns a function that reads once and remembers the answer. */
+/** Wraps `read` so that it runs only once. Later calls return the same promise. */
 function once<T>(read: () => Promise<T>): () => Promise<T> {
   let answer: Promise<T> | undefined;
   return () => {

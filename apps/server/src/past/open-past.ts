@@ -21,28 +21,31 @@ import { planRestore } from './plan-restore.ts';
 /** Longest time to wait for a replica that has not received the newest transactions yet, ms. */
 const CATCH_UP_MS = 2_000;
 
-/** Two moments to compare. If the later moment is omitted, the present is used. */
+/** Two points in the tree's history to compare, each a zxid or a time. `with` is the later one; default: now. */
 export interface ComparedMoments {
   readonly at: string;
   readonly with?: string;
 }
 
-/** Reads the tree as it was earlier. A moment is a zxid or a time as a string; see `moment` in the API contract. */
+/** Reads past states of the tree. Each `at` is a zxid or a time, as a string; see `moment` in the API contract. */
 export interface Past {
-  /** Resolves a moment to its transaction, and reports whether the tree of that moment is available. */
+  /** Resolves the zxid or time `at` to a transaction, and reports whether the tree at that point is available. */
   moment(at: string): Promise<MomentView>;
-  /** Returns the leader and the state of the members at a moment. @throws PAST_NOT_KEPT */
+  /** Returns the leader and the members' states at the zxid or time `at`. @throws PAST_NOT_KEPT */
   members(at: string): Promise<PastMembers>;
-  /** Returns the readers for the tree as it was at a moment. @throws PAST_NOT_KEPT */
+  /** Returns readers for the tree as it was at the zxid or time `at`. @throws PAST_NOT_KEPT */
   readersAt(at: string): Promise<PastReaders>;
   /**
-   * Returns a page of the children that exist at either moment, with how each changed.
+   * Returns a page of the children that exist at either of two points in time, and how each child changed.
    * @throws PAST_NOT_KEPT, NONODE
    */
   children(moments: ComparedMoments, path: string, after: string | undefined): Promise<ChildrenPage>;
-  /** Returns what changed at and below a path between two moments. @throws PAST_NOT_KEPT */
+  /** Returns what changed at and below a path between two points in time. @throws PAST_NOT_KEPT */
   changes(moments: ComparedMoments, path: string): Promise<PastChanges>;
-  /** Returns the nearest transactions before and after a moment that changed a subtree. @throws PAST_NOT_KEPT */
+  /**
+   * Finds the closest transaction before `at` and the closest after it that changed the subtree at `path`.
+   * @throws PAST_NOT_KEPT
+   */
   steps(at: string, path: string): Promise<PastSteps>;
   /**
    * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree.
@@ -87,7 +90,7 @@ export async function openPast({ watch, aliases, desk, events }: PastPorts): Pro
     const { history } = inside;
     const zxid = (await history?.oldestState()) ?? null;
     if (history === null || zxid === null) return null;
-    // The oldest state is a snapshot, so take its time from the first transaction after it.
+    // The oldest stored state is a snapshot, which has no timestamp. Use the first transaction after it instead.
     const first = await history.firstAfter(zxid);
     return first === null ? null : { zxid: hex64(first.zxid), atMs: first.timeMs };
   };
@@ -122,7 +125,7 @@ export async function openPast({ watch, aliases, desk, events }: PastPorts): Pro
     async restorePlan(at, path, isWhole) {
       const now = watch.replica();
       if (now === null) throw refuse(inside.history === null ? 'PAST_NOT_KEPT' : 'CONNECTIONLOSS');
-      // Compare with a state that contains every acknowledged write.
+      // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
       const client = watch.client();
       await client.sync('/');
       await now.reaches(client.lastZxid, CATCH_UP_MS);

@@ -5,7 +5,7 @@ import type { UploadNode } from '../transfer/upload-file.ts';
 import { nodeKind } from '../znodes/node-kind.ts';
 import { parentOf } from '../znodes/znode-path.ts';
 
-/** A znode as it was at an earlier time. Its data and ACL are null if it may not be read. */
+/** A znode as it was at an earlier time. If the dashboard may not read the znode, its data and ACL are null. */
 export interface PastNode extends UploadNode {
   readonly isHidden: boolean;
 }

@@ -27,7 +27,7 @@ export async function planRestore(
     for (const node of chunk) {
       const found = find(now, node.path);
       const step = stepOf(node, found);
-      // Nodes above the path only matter if they are missing.
+      // Ancestors of `path` (`isImplied`) are restored only if they no longer exist.
       if (node.isImplied && step !== 'create') continue;
       const { czxid, mzxid, aversion } = found?.stat ?? { czxid: 0, mzxid: 0, aversion: 0 };
       digest.update(`${node.path}\0${czxid}\0${mzxid}\0${aversion}\0`);

@@ -6,30 +6,30 @@ import { parentOf } from '../znodes/znode-path.ts';
 /** If a node has more children than this, their names are not read. */
 export const LISTED_CHILDREN_MAX = 1_000;
 
-/** Reads the tree for the overview; all functions reject with a ZooKeeperError. */
+/** Reads znodes for the Overview page. On failure, each function rejects with a ZooKeeperError. */
 export interface PlantSoil {
   /** Returns null if the node does not exist, and 'closed' if the server refuses its stat for lack of permission. */
   stat(path: string): Promise<Stat | 'closed' | null>;
   readonly kindOf: KindSource;
-  /** Returns null if the children may not be listed, or the node does not exist. */
+  /** Returns null if the ACL denies `getChildren`, or if the node does not exist. */
   childNames(path: string): Promise<readonly string[] | null>;
 }
 
 export interface Known {
   readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
   readonly made: NodeKind;
-  /** Names of the children; null if they may not be listed, empty if there are too many. */
+  /** Names of the children; null if the ACL denies `getChildren`. Empty if there are too many children to fetch. */
   readonly names: ReadonlySet<string> | null;
 }
 
-/** A node whose stat may not be read. It counts as one empty, persistent znode. */
+/** Placeholder for a znode whose stat the dashboard is not allowed to read. It counts as empty and persistent. */
 const CLOSED: Known = {
   stat: { numChildren: 0, dataLength: 0, ephemeralOwner: NO_SESSION },
   made: nodeKind(NO_SESSION),
   names: null,
 };
 
-/** Cache of znodes read over the client connection. Each is read again only after it changed. */
+/** Cache of znodes read over the client connection. A znode is read again only after it has changed. */
 export class KnownNodes {
   readonly #soil: PlantSoil;
   readonly #nodes = new Map<string, Known>();
@@ -54,7 +54,7 @@ export class KnownNodes {
     return known;
   }
 
-  /** Returns a node that was read before. */
+  /** Returns a node from the cache, without asking the server. */
   get(path: string): Known | undefined {
     return this.#nodes.get(path);
   }
@@ -72,7 +72,7 @@ export class KnownNodes {
     this.#nodes.clear();
   }
 
-  /** Evicts all cached znodes except `paths`, because the others are not kept up to date. */
+  /** Evicts all cached znodes except `paths`. The other znodes are not kept up to date and would become stale. */
   keepOnly(paths: ReadonlySet<string>): void {
     for (const path of this.#nodes.keys()) if (!paths.has(path)) this.#nodes.delete(path);
   }

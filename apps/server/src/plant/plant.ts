@@ -8,10 +8,10 @@ import { chooseChildren, holders } from './choose.ts';
 import { type Known, KnownNodes, LISTED_CHILDREN_MAX, type PlantSoil } from './known-nodes.ts';
 import { Recency } from './recency.ts';
 
-/** Shortest time between two updates, ms. */
+/** Shortest time between two updates of the tree drawing, ms. */
 const REDRAW_MS = 250;
 const READS_IN_FLIGHT = 16;
-/** Number of most recently changed znodes that are preferred, with their ancestors, when choosing what to draw. */
+/** The drawing gives priority to this many of the most recently changed znodes, and to their ancestors. */
 const LIVELY_MAX = 80;
 const DEPTH_MAX = 8;
 
@@ -35,7 +35,7 @@ export class Plant {
     this.#unfollow = hub.follow((changes) => this.#follow(changes));
   }
 
-  /** Called when a page starts to show the drawing. Sends the last drawing at once and schedules an update. */
+  /** Call when a page starts to show the tree drawing. Sends the last drawing at once and schedules an update. */
   look(): void {
     if (this.#view !== null) this.#hub.publish({ kind: 'plant', plant: this.#view });
     this.#isSoiled = true;
@@ -84,8 +84,8 @@ export class Plant {
       this.#view = { nodes, readAtMs: this.#hub.nowMs };
       this.#hub.publish({ kind: 'plant', plant: this.#view });
     } catch {
-      // If the read fails, as when disconnected, pages keep the last drawing and show its age. The next change triggers
-      // another update.
+      // If reading the znodes fails, for example while disconnected, pages keep the last drawing and show its age. The
+      // next change in the tree triggers another update.
       this.#known.clear();
     } finally {
       this.#isGrowing = false;

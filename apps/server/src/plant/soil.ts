@@ -2,7 +2,10 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { KindSource } from '../znodes/node-kind.ts';
 import type { PlantSoil } from './known-nodes.ts';
 
-/** Creates the znode reader for the Overview's tree drawing. `client` throws CONNECTIONLOSS while disconnected. */
+/**
+ * Creates the object that reads znodes for the tree drawing on the Overview page. While there is no connection, calling
+ * `client` throws CONNECTIONLOSS.
+ */
 export function soilOf(client: () => ZooKeeper, kindOf: KindSource): PlantSoil {
   return {
     kindOf,
@@ -11,7 +14,7 @@ export function soilOf(client: () => ZooKeeper, kindOf: KindSource): PlantSoil {
   };
 }
 
-/** Returns `closed` for unreadable nodes and null for missing ones; throws other errors. */
+/** Runs `read`. If it fails with NOAUTH, returns `closed`. If it fails with NONODE, returns null. */
 async function attempt<T, U>(read: () => Promise<T>, closed: U): Promise<T | U | null> {
   try {
     return await read();

@@ -10,7 +10,7 @@ import { type NodeFacts, textOf } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
 
-/** A participant in a lock or an election, as parsed from its znode name. Does not say whether it is a holder. */
+/** A participant in a lock or an election, as parsed from its znode name. It may be a holder or still waiting. */
 export interface InLine extends LineName {
   readonly access: 'read' | 'write' | null;
 }
@@ -27,7 +27,10 @@ export function inLine(names: readonly string[]): InLine[] {
     .sort((a, b) => a.number - b.number);
 }
 
-/** Returns how many participants at the head hold the lock: one, or all readers before the first writer. */
+/**
+ * Returns how many participants at the front of the queue hold the lock. That is one writer (or exclusive holder), or
+ * all readers before the first writer.
+ */
 export function holdersOf(line: readonly InLine[]): number {
   if (line.length === 0) return 0;
   const writer = line.findIndex(({ access }) => access !== 'read');
@@ -45,13 +48,13 @@ export function waitsFor(line: readonly InLine[], at: number): InLine | null {
   return ahead.at(-1) ?? null;
 }
 
-/** Returns the alias of the session that owns a node. */
+/** Returns the alias of a session, which the page shows instead of the secret session id. */
 export type AliasOf = (owner: bigint) => string;
 
 interface Looked {
   readonly path: string;
   readonly line: readonly InLine[];
-  /** The znodes of the first participants, by name; only as many as the page lists. */
+  /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;
   readonly nowMs: number;
   readonly aliasOf: AliasOf;
@@ -99,7 +102,7 @@ export function electionFacts(looked: Looked, memory: RecipeMemory, endOf: EndOf
   };
 }
 
-/** Returns the participants to show. Skips a participant whose znode was deleted after the children were listed. */
+/** Returns the participants to show. Skips a participant whose znode was deleted after the `getChildren` call. */
 function participants(
   { path, line, nodes, nowMs, aliasOf }: Looked,
   held: number,

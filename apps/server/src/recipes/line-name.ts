@@ -55,18 +55,21 @@ export interface Counted {
 }
 
 /**
- * Keeps only the names whose sequence number is below the parent's sequence counter, because a server cannot have
- * assigned a higher one. The counter is the number of creates, which follows from `cversion = 2 * creates -
- * numChildren`.
+ * Returns the names whose sequence number is below the parent's sequence counter. A server cannot have assigned a
+ * higher number. The counter equals the number of children ever created: `(cversion + numChildren) / 2`.
  */
 export function givenBelow({ cversion, numChildren }: Counted, names: readonly LineName[]): LineName[] {
   const created = ((cversion + numChildren) >>> 0) / 2;
-  // A negative number means that the counter has overflowed. Valid numbers can then exceed it, so accept all names.
+  // A negative sequence number means that the counter has overflowed. Valid numbers can then be higher than the
+  // counter, so accept all names.
   const hasRunOver = names.some(({ number }) => number < 0);
   return names.filter(({ number }) => hasRunOver || number < created);
 }
 
-/** Returns the access that a participant of a read-write lock asks for; null if the name does not show it. */
+/**
+ * Returns whether a participant of a read-write lock wants to read or to write; null if its znode's name does not show
+ * that.
+ */
 export function accessOf({ prefix }: LineName): 'read' | 'write' | null {
   if (prefix === '__READ__' || prefix === '__rlock__') return 'read';
   return prefix === '__WRIT__' || prefix === '__lock__' ? 'write' : null;

@@ -12,7 +12,7 @@ import type { RecipeMemory } from './recipe-memory.ts';
 
 export interface Claims {
   readonly path: string;
-  /** Stats of the claims, by the name of the claimed item. */
+  /** Stats of the znodes with which consumers have claimed queue items, by item name. */
   readonly stats: ReadonlyMap<string, Stat>;
 }
 

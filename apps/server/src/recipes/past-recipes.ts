@@ -10,18 +10,21 @@ import { RecipeMemory } from './recipe-memory.ts';
 import { RecipeReader, type RecipeReaderPorts } from './recipe-reader.ts';
 import { isInternal, searchRecipes } from './search-recipes.ts';
 
-/** Number of recipes per kind that are summarised in the list. */
+/** Maximum number of recipes in one list that get a summary. Further recipes are listed without a summary. */
 const SUMMARISED_MAX = 200;
 const NO_MEMORY = { recognisedAt: () => null, onFound: () => undefined };
 
-/** Recipes of one moment in the past. Rates and earlier holders need observation over time, so they are unknown. */
+/**
+ * Reads the recipes (locks, queues and so on) as they were at one past time. Rates and earlier lock holders are
+ * unknown, because they can only be found by observing a recipe over time.
+ */
 export class PastRecipes {
   readonly #reader: RecipeReader;
   readonly #nowMs: () => number;
   readonly #owned: () => Promise<readonly string[]>;
   #search: Promise<Omit<FoundRecipes, 'atMs'>> | null = null;
 
-  /** `owned` returns the znodes that belong to recognised applications. */
+  /** `owned` returns the root paths of recognised products, such as Kafka. Recipes below those paths are hidden. */
   constructor(ports: RecipeReaderPorts, owned: () => Promise<readonly string[]>) {
     this.#reader = new RecipeReader(ports);
     this.#nowMs = ports.wallMs;

@@ -22,18 +22,21 @@ import { isInternal, searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
-/** Refresh interval for recipes that a page shows, ms. Their rates decay even while nothing changes. */
+/**
+ * Refresh interval for the recipes that a page shows, ms. The refresh is needed because rates, such as a queue's items
+ * per second, decay even while no znode changes.
+ */
 const REFRESH_MS = 2_000;
 /** Shortest time between two background searches, ms. A search runs only if the tree has changed. */
 const SEARCH_MS = 30_000;
 /** Shortest time for which search results are reused, ms. */
 const FOUND_FOR_MS = 2_000;
-/** Search results are cached for this multiple of the search's duration, to keep the load low. */
+/** The result of a recipe search is cached for this many times as long as the search took, to keep the load low. */
 const REST = 5;
-/** Number of recipes whose history is kept. */
+/** Maximum number of recipes whose history is kept in memory. */
 const REMEMBERED_MAX = 500;
 
-/** A recipe that is read after each change. */
+/** A tracked recipe, which is reread whenever its znodes change. */
 interface Remembered {
   readonly recipe: FollowedRecipe;
   readonly memory: RecipeMemory;
@@ -55,7 +58,7 @@ const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
 export class RecipeBook {
   readonly #hub: Hub;
   readonly #reader: RecipeReader;
-  /** Returns the znodes that belong to recognised applications. */
+  /** Returns the root paths of the subtrees that belong to recognised applications, such as Kafka. */
   readonly #owned: () => Promise<readonly string[]>;
   readonly #memories = new Map<string, Remembered>();
   readonly #dirty = new Set<string>();
@@ -65,13 +68,13 @@ export class RecipeBook {
   #reading: ReturnType<typeof setTimeout> | undefined;
   readonly #refreshing: ReturnType<typeof setInterval>;
   #isReading = false;
-  /** Whether nodes were created or deleted outside of the known recipes since the last search. */
+  /** Whether znodes outside the known recipes were created or deleted since the last search for recipes. */
   #isOverlooked = true;
   readonly #searching: ReturnType<typeof setInterval>;
 
   /**
-   * @param background reads the recipes that no user has requested. For an embedded ensemble it is `reader` itself;
-   * otherwise it reads only the local replica.
+   * @param background reader for the recipes that no user has requested. For an embedded ensemble, it is the same as
+   * `reader`. For an external ensemble, it reads only the local copy of the tree.
    */
   constructor(
     hub: Hub,
@@ -89,8 +92,8 @@ export class RecipeBook {
     const unrequested = background === reader ? this.#found.some : search(background, true);
     this.#refreshing = setInterval(() => this.look(), REFRESH_MS);
     this.#searching = setInterval(() => {
-      // Reread the recipes that come from the replica. They were read right after a watch event, when the replica may
-      // not have had the change yet.
+      // Reread the recipes whose reader uses the local copy of the tree. They were last read right after a watch event,
+      // when the copy may not have contained the change yet.
       for (const [key, known] of this.#memories) if (known.reader !== reader) this.#dirty.add(key);
       if (!this.#isOverlooked || !this.#canRead(background)) return;
       Promise.all([unrequested.get(), owned()]).catch(() => {
@@ -128,7 +131,7 @@ export class RecipeBook {
     return views;
   }
 
-  /** Returns the recipes that a search finds; with `isAll` it examines the whole tree, however large. */
+  /** Searches for recipes of `kind` (null: any kind). With `isAll`, searches the whole tree, however large it is. */
   async found(kind: RecipeKind | null, isAll = false): Promise<FoundRecipes> {
     const search = isAll ? this.#found.all : this.#found.some;
     const [{ recipes, ...rest }, owned] = await Promise.all([search.get(), this.#owned()]);
@@ -138,7 +141,7 @@ export class RecipeBook {
     return { ...rest, recipes: wanted.map((recipe) => this.#summarised(recipe)) };
   }
 
-  /** Creates a `RecipeSurvey` of the same ensemble. Recipes that the survey finds are not tracked by this class. */
+  /** Creates a `RecipeSurvey` of the same ensemble. `RecipeBook` does not track the recipes that the survey finds. */
   survey(largeBytes: number): RecipeSurvey {
     return new RecipeSurvey(this.#reader, largeBytes);
   }
@@ -253,8 +256,8 @@ export class RecipeBook {
 }
 
 /**
- * Returns the paths of recipes that a change at this path may affect: the node itself, its parent or, for the claim of
- * a queue item, the queue.
+ * Returns the paths of the recipes that a change to the znode `changed` may affect: that znode and its parent. If the
+ * znode is a consumer's claim on a queue item, the path of the queue is included too.
  */
 function concerned(changed: string): string[] {
   const parent = parentOf(changed);

@@ -19,15 +19,21 @@ interface Sample {
 }
 
 const RATES_OVER_MS = 10_000;
-/** How long to keep searching for the transaction that deleted a leader's node, because the observer tap may lag. */
+/**
+ * How long to keep searching for the transaction that deleted the znode of an election's leader, ms. The dashboard may
+ * receive that transaction late.
+ */
 const END_WITHIN_MS = 10_000;
 /** Minimum observation time before a rate is reported, ms. */
 const RATES_LEAST_MS = 1_000;
 
-/** Remembers what was observed of one recipe, because the tree shows only its current state. */
+/** Remembers the observed history of one recipe, such as a lock, because its znodes show only the current state. */
 export class RecipeMemory {
   readonly sinceMs: number;
-  /** The recipe's last recognized kind, kept because an empty lock, election or queue is not recognizable. */
+  /**
+   * The kind of recipe that was last detected here. It is remembered because an empty lock, election or queue cannot be
+   * detected.
+   */
   recognised: Recognised | null = null;
   private looks = 0;
   private held = new Map<string, Held>();
@@ -76,7 +82,10 @@ export class RecipeMemory {
     }
   }
 
-  /** Records the group's current members and returns the joins and leaves so far. The first read counts no joins. */
+  /**
+   * Records the group's current members and returns the joins and leaves so far. The members passed in the first call
+   * do not count as joins.
+   */
   moves(ids: ReadonlySet<string>, nowMs: number): GroupFacts['moves'] {
     const before = this.members;
     this.members = ids;
@@ -100,7 +109,7 @@ export class RecipeMemory {
    */
   rates(cversion: number, depth: number, nowMs: number): { in: number; out: number; overMs: number } | null {
     const last = this.samples.at(-1);
-    // A node that was created again starts counting from zero.
+    // If `cversion` has decreased, the queue's znode was recreated, so the earlier samples no longer apply.
     if (last !== undefined && cversion < last.cversion) this.samples.length = 0;
     this.samples.push({ atMs: nowMs, cversion, depth });
     while (this.samples[1] !== undefined && this.samples[1].atMs <= nowMs - RATES_OVER_MS)

@@ -17,12 +17,12 @@ import { type Recognised, recognise, type Shape } from './shape.ts';
 const READS_IN_FLIGHT = 32;
 /** Number of children that are sampled to recognize which recipe a znode belongs to. */
 const SAMPLED = 8;
-/** Largest list of children that is read from the replica. */
+/** Maximum number of a znode's children that are read from the local copy of the tree. */
 const CHILDREN_MAX = 100_000;
-/** Number of replica reads after which to yield to the event loop. */
+/** Number of reads from the local copy of the tree after which a search yields to the event loop. */
 const LOOKS_AT_ONCE = 200;
 
-/** Result of examining one node in a search. */
+/** Result of examining one znode during a search for recipes. */
 interface Seen {
   /** Sorted names of the children. */
   readonly names: readonly string[];
@@ -34,7 +34,7 @@ interface Seen {
 interface Listed {
   readonly node: NodeFacts;
   readonly names: readonly string[];
-  /** The parent's child counters, read together with `names` so that both are consistent. */
+  /** `cversion` and `numChildren` of `node`. They come from the same read as `names`, so they match that list. */
   readonly counted: Counted;
 }
 
@@ -47,7 +47,7 @@ export interface RecipeReaderPorts {
   readonly endOf: EndOf;
 }
 
-/** Reads recipes through the ZooKeeper client. Searches for recipes use the replica instead, if there is one. */
+/** Reads recipes through the ZooKeeper client. Searches for recipes use the local copy of the tree if there is one. */
 export class RecipeReader {
   readonly #client: () => ZooKeeper;
   readonly #replica: ReplicaSource;
@@ -214,7 +214,10 @@ function lookIn(replica: Replica, path: string): Seen | null {
   }
 }
 
-/** Samples both ends of the sorted names, where different kinds of children are most likely to show. */
+/**
+ * Returns the first and last few of the sorted child names. If the children are of different kinds, the two ends are
+ * the most likely to differ.
+ */
 function sampleOf(names: readonly string[]): string[] {
   return [...new Set([...names.slice(0, SAMPLED / 2), ...names.slice(-SAMPLED / 2)])];
 }

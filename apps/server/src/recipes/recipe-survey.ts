@@ -5,7 +5,7 @@ import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { searchRecipes } from './search-recipes.ts';
 
-/** Shortest time between two searches, ms. */
+/** Shortest time between two searches for locks, queues and large znodes, ms. */
 const SEARCH_MS = 600_000;
 /** Maximum number of locks and queues that `read()` checks. The largest are chosen. */
 const FOLLOWED_MAX = 100;
@@ -16,7 +16,7 @@ const LOCK_READS = 10;
 /** Size of the length prefix of each name in a serialized list of children, bytes. */
 const LENGTH_BYTES = 4;
 
-/** A queue of which only the depth is known. */
+/** A queue of which only the number of items (`depth`) is known. */
 export interface QueueDepth {
   readonly path: string;
   readonly facts: { readonly kind: 'queue'; readonly depth: number };
@@ -26,11 +26,11 @@ export interface Surveyed {
   /** Locks that have more than one participant. */
   readonly locks: readonly RecipeView[];
   readonly queues: readonly QueueDepth[];
-  /** Largest first. */
+  /** Znodes with large data or a long list of children, largest first. */
   readonly large: readonly LargeNode[];
 }
 
-/** A large znode, with the mean size of an entry in its list of children. */
+/** A znode with large data or a large list of children. `entryBytes` is the mean encoded size of a child name. */
 interface Large {
   readonly path: string;
   readonly bytes: number;

@@ -3,7 +3,10 @@ import type { RecipeReign, TxnView } from '@vivarium/contract';
 /** A former leader of an election recipe. */
 export type Reigned = Pick<RecipeReign, 'path' | 'session' | 'token'>;
 
-/** Looks up in the observed transactions how a leader's term ended; null if unknown. */
+/**
+ * Searches the observed transactions for how the leader of an election recipe lost its node. Returns null if that is
+ * unknown.
+ */
 export type EndOf = (reigned: Reigned) => RecipeReign['end'];
 
 const DELETES = new Set(['delete', 'deleteContainer', 'multi']);

@@ -19,12 +19,12 @@ const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH
 
 /** Remembers recognised recipes from one search to the next. */
 export interface SearchMemory {
-  /** Returns what was recognised at a path before, because an empty lock, election or queue is not recognisable. */
+  /** Returns the recipe found at `path` earlier. A lock, election or queue cannot be recognised while it is empty. */
   recognisedAt(path: string): Recognised | null;
   onFound(path: string, recognised: Recognised): void;
 }
 
-/** Findings of the search at one node. */
+/** Result of examining one znode during the search for recipes. */
 interface Sight {
   readonly found: FoundRecipe | null;
   readonly below: readonly string[];
@@ -32,7 +32,7 @@ interface Sight {
   readonly isCut: boolean;
 }
 
-/** Searches level by level, so that recipes near the root are found even if the tree is too large. */
+/** Searches the tree for recipes, breadth-first. Those near the root are found even if the search stops early. */
 export async function searchRecipes(
   reader: Pick<RecipeReader, 'look'>,
   isAll: boolean,
@@ -71,7 +71,7 @@ async function look(
   if (seen === null) return null;
   const { names, stat } = seen;
   const recognised = seen.recognised ?? memory.recognisedAt(path);
-  // Skip configurations whose confidence is only 'possible', because any leaf with changed data would qualify.
+  // Do not list a configuration recipe whose confidence is only 'possible': any leaf whose data changed would match.
   const isListed =
     recognised !== null && !(recognised.kind === 'configuration' && recognised.confidence === 'possible');
   if (isListed) memory.onFound(path, recognised);
@@ -89,8 +89,9 @@ async function look(
 }
 
 /**
- * Whether a recipe is an internal detail of an application: a configuration, or a group with at most one member, inside
- * the application's subtree. Applications have many of these, such as the leader of each Solr shard.
+ * Whether a recipe is an internal detail of a product such as Kafka or Solr. `owned` lists the products' subtrees.
+ * Inside them, configurations and groups with at most one member count as internal. Products have many of these, for
+ * example the leader of each Solr shard.
  */
 export function isInternal({ kind, size, path }: FoundRecipe, owned: readonly string[]): boolean {
   const isSmall = kind === 'configuration' || (kind === 'group' && size <= 1);

@@ -1,18 +1,21 @@
 import type { RecipeConfidence, RecipeEvidence, RecipeKind } from '@vivarium/contract';
 import { type Counted, givenBelow, type LineName, lineName } from './line-name.ts';
 
-/** Everything known about a node before its recipe is recognized. */
+/** The facts about a znode that are used to recognize which recipe, such as a lock or a queue, it belongs to. */
 export interface Shape {
   readonly path: string;
   /** Names of all children. */
   readonly names: readonly string[];
   /** Maps a child's name to whether the child is ephemeral. Contains only the children that were read. */
   readonly ephemeral: ReadonlyMap<string, boolean>;
-  /** The node's child counter, to distinguish sequence numbers assigned by a server from other numeric suffixes. */
+  /**
+   * Stat fields from which the znode's sequence counter is computed. A child's numeric suffix can be a sequence number
+   * only if it is below this counter.
+   */
   readonly counted: Counted;
   readonly dataLength: number;
   readonly version: number;
-  /** The node itself is ephemeral. */
+  /** Whether the znode itself is ephemeral. */
   readonly isEphemeral: boolean;
 }
 
@@ -36,7 +39,7 @@ const OF_PREFIX: Readonly<Record<string, RecipeKind>> = {
   'qn-': 'queue',
   'queue-': 'queue',
 };
-/** Prefixes that only recipes use, so that a match is certain. */
+/** Child name prefixes that only recipes use. A child with such a prefix identifies the recipe with certainty. */
 const OWN = new Set(['__READ__', '__WRIT__', '__lock__', '__rlock__', 'qn-']);
 const USUAL: readonly (readonly [RecipeKind, RegExp])[] = [
   ['election', /elect|leader|master|candidate/i],
@@ -48,7 +51,10 @@ const USUAL: readonly (readonly [RecipeKind, RegExp])[] = [
   ],
   ['configuration', /conf|settings|flags|\.(json|ya?ml|properties|xml|toml|ini)$/i],
 ];
-/** Name prefixes of claims: ephemeral nodes that consumers create beside a queue, named like the queue's items. */
+/**
+ * Name prefixes of claim nodes. A queue consumer claims an item by creating an ephemeral node with the item's name,
+ * under a separate parent.
+ */
 const CLAIMS = new Set(['qn-', 'queue-']);
 
 /** Returns the recipe that fits the node and its children; null if none does. */
@@ -60,7 +66,7 @@ export function recognise(shape: Shape): Recognised | null {
   const known = [...shape.ephemeral];
   const isAllEphemeral = known.length > 0 && known.every(([, is]) => is);
   const isNoneEphemeral = known.every(([, is]) => !is);
-  // A majority is enough, so that a few unrelated children, such as a config node or a subfolder, do not hide a recipe.
+  // It is enough if most children match, so that a config node or a subfolder does not hide a recipe.
   const isMost = (some: readonly LineName[]) => some.length * 2 > shape.names.length;
   if (isNoneEphemeral) return isMost(ending) ? queueAt(shape.path, ending, isMost(numbered)) : null;
   if (!isMost(numbered)) return isAllEphemeral && numbered.length === 0 ? groupAt(shape.path) : null;
@@ -92,11 +98,11 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
 }
 
 /**
- * Recognizes a queue. Numbered children alone are not enough. Either their prefix must be typical of a queue, or the
- * parent's name must be typical and `areGiven` true.
+ * Recognizes a queue among znodes with numbered children. It is a queue if the children's name prefix is typical of a
+ * queue. It is also a queue if the parent's name is typical of a queue and `areGiven` is true.
  *
- * @param areGiven whether the parent's sequence counter can have produced the numbers. It is ignored for a typical
- * prefix, because the items may have been copied from another parent.
+ * @param areGiven whether the children's numbers could have come from the parent's sequence counter. It is ignored if
+ * the prefix is typical, because the items may have been copied from another parent.
  */
 function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
   const { prefix } = ending[0] as LineName;

@@ -6,7 +6,7 @@ export type ChildOrder = 'name' | 'ctime' | 'mtime';
 export interface ChildrenWanted {
   /** Last name on the previous page; null for the first page. That child need not exist any more. */
   readonly after: string | null;
-  /** Largest number of rows, at least 1. */
+  /** Maximum number of children to return; must be at least 1. */
   readonly limit: number;
   readonly order: ChildOrder;
   readonly isDescending: boolean;
@@ -14,28 +14,28 @@ export interface ChildrenWanted {
 
 export interface ReplicaChild {
   readonly name: string;
-  /** Null if the connection's identity may not read the node. */
+  /** Null if the node's ACL denies reading to the dashboard's session. */
   readonly stat: Stat | null;
 }
 
 export interface ReplicaChildren {
   readonly stat: Stat;
-  /** Number of all children. */
+  /** Total number of children, across all pages. */
   readonly total: number;
   readonly rows: readonly ReplicaChild[];
   readonly more: boolean;
 }
 
-/** Size of a subtree, including its root. Counts only the nodes that the ACLs let the dashboard's connection list. */
+/** Size of a subtree, including its root. Nodes that ACLs keep the dashboard from listing are not counted. */
 export interface SubtreeSize {
   readonly nodes: number;
   readonly ephemerals: number;
   readonly dataBytes: number;
-  /** UTF-8 bytes of the last component of each path. */
+  /** Total size of the node names (the last component of each path), in UTF-8 bytes. */
   readonly nameBytes: number;
   /** Number of nodes whose ACL denies listing their children. Their descendants are not counted. */
   readonly closed: number;
-  /** Whether the tree changed while it was counted, so that the figures belong to no single zxid. */
+  /** Whether the tree changed during the count. If so, the totals mix states from different zxids. */
   readonly isBlurred: boolean;
 }
 
@@ -83,16 +83,17 @@ export interface TrueKind {
 export interface ReplicaNode {
   readonly path: string;
   readonly stat: Stat;
-  /** Whether its data may be read and its children listed. */
+  /** Whether the node's ACL allows reading its data and listing its children. */
   readonly isReadable: boolean;
   /** The znode's data; undefined if not requested or not readable. */
   readonly data: Uint8Array | null | undefined;
 }
 
 /**
- * Copy of the ensemble's tree that the observer tap keeps in this process, so that reads cost the ensemble nothing. All
- * methods return only what the identity of the dashboard's own connection may read. They throw the ZooKeeperError that
- * the connection would get: NONODE, NOAUTH.
+ * In-process copy of the ensemble's tree, so that reads put no load on the ensemble. The observer tap (the feed of the
+ * leader's transactions) keeps it up to date.
+ * All methods enforce ACLs as if the dashboard's own session were reading. They throw the ZooKeeperError that this
+ * session would get: NONODE or NOAUTH.
  */
 export interface Replica {
   /** Zxid of the newest applied transaction. */
@@ -141,9 +142,12 @@ export type ReplicaSource = () => Replica | null;
 /** A replica that may be behind the ensemble. */
 export interface AgedReplica {
   readonly replica: Replica;
-  /** When it was last in sync, ms by the wall clock. */
+  /** When the replica was last in sync with the ensemble, ms by the wall clock. */
   readonly inStepAtMs: number;
 }
 
-/** Returns the last known replica, to show when no member answers; null if nothing was observed since startup. */
+/**
+ * Returns the last known copy of the tree, which is shown when no member answers. Returns null if there has been no
+ * copy since startup.
+ */
 export type LastKnownSource = () => AgedReplica | null;

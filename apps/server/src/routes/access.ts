@@ -30,7 +30,7 @@ export const accessRoutes =
         schema: { body: authBody, response: { 200: identityView } },
       },
       (request) => {
-        // Refuse on a team server: all users share one ZooKeeper session, so all would get the added identity's access.
+        // Refuse on a team server. All users share one ZooKeeper session, so everyone would gain the identity's access.
         if (deps.team !== null) throw refuse('IDENTITY_SHARED');
         return deps.identity.add(request.body, authorOf(request));
       },

@@ -4,8 +4,9 @@ import { refuse } from '../faults.ts';
 import type { LockOut } from '../guard/lock-out.ts';
 
 /**
- * Checks whether an ACL would lock out the dashboard or everybody. Returns which of the two, or null for neither.
- * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD unless the request confirms the lock-out
+ * Checks whether an ACL would lock out everybody or the dashboard. Returns the lock-out's error code if the request has
+ * confirmed it, or null if there is no lock-out.
+ * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD if the request has not confirmed the lock-out
  */
 export async function confirmedLockOut(
   { identity }: Pick<Deps, 'identity'>,

@@ -32,7 +32,8 @@ export const activityRoutes =
       { config, schema: { querystring: writesQuery, response: { 200: activityWrites } } },
       (request) => activity.writes(request.query),
     );
-    // Converts a session id, as client logs print it, to its alias. It is a POST to keep the id out of URLs.
+    // Converts a session id, in the format of client logs, to the alias that the dashboard shows in its place. The
+    // route is a POST to keep the id out of URLs.
     app.post(
       '/alias',
       { config, schema: { body: aliasBody, response: { 200: aliasResult } } },

@@ -4,7 +4,10 @@ import { deliveryOutcome } from '../alerts/delivery-outcome.ts';
 import type { Deps } from '../deps.ts';
 import { refuse } from '../faults.ts';
 
-/** Routes /api/alerts: rules, their state, and test messages to the destinations of the configuration file. */
+/**
+ * Routes under /api/alerts. They list the alert rules with their state, and send a test message to a destination from
+ * the configuration file.
+ */
 export const alertsRoutes =
   ({ records }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

@@ -33,7 +33,7 @@ export const auditRoutes =
 
 /**
  * Returns the filter that limits an audit query to what the user may read. All ensembles of a team share one log. Users
- * may read their own records; those of others need the `audit` right.
+ * may always read their own records. Reading other users' records requires the `audit` right.
  * @throws NO_RIGHT
  */
 function limitsOf(

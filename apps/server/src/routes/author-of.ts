@@ -2,7 +2,7 @@ import { KEY_HEADER, type WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import type { Author } from '../guard/author.ts';
 
-/** Returns the author of a request: its principal and IP address, with the write confirmations in `guard`. */
+/** Returns who made a request (principal and IP address), together with their confirmations for the write (`guard`). */
 export function authorOf({ principal, ip }: FastifyRequest, guard?: WriteGuard): Author {
   return { ...principal, from: ip, guard };
 }

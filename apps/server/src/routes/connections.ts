@@ -10,8 +10,8 @@ import { isWithinNetworks } from '../login/networks.ts';
 const HOSTS_MAX = 16;
 
 /**
- * Routes /api/connections/reach, which tests step by step whether ZooKeeper can be used at the given addresses, and
- * /api/connections/storage, the disk space of the data folder.
+ * Routes under /api/connections. `/reach` tests step by step whether ZooKeeper can be used at the given addresses.
+ * `/storage` reports the disk space of the data folder.
  */
 export const connectionRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

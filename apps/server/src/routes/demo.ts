@@ -11,7 +11,7 @@ import {
 import type { Deps } from '../deps.ts';
 import { authorOf } from './author-of.ts';
 
-/** Routes /api/demo: the demo actors and scenarios of an embedded ensemble. */
+/** Routes /api/demo, which controls the demo clients and scenarios of an embedded ensemble. */
 export const demoRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

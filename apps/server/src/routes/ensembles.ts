@@ -28,8 +28,8 @@ export function onlyEnsemble(deps: HomeDeps, principal: Principal): string | nul
 }
 
 /**
- * Routes /api/server/ensembles: `/` lists the ensembles, and `/hours` returns the last hour of each for its chart. With
- * `vivarium up`, `/add` and `/remove` change the list.
+ * Routes below /api/server/ensembles. `/` lists the ensembles, and `/hours` returns each ensemble's chart data for the
+ * last hour. If the dashboard was started with `vivarium up`, `/add` and `/remove` change the list.
  */
 export const ensemblesRoutes =
   (deps: HomeDeps): FastifyPluginAsyncTypebox =>
@@ -85,7 +85,10 @@ export const ensemblesRoutes =
     );
   };
 
-/** @throws NOT_FOUND if all ensembles come from a configuration file */
+/**
+ * Returns the ensembles that users added in the dashboard.
+ * @throws NOT_FOUND if the list of ensembles comes from a configuration file
+ */
 function addedIn(deps: HomeDeps): AddedEnsembles {
   const added = deps.added();
   if (added === null) throw refuse('NOT_FOUND');

@@ -16,7 +16,7 @@ import { authorOf } from './author-of.ts';
 
 const STEPS_SHOWN = 100;
 
-/** Routes /api/guard and /api/undo: the safe mode, and undoing writes. */
+/** Routes /api/guard (write protection settings) and /api/undo (undoing writes). */
 export const guardRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
@@ -84,7 +84,10 @@ export const guardRoutes =
     );
   };
 
-/** Audits and applies a change to the write guard. May return a callback to run after the response is sent. */
+/**
+ * Changes the write protection settings and records the change in the audit log. May return a callback to run after the
+ * response is sent.
+ */
 async function change(deps: Deps, body: GuardBody, author: Author): Promise<(() => void) | undefined> {
   const { safeMode } = deps.writes;
   const { who, from } = author;

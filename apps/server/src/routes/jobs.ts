@@ -25,8 +25,8 @@ import { authorOf } from './author-of.ts';
 const FILE_TYPE = 'application/octet-stream';
 
 /**
- * Routes /api/jobs: running and ended jobs, their results, approving and cancelling them. Users who may only view can
- * cancel their own jobs.
+ * Routes below /api/jobs: list jobs, fetch their results, and approve or cancel them. Users who have only the `view`
+ * right can still cancel their own jobs.
  */
 export const jobRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
@@ -97,8 +97,8 @@ export const jobRoutes =
   };
 
 /**
- * Checks that the user may read a job's results. Another user's results may contain data that is masked for this user,
- * and then require the `reveal` right.
+ * Checks that the user may read a job's results. If another user started the job and its subtree has masked values, the
+ * `reveal` right is required, because the results may contain those values.
  * @throws NO_RIGHT
  */
 function permitResults(

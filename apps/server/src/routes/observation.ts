@@ -4,7 +4,7 @@ import { isHidden, maskedHistory } from '../access/masks.ts';
 import type { Deps } from '../deps.ts';
 import { authorOf } from './author-of.ts';
 
-/** Routes /api/connections, /api/txns and /api/history: the data sources and what they observed. */
+/** Routes /api/connections, /api/txns and /api/history: the dashboard's data sources and the data they collected. */
 export const observationRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {

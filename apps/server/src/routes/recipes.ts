@@ -6,8 +6,8 @@ import { PATIENT_TIMEOUT_MS } from '../timeouts.ts';
 import { readersIn } from './readers-in.ts';
 
 /**
- * Routes /api/recipes: locks, elections, queues, groups and configurations. The kind is recognized from the layout of
- * the znodes, unless the user chooses one.
+ * Routes under /api/recipes, for locks, elections, queues, groups and configurations. The kind of recipe is recognized
+ * from the layout of its znodes, unless the user chooses the kind.
  */
 export const recipeRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

@@ -25,7 +25,8 @@ import { authorOf } from './author-of.ts';
 const COSTLY_WORDS: ReadonlySet<string> = new Set(['wchp', 'wchc', 'dump']);
 
 /**
- * Routes /api/sessions, /api/watches and /api/words: what members report about their clients and themselves.
+ * Routes /api/sessions, /api/watches and /api/words (four-letter commands). They return what the members report about
+ * their clients and themselves.
  */
 export const sessionRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>
@@ -83,7 +84,7 @@ export const sessionRoutes =
           readAtMs: deps.wallMs(),
           line,
         };
-        // Only users who may end sessions see their ids.
+        // Real session ids are shown only to users who may end sessions. Other users see aliases.
         const isWhole = mayEnd(request);
         const aliasOf = (id: bigint): string => deps.aliases.of(id);
         if (admin !== null) {

@@ -16,7 +16,7 @@ const BODY_BYTES = 2 * 1_048_576;
 
 /**
  * Route /api/shell: runs zkCli.sh commands. The route itself needs only the `view` right, but each command declares the
- * right that it needs. Shell writes pass the same write guard as all other writes.
+ * right that it needs. Writes from the shell go through the same safety checks as all other writes.
  */
 export const shellRoutes =
   (deps: Deps): FastifyPluginAsyncTypebox =>

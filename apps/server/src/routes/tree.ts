@@ -127,7 +127,7 @@ export const treeRoutes =
         deps.writes.permit(body.path, author);
         const lockOut = await confirmedLockOut(deps, { acl: body.acl, guard: guardOf(request, body.guard) });
         const { value: stat, undo } = await deps.writer.setAcl(body, author);
-        // Offer no undo after a lock-out, because the dashboard could not change the ACL back.
+        // Offer no undo if the new ACL locks the dashboard out, because the dashboard could not change the ACL back.
         return { stat, undo: lockOut === null ? (undo ?? null) : null };
       },
     );

@@ -7,12 +7,13 @@ import type { SampleValues } from './member-sample.ts';
 /** How long the connection counts per host and the size of the largest znode are cached, ms. */
 const HOSTS_KEPT_MS = 60_000;
 const LARGEST_KEPT_MS = 60_000;
-/** Share of the time that may be spent on searching the whole tree for its largest znode. */
+/** Maximum fraction of time spent searching for the largest znode. A slow search is repeated less often. */
 const LARGEST_COST = 0.001;
 
 /**
- * Provides metrics that `mntr` lacks: tree sizes from the observer tap, and the connection count of the busiest client
- * host. Only embedded members are asked for their connections, because external members log each four-letter command.
+ * Provides metrics that `mntr` lacks: tree sizes from the dashboard's local copy of the tree, and the connection count
+ * of the busiest client host. Only members that run in this process are asked for their connections, because external
+ * members write a log line for each four-letter command.
  */
 export class BesideFacts {
   readonly #watch: RecordPorts['watch'];
@@ -71,7 +72,7 @@ export class BesideFacts {
 /** Returns, for each member, the connection count of its busiest client host and the limit per host. */
 function busiestHosts({ sessions, limits = [] }: SessionList): ReadonlyMap<number, SampleValues> {
   const counts = connectionsByHost(sessions);
-  // Members without connections have a limit too.
+  // Include members that have no connections, so that their limit is reported too.
   const members = new Set([...limits.map(({ member }) => member), ...counts.keys()]);
   return new Map(
     [...members].map((member) => {

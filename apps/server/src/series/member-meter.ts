@@ -11,8 +11,8 @@ interface Packets {
 }
 
 /**
- * Turns one member's counters into per-interval metrics. Members are polled less often than samples are taken, so the
- * last values are repeated until the next poll.
+ * Turns one member's counters into metrics for each sampling interval. The member is polled less often than that, so
+ * samples between two polls repeat the previous values.
  */
 export class MemberMeter {
   #figures: MonitorFigures | null = null;
@@ -23,8 +23,8 @@ export class MemberMeter {
   #lag: number | null = null;
 
   /**
-   * Measures the member's lag behind the leader. Call it about once a second, and pass the zxid that the leader had one
-   * call earlier. Members are polled at different times, so the leader's current zxid would show a false lag.
+   * Measures the member's lag behind the leader. Call it about once a second, with the zxid that the leader had at the
+   * previous call. The leader's current zxid would show a false lag, because the members are polled at different times.
    */
   look(member: MemberView, leaderZxid: number | null): void {
     if (leaderZxid === null || member.zxid === null || !isServing(member)) return;

@@ -14,7 +14,7 @@ export interface Series {
   onSample(listener: (sample: MemberSample) => void): () => void;
   /** Returns the recorded metrics of the current members for a time range. */
   read(wanted: Wanted): Promise<SeriesPage>;
-  /** Returns the subtrees that are growing. This requires an observer tap. */
+  /** Returns the subtrees that are growing. Requires the observer tap, which receives the leader's transactions. */
   growth(): Promise<GrowthView>;
   close(): Promise<void>;
 }

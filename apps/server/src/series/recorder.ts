@@ -25,7 +25,7 @@ export interface Wanted {
 }
 
 export interface RecorderOptions {
-  /** Folder of the ring files. */
+  /** Folder of the metrics files, one per member. */
   readonly dir: string;
   readonly wallMs: () => number;
   readonly log: (text: string) => void;
@@ -34,7 +34,7 @@ export interface RecorderOptions {
 /** Stores samples in one file per member. If a file cannot be written, only that member's samples are lost. */
 export class Recorder {
   readonly #options: RecorderOptions;
-  /** Open ring files, keyed by member name because a member's id may only become known later. */
+  /** Open metrics files. The key is the member's name, because its id may only become known later. */
   readonly #files = new Map<string, Promise<RingFile | null>>();
   #fault = '';
 
@@ -93,7 +93,7 @@ export class Recorder {
       );
     } catch (error) {
       this.#complain(error);
-      // Try again with the next sample.
+      // Forget the failed attempt, so that the next sample tries to open the file again.
       this.#files.delete(name);
       return null;
     }
@@ -107,7 +107,7 @@ export class Recorder {
   }
 }
 
-/** Deletes the files of members that left long ago. */
+/** Deletes metrics files that have not been written for `UNUSED_MS`. They belong to former members. */
 export async function dropUnused(dir: string, nowMs: number): Promise<void> {
   for (const name of await readdir(dir).catch(() => [])) {
     const file = join(dir, name);

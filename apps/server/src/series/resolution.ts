@@ -7,10 +7,10 @@ const STEPS_MS = [
 /** Maximum age of a query's start, ms: the 90 days of retention, plus one day for the longest chart step. */
 const OLDEST_MS = 91 * 86_400_000;
 
-/** Resolution of a metrics query: which ring buffer to read, and the chart steps to aggregate its rows into. */
+/** Resolution of a metrics query: which ring buffer to read, and the time intervals to aggregate its rows into. */
 export interface Resolution {
   readonly tier: Tier;
-  /** Start of the first step. */
+  /** Start time of the chart's first interval. */
   readonly fromMs: number;
   readonly stepMs: number;
   readonly count: number;

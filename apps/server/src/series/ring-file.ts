@@ -28,7 +28,10 @@ export interface Recorded {
   readonly row: Buffer;
 }
 
-/** A ring buffer's current, unfinished time slot, with the finer slots that are aggregated into it. */
+/**
+ * The current, unfinished time slot of a ring buffer. Its values are aggregated from `parts`, the corresponding slots
+ * of the buffer with the next finer resolution.
+ */
 interface Growing {
   atMs: number;
   readonly parts: Map<number, Spans>;
@@ -75,7 +78,10 @@ export class RingFile {
     return new RingFile(handle, nowMs);
   }
 
-  /** After a restart, rebuilds the unfinished slot of each coarse ring from the rows of the next finer ring. */
+  /**
+   * After a restart, rebuilds the current, unfinished time slot of each ring buffer from the rows of the buffer with
+   * the next finer resolution.
+   */
   async #resume(nowMs: number): Promise<this> {
     for (const [at, tier] of TIERS.entries()) {
       const finer = TIERS[at - 1];
@@ -87,7 +93,7 @@ export class RingFile {
     return this;
   }
 
-  /** Adds a sample to all rings. */
+  /** Adds a sample to the ring buffers of all resolutions. */
   write(atMs: number, values: SampleValues): Promise<void> {
     let spans = spansOf(values);
     let partMs = 0;
@@ -107,7 +113,7 @@ export class RingFile {
     return this.#written();
   }
 
-  /** Returns what was recorded in a ring from `fromMs` until before `toMs`, oldest first. */
+  /** Returns the rows of the ring buffer `tier` from `fromMs` up to but excluding `toMs`, oldest first. */
   async read(tier: Tier, fromMs: number, toMs: number): Promise<Recorded[]> {
     await this.#written();
     const end = Math.ceil(toMs / tier.stepMs);

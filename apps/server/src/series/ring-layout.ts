@@ -37,7 +37,7 @@ export function offsetOf(tier: Tier, slot: number): number {
   return HEADER_BYTES + ROW_BYTES * (before + (slot % tier.slots));
 }
 
-/** Returns a row: its time in seconds, a checksum, and lowest, average and highest value of each series. */
+/** Encodes a row: its time in seconds, a checksum, and the minimum, average and maximum of each metric. */
 export function encodeRow(atMs: number, spans: Spans): Buffer {
   const row = Buffer.alloc(ROW_BYTES);
   row.writeUInt32LE(atMs / 1_000, 0);

@@ -12,7 +12,7 @@ export type SampleClock = Pick<Clock, 'nowMs' | 'wallMs' | 'every'>;
 export interface SamplerOptions {
   readonly clock: SampleClock;
   readonly view: () => EnsembleView;
-  /** Returns metrics from other sources, which fill in those that the member does not report. */
+  /** Returns a member's metrics from other data sources. They are used where the member reports no value itself. */
   readonly beside: (member: number, leads: boolean) => SampleValues;
   readonly onSamples: (samples: readonly MemberSample[]) => void;
 }

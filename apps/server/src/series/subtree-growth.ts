@@ -12,11 +12,16 @@ const DAY_MS = 24 * HOUR_MS;
 /** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
 const HOURLY_MS = DAY_MS + HOUR_MS;
 const KEPT_MS = 90 * DAY_MS;
-/** A size record visits at most `SUBTREES` znodes, and stores the sizes of the `BRANCHES` largest children of each. */
+/**
+ * To record subtree sizes, at most `SUBTREES` znodes are visited. For each of them, the sizes of its `BRANCHES` largest
+ * child subtrees are stored.
+ */
 const SUBTREES = 100;
 const BRANCHES = 16;
 const LISTED = 5;
-/** A growing subtree is not listed if one of its descendants accounts for at least this share of the growth. */
+/**
+ * A subtree is left out of the growth report if one of its descendants accounts for at least this share of its growth.
+ */
 const SAME_GROWTH = 0.8;
 
 /** Znode count and data bytes of each subtree, by path. */
@@ -82,7 +87,7 @@ export class SubtreeGrowth {
   }
 
   async #take(): Promise<void> {
-    // Retry silently: `open` has logged the error.
+    // If the file could not be read at startup, try again. Do not log a failure, because `open` already has.
     this.#records ??= await readRecords(this.#file, this.#options.log).catch(() => null);
     if (this.#records === null) return;
     const atMs = this.#options.clock.wallMs();
@@ -124,7 +129,7 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
   const grown = Object.entries(now)
     .map(([path, [nodes, bytes]]) => {
       const nodesBefore = mostNodes(before, path);
-      // If the earlier size was not recorded, assume that the average size of a znode has not changed.
+      // If the earlier byte count was not recorded, estimate it from the current average size of a znode.
       const bytesBefore = before[path]?.[1] ?? (bytes * nodesBefore) / nodes;
       return {
         path,
@@ -143,8 +148,9 @@ export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<G
 }
 
 /**
- * Returns an upper bound for a subtree's znode count in a size record. A record lists only the largest subtrees, so an
- * unlisted subtree may still have existed. Returns 0 only if the record had room to list the subtree but does not.
+ * Returns an upper bound for the znode count of the subtree at `path` when `sizes` was recorded. Only the largest
+ * subtrees are recorded, so a subtree that is missing from `sizes` may still have existed. Returns 0 only if the
+ * subtree cannot have existed.
  */
 function mostNodes(sizes: Sizes, path: string): number {
   const recorded = sizes[path];

@@ -28,7 +28,7 @@ export interface AdminPorts {
 
 export type AdminAnswer = JsonAnswer;
 
-/** Queries the AdminServer over HTTP for four-letter commands that a member refuses (ZooKeeper 3.5 and later). */
+/** Fallback for four-letter commands that a member refuses: asks its AdminServer (ZooKeeper 3.5+) over HTTP. */
 export class AdminServers {
   readonly #hosts: NamedHosts;
   readonly #port: number;
@@ -41,7 +41,10 @@ export class AdminServers {
     this.#port = port;
   }
 
-  /** Runs the AdminServer's equivalent of `word`; null if there is none or no AdminServer answers. Never rejects. */
+  /**
+   * Runs the AdminServer's equivalent of the four-letter command `word`. Returns null if there is no equivalent or no
+   * AdminServer answers. Never rejects.
+   */
   async ask(where: Where, word: string): Promise<AdminAnswer | null> {
     if (!(word in COMMANDS) || !(await this.#belongsTo(where))) return null;
     return this.#get(where.host, COMMANDS[word as Asked]);

@@ -7,8 +7,8 @@ const LIMITS = { timeoutMs: 5_000, maxBytes: 1_048_576 };
 /** Timeout and response size limit, chosen to fit the session and watch lists of a large ensemble. */
 const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
 /**
- * How long a refused command is not retried, ms: the member logs each attempt, and its whitelist changes only with a
- * restart.
+ * Time to wait before retrying a four-letter command that a member refused, ms. The member logs each attempt, and its
+ * whitelist changes only with a restart.
  */
 const REFUSAL_KEPT_MS = 20_000;
 
@@ -39,13 +39,16 @@ export interface Heard {
 
 export interface MemberWordsOptions {
   readonly members: readonly PolledMember[];
-  /** The AdminServers, which are asked for commands that a member refuses; null for none. */
+  /** Access to the members' AdminServers, the fallback when a four-letter command is refused. Null: no fallback. */
   readonly admin?: AdminServers | null;
   /** Whether a member reported that it is a ClickHouse Keeper, which refuses commands differently from ZooKeeper. */
   readonly isKeeper?: (id: number) => boolean;
 }
 
-/** Sends four-letter commands from a fixed list to members. If a member refuses one, asks its AdminServer instead. */
+/**
+ * Sends four-letter commands to members. If a member refuses a command, asks that member's AdminServer instead. Only a
+ * fixed set of commands can be sent.
+ */
 export class MemberWords {
   readonly members: readonly PolledMember[];
   readonly #admin: AdminServers | null;

@@ -49,7 +49,7 @@ export function closeSession(port: number, id: bigint): Promise<boolean> {
         const reader = new ByteReader(new Uint8Array(received.subarray(4, 4 + length)));
         received = received.subarray(4 + length);
         if (isOpen) {
-          // Watch events may arrive before the answer.
+          // Skip watch events that arrive before the reply to closeSession.
           if (replyHeader.read(reader).xid === XID) return end(() => resolve(true));
           continue;
         }

@@ -2,9 +2,11 @@ import type { ConnectionLimit } from '@vivarium/contract';
 import type { ListReader, MemberWords } from './ask-members.ts';
 import { wordPairs } from './word-pairs.ts';
 
-/** Time for which limits are reused, ms: a member reads its configuration only when it starts. */
+/**
+ * Cache time of the connection limits, ms. It can be long, because a member reads its configuration only at startup.
+ */
 const FRESH_MS = 600_000;
-/** Shorter cache time for the limits while some member has not reported its configuration, ms. */
+/** Cache time of the connection limits while any member has not reported its configuration, ms. */
 const INCOMPLETE_MS = 60_000;
 
 /** Reads `maxClientCnxns` from a member's configuration. 0 means no limit; null means that it is not reported. */
@@ -14,7 +16,10 @@ const LIMIT: ListReader<number | null> = {
   json: (json) => limitOf(json.max_client_cnxns),
 };
 
-/** Reads each member's `maxClientCnxns`. The result is cached, because members log every four-letter command. */
+/**
+ * Reads each member's `maxClientCnxns`. The result is cached, because every four-letter command that we send adds to
+ * the member's log.
+ */
 export class ConnectionLimits {
   readonly #words: MemberWords;
   readonly #nowMs: () => number;

@@ -1,6 +1,6 @@
 import { hostOf, type SessionList } from '@vivarium/contract';
 
-/** Counts the connections of each member by the host of the client. */
+/** Counts client connections per member and, within each member, per client host. */
 export function connectionsByHost(
   sessions: SessionList['sessions'],
 ): ReadonlyMap<number, ReadonlyMap<string, number>> {

@@ -18,14 +18,15 @@ export interface EndedSessionsOptions {
   readonly inside: Pick<Inside, 'listen' | 'reader' | 'tree'>;
   readonly aliases: SessionAliases;
   readonly isOwn: (id: bigint) => boolean;
-  /** Returns the role that the session with this alias had in its application; null if unknown. */
+  /** Returns a session's role, such as Kafka broker, by the session's alias; null if the role is unknown. */
   readonly clientOf: (alias: string) => EndedSession['client'];
   readonly wallMs: () => number;
 }
 
 /**
- * Remembers the client sessions that the observer tap saw end in the last 24 hours. Omits sessions without ephemeral
- * nodes, such as those of short commands and of abandoned connection attempts.
+ * Remembers the client sessions that ended in the last 24 hours, based on the transactions that the dashboard receives
+ * as an observer. Omits sessions without ephemeral nodes, such as those of short commands and of abandoned connection
+ * attempts.
  */
 export class EndedSessions implements TxnListener {
   readonly #options: EndedSessionsOptions;

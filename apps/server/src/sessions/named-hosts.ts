@@ -47,8 +47,8 @@ export class NamedHosts {
   }
 
   /**
-   * Fetches JSON from `path`. Returns null if nothing answers, or if the JSON lacks `key`, which identifies the
-   * expected program. Never rejects.
+   * Fetches JSON from `path`. Returns null if nothing answers. Also returns null if the JSON has no property `key`,
+   * which means that some other program answered. Never rejects.
    */
   async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
     const { ownPorts, nowMs = () => performance.now() } = this.#options;
@@ -67,7 +67,7 @@ export class NamedHosts {
   }
 }
 
-/** Returns the body of an answer with status 200. Does not follow redirects. */
+/** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
 function bodyOf(host: string, port: number, path: string): Promise<string | null> {
   return new Promise((resolve) => {
     const signal = AbortSignal.timeout(TIMEOUT_MS);

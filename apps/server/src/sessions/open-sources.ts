@@ -28,7 +28,7 @@ export function openSources(
     words: new MemberWords({ members: watch.members, admin, isKeeper }),
     chroot: watch.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
-    // Use the observer tap only for external ensembles: embedded members report their sessions in full.
+    // Take sessions from the leader's transactions only for external ensembles. Embedded members report all details.
     tapped: () =>
       ensemble === undefined && watch.replica() !== null ? (watch.inside.reader?.sessions() ?? null) : null,
   });

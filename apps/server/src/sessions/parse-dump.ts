@@ -2,14 +2,16 @@ import { readNumber } from '@vivarium/observe';
 import { hexOf } from './parse-cons.ts';
 import type { ComingTime, PrintedTime } from './server-clock.ts';
 
-/** Content of `dump`. Only a leader or a standalone server knows when sessions expire. */
+/**
+ * Parsed output of the four-letter command `dump`. Only a leader or a standalone server reports session expiry times.
+ */
 export interface Dump {
   /** Expiry of each session, by the member's clock; null if unknown. */
   readonly expiries: ReadonlyMap<bigint, PrintedTime | null>;
-  /** Timeouts printed by a follower or observer, ms. */
+  /** Timeout of each session, ms. Followers and observers print timeouts instead of expiry times. */
   readonly timeouts: ReadonlyMap<bigint, number>;
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
-  /** Printed times that are known to be in the future, from which the member's clock offset is estimated. */
+  /** Times in the `dump` output that must lie in the future. They are used to estimate the member's clock offset. */
   readonly coming: readonly ComingTime[];
 }
 

@@ -48,8 +48,8 @@ export function whitelistLine(word: string): string {
 }
 
 /**
- * Returns the line for Keeper's `keeper_server` section that adds `word`, `dump`, `wchc` and `wchp` to the allowed
- * commands; null if Keeper does not have the command `word`.
+ * Returns a configuration line for ClickHouse Keeper's `keeper_server` section. The line adds `word`, `dump`, `wchc`
+ * and `wchp` to the allowed four-letter commands. Returns null if Keeper does not implement `word`.
  */
 export function keeperLine(word: string, allowed: readonly string[] | null): string | null {
   if (!KEEPER_KNOWS.has(word)) return null;

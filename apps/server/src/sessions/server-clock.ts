@@ -11,26 +11,28 @@ export interface PrintedTime {
 /** A time in a member's answer that is known to lie in the future, such as a session's expiry. */
 export interface ComingTime {
   readonly time: PrintedTime;
-  /** Upper bound on how far in the future the time is, ms; null if there is no bound. */
+  /** Upper bound on how far `time` lies in the future, ms; null if no bound is known. */
   readonly withinMs: number | null;
 }
 
-/** All current offsets from UTC are multiples of this. */
+/** Every time zone in use today is offset from UTC by a multiple of this. */
 const ZONE_STEP_MS = 15 * 60_000;
 const ZONE_MAX_MS = 15 * 3_600_000;
 /** Tolerance for the clock offset, ms. Printed times are in whole seconds, and the answer takes time to arrive. */
 const SLACK_MS = 2_000;
 /**
- * Maximum uncertainty of a member's clock offset, ms. Session timeouts are only seconds long, so a rougher estimate
- * would be useless.
+ * If the offset of a member's clock is more uncertain than this, it is treated as unknown, ms. Session timeouts are
+ * only seconds long, so a rougher estimate would be useless.
  */
 const BLUR_MAX_MS = 10_000;
 
 /**
- * Converts times from a member's clock to ours without knowing the member's time zone. Each listed session expires
- * between now and one session timeout from now, which gives a range for the offset between the two clocks. If that
- * range contains a time zone offset, that offset is used. Otherwise the clocks really differ, as on ZooKeeper 3.4,
- * which prints the time since its machine started. The middle of the range is then used, if the range is narrow.
+ * Converts times from a member's clock to ours without knowing the member's time zone.
+ *
+ * Each listed session expires within one session timeout from now. This limits the offset between the two clocks to a
+ * range. If the range contains a valid time zone offset, that offset is used. Otherwise the middle of the range is
+ * used, provided that the range is narrow. This happens on ZooKeeper 3.4, which prints the time since its machine
+ * started.
  *
  * @param nowMs our clock when the answer arrived
  * @returns a function that converts a printed time to ms on our clock, or to null if the offset is unknown
@@ -39,7 +41,7 @@ export function serverClock(
   coming: readonly ComingTime[],
   nowMs: number,
 ): (time: PrintedTime) => number | null {
-  // When daylight saving time starts or ends, one answer may contain times of two zones.
+  // Keep one offset range per zone: when daylight saving time starts or ends, an answer may contain two zones.
   const ranges = new Map<string, { least: number; most: number }>();
   for (const { time, withinMs } of coming) {
     const range = ranges.get(time.zone) ?? {

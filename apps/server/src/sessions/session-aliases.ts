@@ -8,8 +8,8 @@ const ALIAS_CHARS = 8;
 const CACHED_MAX = 50_000;
 
 /**
- * Creates aliases to show in place of session ids. An id is a credential, because the session's password derives from
- * it.
+ * Creates aliases to show in place of session ids. A session id must stay secret, because the session's password is
+ * derived from the id.
  */
 export class SessionAliases {
   readonly #key: string;

@@ -41,7 +41,7 @@ export interface SessionBookOptions {
   readonly safeMode: SafeMode;
   readonly audit: AuditLog;
   readonly connection: string;
-  /** Whether the members are embedded, so that their sessions may be closed. */
+  /** Whether the members run in this process. The dashboard can close sessions only on such members. */
   readonly embedded: boolean;
   readonly wallMs: () => number;
 }
@@ -63,7 +63,8 @@ export class SessionBook {
   async list(withIds: boolean): Promise<SessionList> {
     const { sources, wallMs, ownIds } = this.#options;
     const found = await sources.read(false);
-    // Do not query in parallel: each command opens a connection, and this host may be near `maxClientCnxns`.
+    // Read the limits only after the sessions, not in parallel. Each four-letter command opens a connection, and this
+    // host may be near `maxClientCnxns`.
     const limits = await this.#limits.read();
     const { sessions, blind, timeoutsCount } = found;
     // List the dashboard's own sessions even if no member reports them.
@@ -125,7 +126,7 @@ export class SessionBook {
       const known = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
       for (const { id: owner, ephemerals } of known)
         if (ephemerals?.some((each) => isWithin(path === '/' ? '' : path, each))) found.add(owner);
-      // If no session's ephemeral nodes are known, fall back to the znode's `ephemeralOwner`.
+      // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
       const owner = known.length === 0 ? await ownerOf(path) : null;
       if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));
     }

@@ -21,7 +21,10 @@ export type OwnWatches = (
   member: number,
 ) => Promise<readonly { readonly session: bigint; readonly watches: readonly HeldWatch[] }[]>;
 
-/** Returns the sessions that the observer tap knows, keyed by signed session id; null if the tap is not in use. */
+/**
+ * Returns the sessions known from the leader's transaction stream (the "observer tap"), keyed by signed session id.
+ * Returns null if the tap is not in use.
+ */
 export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
 
 /** Callback for the connections that members report. `isWhole` is true if all members answered. */
@@ -32,7 +35,7 @@ export interface SessionFacts {
   readonly id: bigint;
   readonly connection: (ConnectionLine & { readonly member: number }) | null;
   readonly timeoutMs: number | null;
-  /** Expiry by our clock, ms; null if unknown. */
+  /** Time at which the session expires, in ms by the dashboard server's clock; null if unknown. */
   readonly expiresMs: number | null;
   /** Paths of the session's ephemeral nodes; null if the complete list is not known. */
   readonly ephemerals: readonly string[] | null;

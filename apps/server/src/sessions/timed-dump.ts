@@ -1,7 +1,7 @@
 import type { Dump } from './parse-dump.ts';
 import { type ComingTime, serverClock } from './server-clock.ts';
 
-/** A `dump` with its times converted to our clock. */
+/** A member's answer to the four-letter command `dump`, with its times converted to our clock. */
 export interface TimedDump {
   readonly expiries: ReadonlyMap<bigint, number | null>;
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
@@ -15,9 +15,11 @@ export function timedDump(dump: Dump, timeouts: ReadonlyMap<bigint, number>, atM
 }
 
 /**
- * Returns the future times in a `dump`, which are used to estimate the member's clock offset. A session expires within
- * its timeout plus one tick, because members round expiry times up to a whole tick. With the default configuration, a
- * tick is at most half of the timeout.
+ * Returns the future times in a `dump` answer, such as session expiries. Each has a bound, `withinMs`, on how far in
+ * the future it can be. The caller uses these bounds to estimate the offset of the member's clock.
+ *
+ * A session expires within its timeout plus one tick, because members round expiry times up to a whole tick. With the
+ * default configuration, a tick is at most half of the timeout.
  */
 function comingIn({ expiries, coming }: Dump, timeouts: ReadonlyMap<bigint, number>): readonly ComingTime[] {
   const buckets = coming.filter(({ withinMs }) => withinMs === null).map(({ time }) => time.ms);

@@ -14,7 +14,7 @@ const IDS: { readonly [W in Word]?: RegExp } = {
 /** Matches session ids in an AdminServer's JSON, where they are decimal numbers or object keys. */
 const ADMIN_IDS = /(?<=[\s"[])-?\d{16,19}(?="? ?[,:\]\s])/g;
 
-/** Replaces session ids in a member's answer by aliases, because they are credentials. */
+/** Replaces the session ids in a member's answer with aliases, because session ids are credentials. */
 export function withoutIds(text: string, word: Word, aliasOf: (id: bigint) => string): string {
   const ids = IDS[word];
   return ids === undefined ? text : text.replace(ids, (id) => aliasOf(BigInt(id)));

@@ -16,7 +16,7 @@ export class ShellClient extends ZooKeeper {
     this.#mayWrite = mayWrite;
   }
 
-  /** Ids of its digest credentials as they appear in ACLs. */
+  /** Ids of this client's digest credentials, as they appear in ACLs. */
   get digestIds(): readonly string[] {
     return this.#digestIds;
   }

@@ -50,7 +50,7 @@ export class ShellSession {
   #busy = false;
   /** Whether the running command is allowed to write. */
   #writes = false;
-  /** Aborts the running command if it only reads. */
+  /** Controller that aborts the running command; null if no command runs or the command writes. */
   #running: AbortController | null = null;
   #watches = false;
   #connected: Promise<void> | null = null;
@@ -58,7 +58,7 @@ export class ShellSession {
   #turn: Promise<unknown> = Promise.resolve();
   #onLine: (() => void) | null = null;
 
-  /** @param permit called before each write; it ends the running command by throwing if writing is no longer allowed */
+  /** @param permit called before each write. If writing is no longer allowed, it throws, which ends the command. */
   constructor(
     owner: string,
     clients: EnsembleClients,
@@ -92,7 +92,8 @@ export class ShellSession {
   }
 
   /**
-   * Returns a lock-out error code if this session could not change the ACL again after setting `acl`; otherwise null.
+   * Checks whether setting `acl` would lock this session out, so that it could not change the ACL again. Returns an
+   * error code if so, otherwise null.
    */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     await this.#connect();
@@ -203,7 +204,10 @@ export class ShellSession {
     return lines;
   }
 
-  /** Stores a line for the page. Beyond the limits, lines are dropped and a command that only reads is ended. */
+  /**
+   * Buffers an output line for the browser. If the output is too long, drops the line and aborts the running command,
+   * unless that command writes.
+   */
   #print({ stream, parts }: Line): void {
     const text = parts.reduce((sum, part) => sum + (typeof part === 'string' ? part : part.text).length, 0);
     if (this.#lines.length >= SHELL_LINES_MAX || this.#text + text > TEXT_MAX) {

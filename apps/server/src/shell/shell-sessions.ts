@@ -32,7 +32,7 @@ export interface ShellSessionsOptions {
   /** Checks and records every write of a shell. */
   readonly writes: GuardedWrites;
   readonly may: MayHere;
-  /** Returns the current restrictions from the configuration file. */
+  /** Returns the restrictions that the configuration file currently puts on this ensemble, such as masked values. */
   readonly rules: () => EnsembleRules;
   readonly audit: AuditLog;
   readonly connection: string;
@@ -52,9 +52,9 @@ export class ShellSessions {
   }
 
   /**
-   * Runs a command line. Writes are checked by the write guard and recorded before they are sent.
-   * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, LOCKS_EVERYBODY, LOCKS_DASHBOARD, AUDIT_FAILED,
-   * TOO_MANY; ZooKeeperError if there is no connection
+   * Runs a shell command line. A write is checked by `GuardedWrites` and recorded in the audit log before it is sent.
+   * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, LOCKS_EVERYBODY, LOCKS_DASHBOARD, AUDIT_FAILED, TOO_MANY;
+   * ZooKeeperError if there is no connection
    */
   async run({ session, line, timeZone }: ShellBody, author: Author): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
@@ -120,7 +120,7 @@ export class ShellSessions {
     let answer: Answer | null = null;
     const write = async (): Promise<Answer> => {
       answer = await shell.run(line, plan);
-      // Throw, so that the audit record gets the command's error code as its outcome.
+      // If the command failed, throw its error code, so that the audit log records the code as the outcome.
       if (answer.code !== null) throw new FaultError({ code: answer.code, meaning: '', next: '' });
       if (answer.cut === 'time') throw refuse('UNKNOWN_OUTCOME');
       return answer;
@@ -149,7 +149,8 @@ export class ShellSessions {
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
     const fresh = randomBytes(16).toString('hex');
     const { clients, writes, may, limits = LIMITS } = this.#options;
-    // Recheck the right while the command runs: it can write for two minutes, and rights may be revoked.
+    // The shell calls this before each write, because a command can run for two minutes and the user's right to edit
+    // may be revoked meanwhile.
     const permit = (): void => {
       if (!may(author, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
       writes.safeMode.accept(author);
@@ -217,7 +218,7 @@ function knownZone(timeZone: string | undefined): string {
   }
 }
 
-/** Returns the right that a command needs to change something. */
+/** Returns the right that a user needs to run this write command. */
 function rightOf({ command, right }: Plan): WriteRight {
   if (command === 'setquota' || command === 'delquota') return 'maintain';
   return right === 'operate' ? 'operate' : 'edit';

@@ -8,13 +8,13 @@ export const EMBEDDED_NAME = 'local';
 /** Valid ensemble names. Lower case only, because some file systems do not distinguish `Prod` from `prod`. */
 export const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
-/** Folders for the state of one ensemble, and the root of the paths in its records. */
+/** Describes where the dashboard stores its files about one ensemble, and the chroot that they refer to. */
 export interface EnsembleState {
   /** Name of the ensemble. It never changes, even if the hosts do. */
   readonly name: string;
   /** The chroot of the connection; `/` if there is no chroot. */
   readonly root: string;
-  /** Folder that stores the ensemble's safe mode, its history, and the data used to recognize it later. */
+  /** Folder that stores the ensemble's safe-mode setting, its history, and the data that identifies the ensemble. */
   readonly dir: string;
   /**
    * Folder for undo records, jobs and uploads. The znode paths in them are relative to `root`, so each chroot has its

@@ -51,7 +51,7 @@ export async function moveFirstLayout(
   for (const name of uploads) await move('uploads', name);
   for (const name of undo) await move('undo', name);
   for (const name of jobs) await move('jobs', name);
-  // Remove the old folders if they are empty; `rmdir` fails on the others.
+  // Remove the old folders if they are empty. `rmdir` fails on a non-empty folder, and that error is ignored.
   for (const kind of KINDS) await rmdir(join(dataDir, kind)).catch(() => undefined);
   if (unassigned > 0)
     log(
@@ -60,8 +60,8 @@ export async function moveFirstLayout(
 }
 
 /**
- * Moves an ensemble's history out of its version 1 folder, which was named by a hash of the hosts. Does nothing if the
- * ensemble's own folder already has a history.
+ * Migrates an ensemble's history from layout version 1, where its folder was named by a hash of the hosts. Does nothing
+ * if the ensemble's own folder already has a history.
  *
  * @param key the text that was hashed: `embedded`, or the sorted hosts
  */
@@ -98,7 +98,7 @@ async function labelsOf(dataDir: string, ids: ReadonlySet<string>): Promise<Map<
   return labels;
 }
 
-/** Returns the upload that an import plan refers to. */
+/** Returns the id of the uploaded file that a stored job refers to; null if the job has no upload. */
 async function uploadOf(jobFile: string): Promise<string | null> {
   const text = await readFile(jobFile, 'utf8').catch(() => '');
   const { spec } = (parse(text) ?? {}) as { spec?: { body?: { upload?: unknown } } };

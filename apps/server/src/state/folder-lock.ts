@@ -16,7 +16,7 @@ const SILENT_MS = 3_000;
 const SETTLE_MS = 100;
 
 const holderShape = Type.Object({
-  /** Distinguishes two holders in one process. */
+  /** Random id of the lock holder. It distinguishes two `FolderLock` objects in the same process. */
   id: Type.String(),
   pid: Type.Integer({ minimum: 1 }),
   /** Start time of the process that holds the lock; see `processStart`. */
@@ -82,7 +82,7 @@ export class FolderLock {
     return new FolderLock(file, holder);
   }
 
-  /** Stores the address of the page, for processes that find the folder locked. */
+  /** Writes the dashboard's URL to the lock file, for other processes that find the folder locked. */
   serves(url: string): Promise<void> {
     this.#holder = { ...this.#holder, url };
     this.#writing = this.#writing.then(async () => {

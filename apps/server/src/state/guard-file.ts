@@ -53,7 +53,10 @@ export function writeGuard(file: string, { mode, prefixes }: GuardChoice): Promi
   return replaceFile(file, JSON.stringify({ version: GUARD_VERSION, mode, prefixes }));
 }
 
-/** Returns the guard settings in a version 1 file for the connections whose label `isMine` accepts. */
+/**
+ * Reads the old, version 1 `guard.json`, which held the safe mode and protected paths of all ensembles. Returns the
+ * entries whose `connection` label is accepted by `isMine`.
+ */
 export async function firstGuard(
   dataDir: string,
   isMine: (label: string) => boolean,

@@ -20,10 +20,15 @@ const HOSTS_MAX = 64;
 
 const knownShape = Type.Object({
   name: Type.String(),
-  /** `host:port` of all servers at which the ensemble was reached, latest first; empty for the embedded one. */
+  /**
+   * `host:port` of every server through which the ensemble was reached, latest first. Empty for the embedded ensemble.
+   */
   hosts: Type.Array(Type.String()),
   seenAtMs: Type.Number(),
-  /** Fingerprints of the ensemble's tree, one per chroot, by which the ensemble is recognized. */
+  /**
+   * Fingerprints by which the ensemble is recognized: path, czxid and ctime of the top-level znodes. There is one
+   * fingerprint for each chroot.
+   */
   trees: Type.Array(treeFacts),
 });
 type Known = Static<typeof knownShape>;
@@ -34,7 +39,7 @@ export interface Sighting {
   readonly hosts: readonly string[];
   /** The chroot of the connection; `/` if there is no chroot. */
   readonly root: string;
-  /** Fingerprint of the ensemble's tree; null if no server answers. */
+  /** Fingerprint of the ensemble's tree: path, czxid and ctime of its top-level znodes. Null if no server answers. */
   readonly tree: TreeSight | null;
   /** Name given by the user. If missing, the ensemble is identified by its hosts and tree. */
   readonly name?: string;
@@ -69,7 +74,7 @@ export class KnownEnsembles {
     return new KnownEnsembles(dataDir, known, wallMs);
   }
 
-  /** Returns the ensemble whose members run in this process. */
+  /** Returns the stored state of the embedded ensemble, whose members run in this process. */
   async embedded(): Promise<EnsembleState> {
     if (!this.#known.has(EMBEDDED_NAME))
       await this.#create(EMBEDDED_NAME, [], [], (label) => label.startsWith('local · '));
@@ -99,8 +104,8 @@ export class KnownEnsembles {
           b.known.seenAtMs - a.known.seenAtMs,
       )[0];
     const chosen = name ?? best?.known.name ?? this.#freeName();
-    // A name given by the user may be outdated. If the tree stored under that name differs from this one, the user must
-    // confirm that the stored state still applies.
+    // The name that the user gave may belong to another ensemble by now. If the tree fingerprint stored under that name
+    // contradicts the current tree, the user must confirm that the stored state still applies.
     const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
     let note: string | null = null;
     if (!this.#known.has(chosen)) {
@@ -122,22 +127,31 @@ export class KnownEnsembles {
     return { state: stateOf(this.#dataDir, chosen, root), note };
   }
 
-  /** Registers a tree as a new ensemble, which inherits the write protections known for its servers. */
+  /**
+   * Registers the observed ensemble under a new name, even if its servers are already known. It inherits the write
+   * protections of the known ensembles that share those servers.
+   */
   async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleState> {
     return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
   }
 
-  /** Returns the latest fingerprint of an ensemble's tree for this chroot; null if the tree was never read. */
+  /**
+   * Returns the latest fingerprint of an ensemble's tree (path, czxid and ctime of the top-level znodes) for the chroot
+   * `root`. Returns null if the tree was never read.
+   */
   factsOf({ name, root }: Pick<EnsembleState, 'name' | 'root'>): TreeFacts | null {
     return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
 
-  /** Stores the fingerprint of an ensemble's tree, so that the ensemble can be recognized later. */
+  /**
+   * Stores the fingerprint of an ensemble's tree (path, czxid and ctime of its top-level znodes), so that the ensemble
+   * can be recognized later.
+   */
   async saw(name: string, tree: TreeSight): Promise<void> {
     await this.#saw(name, [], tree);
   }
 
-  /** Returns the name with its hosts, for a message. */
+  /** Formats an ensemble's name and hosts for use in a message. */
   describe(name: string): string {
     const hosts = this.#known.get(name)?.hosts ?? [];
     if (name === EMBEDDED_NAME) return `${name}, which runs inside Vivarium`;
@@ -198,8 +212,8 @@ export class KnownEnsembles {
 }
 
 /**
- * Reads the stored description of an ensemble. If the file is unreadable, returns an empty description, so that the
- * name stays taken and no other ensemble inherits the records.
+ * Reads the stored description of an ensemble. If the file is unreadable, returns an empty description. This keeps the
+ * name reserved, so that no other ensemble inherits the data stored under it.
  */
 async function readKnown(dataDir: string, name: string): Promise<Known> {
   const blank = { name, hosts: [], seenAtMs: 0, trees: [] };

@@ -14,7 +14,7 @@ const LOOK_MS = 2_000;
 export interface OpenedState {
   readonly state: EnsembleState;
   readonly known: KnownEnsembles;
-  /** Checks that each new session sees this ensemble's known tree; null for the embedded ensemble. */
+  /** Checks for each new session that the servers still hold the same znode tree; null for the embedded ensemble. */
   readonly check: TreeCheck | null;
 }
 
@@ -24,7 +24,7 @@ export interface StateOptions {
   readonly log: (line: string) => void;
 }
 
-/** Opens the state of the embedded ensemble. */
+/** Opens Vivarium's stored state for the embedded ensemble. */
 export async function openEmbeddedState(options: StateOptions): Promise<OpenedState> {
   const known = await openKnown(options);
   const state = await known.embedded();
@@ -33,8 +33,8 @@ export async function openEmbeddedState(options: StateOptions): Promise<OpenedSt
 }
 
 /**
- * Opens Vivarium's stored state for an external ensemble. Reads the tree's fingerprint first, to recognise an ensemble
- * that it has seen before.
+ * Opens Vivarium's stored state for an external ensemble. Reads the top-level znodes first, to recognise an ensemble
+ * that Vivarium has seen before.
  *
  * @param name name given by the user
  * @throws StartError for an invalid name
@@ -63,7 +63,7 @@ export async function openConnectedState(
   return { state, known, check: checkOf(known, state) };
 }
 
-/** Opens an empty state for an ensemble that replaced another one. */
+/** Creates empty stored state for an ensemble that has replaced another one at the same hosts. */
 export async function openSeparateState(
   { known }: Pick<OpenedState, 'known'>,
   hosts: readonly string[],
@@ -87,7 +87,7 @@ async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles
   return known;
 }
 
-/** Connects and reads the fingerprint of the tree; null if no server answers. */
+/** Connects and reads the facts that identify the znode tree (see `treeFacts`). Null if no server answers. */
 async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight | null> {
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: LOOK_MS });
   // Stop waiting once every server has failed, so that the page can show the reason.

@@ -4,36 +4,36 @@ import { ErrorCode, type Stat } from '@vivarium/jute';
 import { refuse } from '../faults.ts';
 import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
 
-/** Interval of checking whether the children at the top of the tree have changed, ms. */
+/** Interval between checks for added or removed top-level znodes, ms. */
 const REFRESH_MS = 30_000;
-/** Pause before a failed check is repeated, ms. */
+/** Delay before the tree's fingerprint is checked again after an error, ms. */
 const RETRY_MS = 1_000;
 
 export interface TreeCheckOptions {
-  /** The chroot of the sessions; `/` if there is no chroot. */
+  /** The chroot of the dashboard's ZooKeeper sessions; `/` if there is no chroot. */
   readonly root: string;
-  /** Stored fingerprint of the tree; null before the first check. */
+  /** Fingerprint by which the tree is recognized, stored by an earlier check; null if there was no earlier check. */
   readonly known: TreeFacts | null;
-  /** Stores the tree's fingerprint for the next start. */
+  /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
   readonly keep: (sight: TreeSight) => Promise<void>;
 }
 
 interface Doubt {
   readonly view: TreeDoubt;
   readonly sight: TreeSight;
-  /** Id of the session that read the mismatching tree. */
+  /** Id of the session that found the znode tree to be different from the one recorded earlier. */
   readonly session: string;
 }
 
 /**
- * Prevents writes to a tree that is not the known one, for example after another ensemble took over the addresses. The
- * tree is checked once per session, because only the same ensemble can resume a session.
+ * Blocks writes if the servers hold a different znode tree than before, for example because another ensemble took over
+ * their addresses. One check per session is enough, because only the same ensemble can resume a session.
  */
 export class TreeCheck {
   readonly #options: TreeCheckOptions;
   #known: TreeFacts | null;
   #top: Stat | null = null;
-  /** Id of the session whose tree has passed the check; null if there is no such session. */
+  /** Id of the session that last confirmed that the servers hold the expected znode tree; null if none has. */
   #session: string | null = null;
   #isConnected = false;
   #checking: Promise<void> | null = null;
@@ -47,7 +47,7 @@ export class TreeCheck {
     this.#known = options.known;
   }
 
-  /** The mismatch between the current tree and the known one; null if there is none. */
+  /** Describes how the servers' current znode tree differs from the one recorded earlier; null if they match. */
   get doubt(): TreeDoubt | null {
     return this.#doubt?.view ?? null;
   }
@@ -73,7 +73,7 @@ export class TreeCheck {
     this.#refreshing.unref();
   }
 
-  /** Resolves when the tree of the latest session has been compared. */
+  /** Resolves once the check of the current session's tree has finished. */
   async ready(): Promise<void> {
     while (this.#checking !== null) await this.#checking;
   }
@@ -89,7 +89,7 @@ export class TreeCheck {
   }
 
   /**
-   * Accepts the tree as the same ensemble, for example after restoring a backup.
+   * Accepts the unexpected tree as belonging to the same ensemble, for example after a backup was restored.
    *
    * @throws NOT_FOUND if there is no mismatch
    */
@@ -101,7 +101,8 @@ export class TreeCheck {
   }
 
   /**
-   * Returns the mismatching tree, for when the user confirms that it belongs to another ensemble.
+   * Returns the fingerprint of the znode tree that the servers hold now, which does not match the stored one. Used when
+   * the user confirms that the servers belong to another ensemble.
    *
    * @throws NOT_FOUND if there is no mismatch
    */
@@ -141,7 +142,10 @@ export class TreeCheck {
     }
   }
 
-  /** Updates the stored fingerprint, so that normal creates and deletes do not cause a mismatch later. */
+  /**
+   * Updates the stored fingerprint of the tree, so that the tree is still recognized after top-level znodes were
+   * created or deleted.
+   */
   async #refresh(client: ZooKeeper, session: string): Promise<void> {
     if (session !== this.#session) return;
     try {

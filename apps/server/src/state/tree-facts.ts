@@ -9,15 +9,15 @@ const NODES_MAX = 1_000;
 const IN_FLIGHT = 32;
 
 /**
- * Fingerprint by which a tree is recognized later. ZooKeeper gives an ensemble no id, but no two trees have a znode
- * with the same path, creation zxid and creation time, unless one is a copy of the other.
+ * Fingerprint by which a znode tree is recognized later, because ZooKeeper ensembles have no id. Two trees share a
+ * znode with the same path, creation zxid and creation time only if one is a copy of the other.
  */
 export const treeFacts = Type.Object({
   /** Chroot through which the tree was read. The paths in `nodes` include it. */
   root: Type.String(),
-  /** Latest known zxid at the time the nodes were listed. */
+  /** Latest known zxid at the time `nodes` was read. */
   zxid: Type.String(),
-  /** The children of `root`, and `root` itself unless it is the top of the tree. */
+  /** The children of `root`. Also includes `root` itself, unless it is `/`. */
   nodes: Type.Array(Type.Object({ path: Type.String(), czxid: Type.String(), ctimeMs: Type.Number() })),
   /** Whether `nodes` includes all children of `root`. */
   isComplete: Type.Boolean(),
@@ -27,7 +27,7 @@ export const treeFacts = Type.Object({
 export type TreeFacts = Static<typeof treeFacts>;
 type Fact = TreeFacts['nodes'][number];
 
-/** A tree fingerprint that was just read from the ensemble. */
+/** `TreeFacts` that were just read from the ensemble, as opposed to stored ones. */
 export interface TreeSight extends TreeFacts {
   /**
    * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that the member is
@@ -37,17 +37,20 @@ export interface TreeSight extends TreeFacts {
 }
 
 /**
- * Result of comparing a tree with its earlier fingerprint.
- * - `same`: known znodes still exist, and nothing contradicts the fingerprint.
- * - `rewound`: known znodes still exist, but the zxids contradict the fingerprint, as after restoring a backup.
- * - `other`: the tree cannot have developed from the known one.
+ * Result of comparing a znode tree with `TreeFacts` (top-level znodes and latest zxid) that were recorded earlier.
+ * - `same`: recorded znodes still exist, and nothing contradicts the record.
+ * - `rewound`: recorded znodes still exist, but the zxids contradict the record, as after restoring a backup.
+ * - `other`: the tree cannot have developed from the recorded one.
  * - `unknown`: there is no evidence either way.
  */
 export type Fit = 'same' | 'rewound' | 'other' | 'unknown';
 
-/** Reads the fingerprint of the tree. @throws ZooKeeperError if there is no connection */
+/**
+ * Reads the facts that identify the znode tree (see `treeFacts`).
+ * @throws ZooKeeperError if there is no connection
+ */
 export async function readTreeFacts(client: ZooKeeper, root: string): Promise<TreeSight> {
-  // A member without a quorum cannot sync; compare its data anyway.
+  // A member without a quorum cannot sync. Read its tree anyway.
   const isSynced = await client.sync('/').then(
     () => true,
     (error: unknown) => {
@@ -87,7 +90,7 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
   for (const { path, czxid, ctimeMs } of now.nodes) {
     const before = known.get(path);
     if (before?.czxid === czxid && before.ctimeMs === ctimeMs) isFound = true;
-    // A znode whose czxid is not newer than `earlier.zxid` already existed then, so `earlier` should list it.
+    // A znode with czxid <= `knownZxid` existed when `earlier` was recorded. It is a mismatch if `earlier` lacks it.
     else if (BigInt(czxid) <= knownZxid && (before !== undefined || knowsAll)) isMisfit = true;
   }
   if (isFound) return isMisfit ? 'rewound' : 'same';
@@ -95,8 +98,8 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
 }
 
 /**
- * Checks whether this is still the tree that `earlier` describes. If it was replaced or rolled back, or all znodes in
- * `earlier` are gone, returns the mismatch with an example znode; otherwise null.
+ * Checks whether `now` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
+ * an example znode if the tree was replaced or rolled back, or if all znodes in `earlier` are gone.
  */
 export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
   const fit = compareTrees(earlier, now);
@@ -119,8 +122,8 @@ export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
 }
 
 /**
- * Returns a znode's fingerprint entry as a one-item list. The list is empty for a missing znode, and for ZooKeeper's
- * built-in znodes, which have no creation zxid or time.
+ * Returns a one-item list with the values that identify a znode: its path, creation zxid and creation time. The list is
+ * empty for a missing znode, and for ZooKeeper's built-in znodes, which have no creation zxid or time.
  */
 function factOf(path: string, stat: Stat | null | undefined): Fact[] {
   if (stat === null || stat === undefined || stat.czxid === 0) return [];

@@ -1,6 +1,6 @@
 import type { Change } from '@vivarium/contract';
 
-/** Each change is serialized once, however many pages receive it. */
+/** Cache of each change's JSON, so that a change is serialized only once, however many pages receive it. */
 const texts = new WeakMap<Change, string>();
 
 function textOf(change: Change): string {
@@ -11,7 +11,7 @@ function textOf(change: Change): string {
   return text;
 }
 
-/** Returns a batch as it is sent over the socket: see `serverMessage` of the contract. */
+/** Serializes a batch of changes for the WebSocket. The format is `serverMessage` in `@vivarium/contract`. */
 export function batchText(seq: number, nowMs: number, changes: readonly Change[]): string {
   return `{"type":"batch","seq":${seq},"nowMs":${nowMs},"changes":[${changes.map(textOf).join(',')}]}`;
 }

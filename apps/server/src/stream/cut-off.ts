@@ -6,8 +6,8 @@ import type { FastifyInstance } from 'fastify';
 const ANSWER_MS = 500;
 
 /**
- * At shutdown, terminates WebSockets that do not answer the close frame; otherwise a sleeping page would delay the
- * shutdown by half a minute. Install this hook after the plugin that notifies the pages.
+ * At shutdown, terminates WebSockets that do not answer the close frame. Otherwise a suspended browser tab would delay
+ * the shutdown by 30 s. Install this hook after the plugin that notifies the browsers of the shutdown.
  */
 export function cutOffSilentPages(app: FastifyInstance): void {
   app.addHook('preClose', async () => {

@@ -18,7 +18,7 @@ const CHANGES_KEPT = 5_000;
 const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all changes caused by one transaction, so that they are sent in one batch. */
 const GATHER_MS = 4;
-/** Maximum number of paths in the cache of `isSeen`. */
+/** Maximum number of paths for which the result of `isSeen` (whether any page shows the path) is cached. */
 const SEEN_MAX = 10_000;
 
 /** An open socket of a page. */
@@ -33,13 +33,13 @@ export interface Subscriber {
   readonly focus?: string | null;
   /** Whether the page shows the drawing of the znode tree (the "plant") on the Overview. */
   seesPlant(): boolean;
-  /** Whether the page shows the outline of the tree. Default: no. */
+  /** Whether the page shows the summary of the tree's largest subtrees (`OutlineView`). Default: false. */
   seesOutline?(): boolean;
   /** Returns the recipes that the page shows. Default: none. */
   recipes?(): readonly FollowedRecipe[];
 }
 
-/** Returns the jobs and the write guard's state for a reset message, which sends a page the complete state. */
+/** Returns the jobs and the write protection state, to be included in a `ResetMessage` (a page's complete state). */
 export type Desk = () => Pick<ResetMessage, 'jobs' | 'guard'>;
 
 const NO_DESK: ReturnType<Desk> = {
@@ -47,7 +47,7 @@ const NO_DESK: ReturnType<Desk> = {
   guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
 };
 
-/** Gives each change a sequence number and broadcasts it to all connected pages, each at its own speed. */
+/** Gives each change a sequence number and broadcasts it to all connected pages. Each page receives at its own pace. */
 export class Hub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
@@ -72,12 +72,12 @@ export class Hub {
     this.#wallMs = wallMs;
   }
 
-  /** Sets the callback that provides the jobs and the write guard's state for reset messages. */
+  /** Sets the callback that returns the jobs and the write protection state. Both are sent in every `ResetMessage`. */
   attach(desk: Desk): void {
     this.#desk = desk;
   }
 
-  /** Sets the callback that provides the status of each data source for reset messages. */
+  /** Sets the callback that returns the status of each data source. The status is sent in every `ResetMessage`. */
   seenBy(means: () => MeansView[]): void {
     this.#means = means;
   }
@@ -206,7 +206,7 @@ export class Hub {
     this.#list({ ...event, id: this.#eventId, count: 1 });
   }
 
-  /** Returns the complete state, for new pages and those that missed too much. */
+  /** Returns the complete state. It is sent to newly connected pages and to pages that missed too many changes. */
   reset(): ResetMessage {
     this.#settle();
     return {

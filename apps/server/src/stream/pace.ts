@@ -18,7 +18,7 @@ const FIGURES: ReadonlySet<string> = new Set([
   'lastAckAtMs',
 ]);
 
-/** Caches each change's content without the `FIGURES` fields, so that it is computed once for all pages. */
+/** Caches each change's JSON without the throttled fields (`FIGURES`), so that it is computed once for all pages. */
 const states = new WeakMap<Change, string>();
 
 function stateOf(change: Change): string {
@@ -30,15 +30,19 @@ function stateOf(change: Change): string {
 }
 
 /**
- * Throttles updates to a page. Changes of `FIGURES` wait for the next interval; any other change flushes everything at
- * once. A hidden page is updated only when the ensemble's state changes, which its title and icon show.
+ * Throttles updates to a page. Changes of counters and timings (`FIGURES`) wait for the next interval. Any other change
+ * flushes all pending changes immediately. A hidden tab is updated only when the ensemble's health changes, because the
+ * tab's title and icon show it.
  */
 export class Pace {
   #figuresMs = 0;
   #isHidden = false;
   #sentAtMs = 0;
   #isUrgent = false;
-  /** Last state of the ensemble, of each member and of other items. Used to detect changes outside `FIGURES`. */
+  /**
+   * Last known state of the ensemble, of each member and of other items, by key. It is used to detect changes that must
+   * not be throttled, that is, changes outside the counters and timings in `FIGURES`.
+   */
   readonly #states = new Map<string, string>();
 
   /** Whether every change is sent immediately. */
@@ -56,7 +60,7 @@ export class Pace {
     this.#isHidden = isHidden;
   }
 
-  /** Notes a change that concerns the page. Call it once for each change. */
+  /** Checks whether a change must be sent to the page without waiting. Call it once for each change for this page. */
   note(change: Change): void {
     this.#isUrgent = this.#hasNews(change) || this.#isUrgent;
   }
@@ -100,7 +104,10 @@ export class Pace {
   }
 }
 
-/** Merges the changes of several batches: drops superseded changes, and sums all `links` counters into one change. */
+/**
+ * Merges the changes of several batches and drops superseded ones. The `links` changes, which count the messages
+ * between members, are summed into one change.
+ */
 export function merged(changes: readonly Change[]): readonly Change[] {
   const pending = new Pending();
   const links: LinkCounts[] = [];

@@ -19,7 +19,7 @@ import { merged, Pace } from './pace.ts';
 
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
 const STUCK_MS = 30_000;
-/** Changes that only the overview shows. */
+/** Kinds of changes that only the Overview page needs. */
 const OF_OVERVIEW: ReadonlySet<Change['kind']> = new Set(['outline', 'attention', 'notices']);
 const HELLO_MS = 5_000;
 const MESSAGES_PER_SECOND_MAX = 50;
@@ -43,16 +43,16 @@ export interface PageSocketOptions {
   readonly shown: (change: Change) => Change;
   /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
   readonly onPlant: () => void;
-  /** Called when the page starts to show the outline of the tree. */
+  /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
   readonly onOutline: () => void;
-  /** Called when the page starts to follow recipes. */
+  /** Called when the page subscribes to live updates of recipes. */
   readonly onRecipes: () => void;
 }
 
 /**
- * WebSocket connection to one page. Unsent changes stay in the hub's ring buffer, so a slow page needs no queue of its
- * own. If the send buffer would exceed `QUEUE_BYTES_MAX`, sending stops until that buffer has drained. The page then
- * receives the complete state in one reset message.
+ * WebSocket connection to one browser page. Unsent changes stay in the ring buffer that all pages share (in `Hub`), so
+ * a slow page needs no queue of its own. If the socket's send buffer would exceed `QUEUE_BYTES_MAX`, sending stops
+ * until that buffer has drained. The page then receives the complete state in one reset message.
  */
 export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;
@@ -63,7 +63,7 @@ export class PageSocket implements Subscriber {
   #recipes: readonly FollowedRecipe[] = [];
   #seq = 0;
   readonly #pace = new Pace();
-  /** Sequence number of the last change that was passed to the throttle, `#pace`. */
+  /** Sequence number of the last change that was reported to `#pace`, which limits how often the page gets updates. */
   #notedSeq = 0;
   #isAdmitted = false;
   /** When sending stopped because the socket's send buffer was full; null while sending works. */
@@ -137,7 +137,8 @@ export class PageSocket implements Subscriber {
     if (this.#pace.isImmediate) return true;
     const fresh = hub.since(Math.max(this.#seq, this.#notedSeq));
     this.#notedSeq = hub.seq;
-    // The changes are no longer in the ring buffer, after `Hub.renew` or a burst, so the page needs a reset.
+    // If the unsent changes are no longer in the hub's ring buffer, the page needs the complete state again. This
+    // happens after `Hub.renew` or a burst of changes.
     if (fresh === null) return true;
     for (const change of fresh) if (this.#concerns(change)) this.#pace.note(change);
     return this.#pace.isDue(hub.nowMs);
@@ -210,7 +211,7 @@ export class PageSocket implements Subscriber {
       this.#reset();
       return;
     }
-    // Send the missed znode changes unfiltered: the server does not know which znodes the page was showing.
+    // Send all missed znode changes: the server does not know which znodes the page showed before it reconnected.
     this.#seq = hub.seq;
     this.#sendBatch(missed);
   }

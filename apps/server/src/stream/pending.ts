@@ -17,7 +17,9 @@ export class Pending {
     this.#changes.set(key, change);
   }
 
-  /** Returns and removes all changes, in the order of their latest versions. */
+  /**
+   * Returns and removes all queued changes, oldest first. A change that replaced another is ordered by its own arrival.
+   */
   take(): readonly Change[] {
     if (this.#changes.size === 0) return [];
     const all = [...this.#changes.values()];

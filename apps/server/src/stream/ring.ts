@@ -30,7 +30,10 @@ export class Ring<T> {
     this.#values = [];
   }
 
-  /** Returns the values after number `seq`, or null if some are gone or `seq` is from another run. */
+  /**
+   * Returns the values after number `seq`. Returns null if some of them were dropped, or if `seq` is too high because
+   * it is from an earlier run of the server.
+   */
   since(seq: number): readonly T[] | null {
     if (seq > this.seq || seq < this.#first - 1) return null;
     return this.#values.slice(seq - this.#first + 1);

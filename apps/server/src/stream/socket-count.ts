@@ -1,4 +1,4 @@
-/** Maximum number of open WebSockets per session and in total. Nobody has this many tabs open. */
+/** Maximum number of open WebSockets per browser session and in total. Normal use stays well below both. */
 const OF_ONE_MAX = 20;
 const IN_ALL_MAX = 500;
 
@@ -7,7 +7,7 @@ export class SocketCount {
   readonly #bySession = new Map<string, number>();
   #all = 0;
 
-  /** Counts a new socket of a session; returns false if a limit has been reached. */
+  /** Counts a new WebSocket of a browser session. Returns false if the per-session or total limit is reached. */
   take(session: string): boolean {
     const own = this.#bySession.get(session) ?? 0;
     if (own >= OF_ONE_MAX || this.#all >= IN_ALL_MAX) return false;

@@ -5,7 +5,10 @@ import { readTeamFile } from './team-file.ts';
 
 export interface CheckedTeam {
   readonly team: DeclaredTeam;
-  /** Reasons why secrets and certificates cannot be used on this machine. The server would not start here. */
+  /**
+   * Reasons why configured secrets or certificates cannot be used on this machine. If the list is not empty, the server
+   * would not start here.
+   */
   readonly missing: readonly string[];
 }
 

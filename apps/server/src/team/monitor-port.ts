@@ -12,7 +12,7 @@ export interface MonitorPortOptions {
   readonly unready: () => Promise<string | null>;
 }
 
-/** Listens for Prometheus and probes, without a login: /metrics, /readyz and /healthz. */
+/** HTTP port for Prometheus and health checks. Serves /metrics, /readyz and /healthz without a login. */
 export class MonitorPort {
   readonly #options: MonitorPortOptions;
   readonly #server: Server;
@@ -24,7 +24,7 @@ export class MonitorPort {
     });
   }
 
-  /** Rejects if the port is taken. */
+  /** Starts listening. Rejects if the port is in use. */
   listen({ host, port }: NonNullable<DeclaredServer['metrics']>): Promise<void> {
     return new Promise((resolve, reject) => {
       this.#server.once('error', reject).listen({ host, port }, resolve);

@@ -12,7 +12,7 @@ interface Output {
   readonly print: (line: string) => void;
 }
 
-/** The server for a team and its ensembles, as the configuration file declares them. */
+/** A running dashboard server that a team shares, with the ensembles that its configuration file declares. */
 export class RunningTeam {
   readonly #settings: TeamFile;
   readonly #tell: Tell;

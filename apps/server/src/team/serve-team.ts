@@ -14,7 +14,7 @@ export interface TeamOptions {
   readonly print: (line: string) => void;
 }
 
-/** A server for a team. */
+/** A running server that hosts the dashboards of all ensembles in a configuration file. */
 export interface TeamServer {
   readonly port: number;
   /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */

@@ -21,7 +21,7 @@ export class TeamEnsembles {
     this.#options = options;
   }
 
-  /** Reads the secrets and certificates of all ensembles. @throws ConfigError */
+  /** Checks that the secrets and certificates of all ensembles can be read. @throws ConfigError */
   async check({ ensembles }: DeclaredTeam): Promise<void> {
     for (const ensemble of ensembles) await declaredEnsemble(ensemble);
   }
@@ -61,14 +61,14 @@ export class TeamEnsembles {
   }
 }
 
-/** Omits the safe mode from the start options, because changes to it in the file apply without a restart. */
+/** Removes `safeMode` from the start options, because that setting can change in the file without a restart. */
 function withoutMode({ safeMode: _safeMode, ...elsewhere }: ConnectedEnsemble): ConnectedEnsemble {
   return elsewhere;
 }
 
 /**
- * Serializes the settings that apply only after a restart of the ensemble's dashboard. All other settings are read each
- * time they are used.
+ * Serializes the settings that take effect only when the ensemble's dashboard restarts. All other settings are read
+ * each time they are used.
  */
 function startOf({ mask: _mask, writes, ...rest }: DeclaredEnsemble, { alerts }: DeclaredTeam): string {
   return JSON.stringify([rest, writes.protect, alerts]);

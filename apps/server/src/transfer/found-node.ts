@@ -3,7 +3,7 @@ import type { NodeKind } from '../znodes/node-kind.ts';
 
 export type FindingCode = (typeof IMPORT_FAILURES)[number] | (typeof IMPORT_NOTES)[number];
 
-/** A znode that a file describes. If the node exists, an import keeps the properties that the file does not mention. */
+/** A znode read from an import file. If the znode already exists, properties that the file omits stay unchanged. */
 export interface FoundNode {
   readonly path: string;
   readonly data: Uint8Array | null;
@@ -23,7 +23,7 @@ export function plainNode(path: string, data: string | Uint8Array | null): Found
 /** Receives the nodes and problems that a format reader finds. */
 export interface Findings {
   format: ImportFormat;
-  /** Root stated in the file. If null, it is derived from the paths. */
+  /** Root path of the imported subtree, as stated in the file. If null, it is derived from the znodes' paths. */
   root: string | null;
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
@@ -32,13 +32,16 @@ export interface Findings {
   folder(path: string, line: number): void;
   /**
    * Reports that an entry of the file is skipped or partly ignored.
-   *
+   * @param about what the problem concerns, such as a path or a field name
    * @param node path of the skipped znode; defaults to `about`
    */
   found(code: FindingCode, line: number, about?: string | null, node?: string | null): void;
 }
 
-/** Reads one format from cleaned text, piece by piece. @throws BAD_UPLOAD if the text cannot be read */
+/**
+ * Parses one import format, piece by piece. The input is UTF-8 with `\n` line ends (see `cleanText`).
+ * @throws BAD_UPLOAD if the text cannot be parsed
+ */
 export interface FormatReader {
   write(piece: Buffer): void;
   end(): void;

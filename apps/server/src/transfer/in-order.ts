@@ -10,8 +10,8 @@ export interface Ordered {
 }
 
 /**
- * Sorts parents before their children, and adds the parents below `root` that the file lacks. A file that is already
- * sorted keeps its order.
+ * Yields the nodes of an imported file, parents before their children. Adds any ancestors within `root` that the file
+ * omits. If the file is already sorted, its order is kept.
  */
 export function* inOrder(
   slices: ReadonlyMap<string, Slice>,

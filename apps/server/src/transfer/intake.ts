@@ -11,10 +11,13 @@ import { aclText, dataField } from './node-line.ts';
 const NOTES: readonly string[] = IMPORT_NOTES;
 /** Errors that make the import skip a node, and therefore also the nodes below it. */
 const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set(['FIELD', 'BASE64', 'ACL', 'HIDDEN_VALUE']);
-/** Formats that list only nodes with data. The root of the import is then the common parent of these nodes. */
+/**
+ * File formats that list only the nodes that have data. The root of such an import is the closest common ancestor of
+ * the listed nodes, never a listed node.
+ */
 const LEAVES: ReadonlySet<ImportFormat> = new Set(['zkui', 'json', 'yaml']);
 
-/** Position of a node's line in the scratch file. */
+/** Location of an imported node in the temporary (scratch) file, which stores one node per line. */
 export interface Slice {
   readonly path: string;
   /** Line number in the uploaded file. */
@@ -23,7 +26,10 @@ export interface Slice {
   readonly length: number;
 }
 
-/** Collects the findings of a reader: checks each node, writes it to a scratch file, and remembers its position. */
+/**
+ * Receives the nodes that are parsed from an uploaded file. Checks each node, writes it to a scratch file, and
+ * remembers its offset in that file.
+ */
 export class Intake implements Findings {
   format: ImportFormat = 'vivarium';
   root: string | null = null;
@@ -31,11 +37,13 @@ export class Intake implements Findings {
   /** Nodes by path, in the order of the file. */
   readonly slices = new Map<string, Slice>();
   readonly folders = new Set<string>();
-  /** Entries that are left out, at most `JOB_ITEMS_MAX`. `unreadable` counts all of them. */
+  /**
+   * Errors for entries that cannot be imported. At most `JOB_ITEMS_MAX` are stored; `unreadable` counts all of them.
+   */
   readonly failures: ImportFinding[] = [];
   unreadable = 0;
   readonly #notes = new Map<string, ImportFinding>();
-  /** Paths of nodes in the file that cannot be read. */
+  /** Paths of the znodes whose entries in the uploaded file could not be read. */
   readonly #unknown = new Set<string>();
   readonly #scratch: FileHandle;
   #pending: string[] = [];
@@ -90,7 +98,7 @@ export class Intake implements Findings {
     );
   }
 
-  /** Writes the nodes that were collected since the last call. */
+  /** Appends the buffered nodes to the scratch file. */
   async flush(): Promise<void> {
     if (this.#pending.length === 0) return;
     const text = this.#pending.join('');

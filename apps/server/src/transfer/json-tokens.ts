@@ -29,7 +29,7 @@ export class JsonReader implements FormatReader {
   #isOver = false;
   #line = 1;
   #piece: Buffer = Buffer.alloc(0);
-  /** Offset of the current chunk in the text, and how many of its bytes have been scanned for line breaks. */
+  /** `#pieceAt` is the chunk's offset in the text. Its first `#countedTo` bytes have been scanned for line breaks. */
   #pieceAt = 0;
   #countedTo = 0;
 

@@ -30,7 +30,7 @@ function* document(into: Findings): Grammar {
     yield* entries(function* (key, start) {
       if (key.startsWith('/')) pathEntry(childPath('/', key), yield* value(start), into);
       else {
-        // Relative names are imported below the target path, so the file's root is `/`.
+        // A key without a leading slash is imported below the target path, so the root path of the file is `/`.
         into.root = '/';
         yield* branch(childPath('/', key), start, into);
       }
@@ -47,7 +47,10 @@ function* branch(path: string, start: Token, into: Findings): Grammar {
   }
 }
 
-/** Reads a node of ZooNavigator, or a line of Vivarium's own export that another tool has put into a list. */
+/**
+ * Reads one item of a JSON array. The item is either a node exported by ZooNavigator, or a line of Vivarium's own
+ * export that another tool has wrapped in the array.
+ */
 function* listItem(start: Token, into: Findings): Grammar {
   if (start.kind !== TokenType.LEFT_BRACE) throw refuse('BAD_UPLOAD', { about: `LIST ${start.line}` });
   const fields: [string, unknown][] = [];
@@ -88,7 +91,9 @@ function pathEntry(path: string, found: Value, into: Findings): void {
   encodedNode(path, data, acl, found.line, into, isEphemeral);
 }
 
-/** Adds a node whose data are base64, as in all of these formats. An empty ACL counts as missing. */
+/**
+ * Adds a node with base64 data; the JSON exports of other tools all use that encoding. An empty ACL counts as missing.
+ */
 function encodedNode(
   path: string | null,
   data: Value | undefined,

@@ -5,7 +5,7 @@ const LF = 0x0a;
 /** Largest line, bytes. Znodes are far smaller: `jute.maxbuffer` is 1 MiB by default. */
 const LINE_BYTES_MAX = 67_108_864;
 
-/** Splits text into lines, counted from 1. Blank lines are counted but skipped. */
+/** Splits text into lines, numbered from 1. Blank lines are skipped, but they count in the numbering. */
 export class LineReader implements FormatReader {
   readonly #onLine: (line: string, number: number) => void;
   readonly #onEnd: () => void;

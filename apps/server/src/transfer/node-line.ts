@@ -5,7 +5,7 @@ import { permissionsText } from '@vivarium/shell';
 
 const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'];
 const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, a: 16 };
-/** Characters that do not occur in text files. Data with them are binary, even if they are valid UTF-8. */
+/** Control characters that do not occur in text. Data that contains one counts as binary, even if it is valid UTF-8. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them.
 const CONTROLS = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 

@@ -3,7 +3,7 @@ import { type Findings, plainNode } from './found-node.ts';
 /** A parsed value of a JSON or YAML file. */
 export type Value =
   | { readonly kind: 'text'; readonly text: string; readonly line: number }
-  /** A number, true or false, with its text in the file. */
+  /** A number or a boolean. `text` is the value as it is written in the file. */
   | { readonly kind: 'bare'; readonly text: string; readonly line: number }
   | { readonly kind: 'null'; readonly line: number }
   | { readonly kind: 'list'; readonly items: readonly Value[]; readonly line: number }

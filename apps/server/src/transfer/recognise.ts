@@ -4,7 +4,7 @@ import { isComment, isVivariumLine, vivariumLines } from './vivarium-lines.ts';
 import { yamlTree } from './yaml-tree.ts';
 import { isZkui, zkuiLines } from './zkui-lines.ts';
 
-/** Size of the beginning of a file from which its format is recognized, bytes. */
+/** Number of bytes at the start of a file that are used to recognize its format. */
 export const START_BYTES = 1_048_576;
 
 const COMMENTS_MAX = 100;

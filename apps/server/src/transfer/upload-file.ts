@@ -35,7 +35,7 @@ export type UploadHead = Static<typeof uploadHead>;
 /** A node to import. Parents precede their children. */
 export interface UploadNode extends Omit<FoundNode, 'kindKnown'> {
   readonly kindKnown: boolean;
-  /** True if the file only implies that the node exists. The import leaves such a node unchanged if it exists. */
+  /** True if the file only implies this node, for example as a parent. If the node exists, it is left unchanged. */
   readonly isImplied: boolean;
   readonly hasChildren: boolean;
 }
@@ -50,8 +50,8 @@ type NodeLine = Partial<TextExportedNode> & {
 };
 
 /**
- * Converts a file of any supported format to the one that imports read. Creates `<to>.scratch` and deletes it at the
- * end.
+ * Converts an uploaded file of any supported format to `vivarium-upload`, the only format that import jobs read. Uses
+ * `<to>.scratch` as a temporary file.
  *
  * @throws BAD_UPLOAD, TOO_LARGE, TOO_MANY_NODES
  */
@@ -128,7 +128,7 @@ async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promis
   return head;
 }
 
-/** Reads slices of the scratch file through a buffer, because most of them are adjacent. */
+/** Reads byte ranges of the temporary file. It reads ahead into a buffer, because most ranges are adjacent. */
 class SliceReader {
   readonly #file: FileHandle;
   #window: Buffer = Buffer.alloc(0);

@@ -11,7 +11,10 @@ const KINDS = new Set(['persistent', 'ephemeral', 'container', 'ttl']);
 /** Znode fields of export versions 1 and 2. `stat` is accepted but ignored, because it cannot be restored. */
 const KNOWN = new Set('path data text base64 acl kind kindKnown ttlMs ephemeralOwner stat'.split(' '));
 
-/** Whether a line is the first one of an export, or a node of an export that lacks its first line. */
+/**
+ * Whether the first line of a file indicates a Vivarium export. The line may be the export's header or, if the header
+ * is missing, a znode.
+ */
 export function isVivariumLine(line: string): boolean {
   const fields = parse(line);
   if (fields?.format === 'vivarium-znodes') return true;
@@ -85,7 +88,7 @@ function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null 
     data: text === null ? decoded : Buffer.from(text),
     acl: entries.filter((entry) => entry !== null),
     kind: kind as FoundNode['kind'],
-    // Version 1 has the field `kindKnown`. In version 2 the kind is missing if it is unknown.
+    // Export version 1 has a `kindKnown` field. Version 2 omits `kind` instead if the node's kind is unknown.
     kindKnown: data === undefined ? fields.kind !== undefined : fields.kindKnown === true,
     ttlMs,
   };

@@ -5,7 +5,10 @@ import type { Findings, FormatReader } from './found-node.ts';
 import { syntaxFault } from './json-tokens.ts';
 import { plantTree, type Value } from './plain-tree.ts';
 
-/** Largest number of values. Each use of an alias counts, because aliases can repeat the same part many times. */
+/**
+ * Maximum number of values in a YAML file. Values are counted each time that an alias repeats them, because a few
+ * aliases can expand to a huge tree.
+ */
 const VALUES_MAX = 200_000;
 
 /** Reads nested YAML maps as a znode tree. Numbers, dates and words such as `yes` are imported exactly as written. */
@@ -41,7 +44,8 @@ export function yamlTree(into: Findings): FormatReader {
         };
         if (document.contents === null) continue;
         if (!isMap(document.contents)) throw syntaxFault(1);
-        // Relative names are imported below the target path, so the file's root is `/`.
+        // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
+        // import create the nodes below the target path.
         if (document.contents.items.some(({ key }) => !textOf(key).startsWith('/'))) into.root = '/';
         plantTree('/', read(document.contents), into);
       }

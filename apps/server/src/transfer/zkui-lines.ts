@@ -5,17 +5,17 @@ import { LineReader } from './line-reader.ts';
 const HIDDEN = 'SOPA/PIPA BLACKLISTED VALUE';
 const PROPERTY = /^\s*(\/[^=]*)=([^=]+)=(.*)$/s;
 
-/** Whether a text is a zkui export: comments, then `/path=name=value`. */
+/** Whether a file that begins with `start` is a zkui export: `#` comments followed by `/path=name=value` lines. */
 export function isZkui(start: string): boolean {
   const lines = start.split('\n').filter((line) => line.trim() !== '');
   if (lines[0]?.startsWith('#App Config Dashboard') === true) return true;
   const first = lines.find((line) => !line.trimStart().startsWith('#')) ?? '';
   const [, path = ''] = PROPERTY.exec(first) ?? [];
-  // `/path: a=b=c` is YAML.
+  // Reject a path that contains a colon followed by whitespace: a line such as `/path: a=b=c` is YAML, not zkui.
   return path !== '' ? !/:\s/.test(path) : /^\s*-\//.test(first);
 }
 
-/** Reads `/path=name=value`: the node is `/path/name`, and `\n` in its value is a line end. */
+/** Reads zkui's `/path=name=value` lines. Each line becomes the znode `/path/name`; `\n` in a value means a newline. */
 export function zkuiLines(into: Findings): FormatReader {
   return new LineReader((text, line) => {
     const start = text.trimStart();

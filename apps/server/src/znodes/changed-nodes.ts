@@ -5,7 +5,10 @@ import { contentOf } from './last-known.ts';
 
 /** Maximum size of znode data that is pushed to pages with a change, bytes. Pages fetch larger data themselves. */
 const DATA_MAX = 16_384;
-/** Longest wait for the observer tap to receive the transaction that fired a watch; it normally takes a few ms. */
+/**
+ * Maximum time to wait for the local replica to receive the transaction that fired a watch. It normally arrives within
+ * a few ms.
+ */
 const TAP_WITHIN_MS = 50;
 
 /** A znode after a change. */
@@ -19,14 +22,14 @@ export interface ChangedNode {
 /** Reads a znode after a watch event, which reports that it changed but not how. */
 export interface ChangedNodes {
   /**
-   * @param zxid the transaction that changed it; null if the server does not report it
-   * @returns null if this source does not have the znode
+   * @param zxid the transaction that changed the znode; null if the server does not report it
+   * @returns null if this source cannot provide the znode
    * @throws ZooKeeperError
    */
   read(path: string, zxid: number | null, wantsData: boolean): Promise<ChangedNode | null>;
 }
 
-/** Reads znodes from the transactions that the observer tap received, without a request to the ensemble. */
+/** Reads changed znodes from the local replica of the tree, so that no request to the ensemble is needed. */
 export function tappedNodes(source: ReplicaSource): ChangedNodes {
   return {
     async read(path, zxid, wantsData) {

@@ -16,7 +16,10 @@ export interface IdentityOptions {
   readonly connection: string;
 }
 
-/** Manages the logins of the dashboard's own session. Forwards credentials to ZooKeeper, and keeps `digest` hashes. */
+/**
+ * Adds credentials (`addAuth`) to the dashboard's own ZooKeeper session. Remembers the hashes of `digest` credentials,
+ * so that it can recognise them in an ACL.
+ */
 export class Identity {
   readonly #options: IdentityOptions;
   readonly #digestIds: string[] = [];
@@ -30,7 +33,8 @@ export class Identity {
   }
 
   /**
-   * Returns a lock-out error code if the dashboard could not change the ACL again after setting `acl`; otherwise null.
+   * Checks whether the dashboard could still change a node's ACL after setting it to `acl`. Returns null if it could,
+   * and otherwise the error code LOCKS_DASHBOARD or LOCKS_EVERYBODY.
    */
   async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
     const { clients } = this.#options;
@@ -46,7 +50,8 @@ export class Identity {
     try {
       await trial.connect();
       await trial.addAuth(scheme, auth);
-      // Some servers reply to `addAuth` first and only then end the session, so verify it with a read.
+      // Some servers reply to `addAuth` before they end the session, so read a znode to check that the session is
+      // alive.
       await trial.exists('/');
     } catch (error) {
       if (error instanceof ZooKeeperError && error.codeName === 'SESSIONEXPIRED') throw refuse('AUTHFAILED');
@@ -63,7 +68,7 @@ export class Identity {
   }
 }
 
-/** Returns the identities of a session as the servers see them; null before ZooKeeper 3.7. */
+/** Returns the identities that the server has for a session; null if the server is older than ZooKeeper 3.7. */
 export async function identitiesOf(client: ZooKeeper): Promise<IdentityView['identities']> {
   try {
     return (await client.whoAmI()).map(({ scheme, user }) => ({ scheme, id: user }));

@@ -1,5 +1,5 @@
 export interface KeptOptions<T> {
-  /** Time for which an answer is reused, ms. It can depend on how long the read took. */
+  /** How long a result is cached, ms; or a function that computes this from the duration of the read. */
   readonly keptMs: number | ((tookMs: number) => number);
   readonly nowMs: () => number;
   readonly read: () => Promise<T>;
@@ -12,7 +12,7 @@ interface Answer<T> {
   keptMs: number;
 }
 
-/** Caches the result of a read for a while. A failed read is retried at the next call. */
+/** Caches the result of `options.read` for a limited time. If a read fails, the next call tries again. */
 export class Kept<T> {
   readonly #options: KeptOptions<T>;
   #answer: Answer<T> | null = null;
@@ -22,7 +22,7 @@ export class Kept<T> {
     this.#options = options;
   }
 
-  /** @throws what the read throws */
+  /** Returns the cached value, or calls `read` again if the value is too old. Rejects if `read` fails. */
   get(): Promise<T> {
     const nowMs = this.#options.nowMs();
     const { endedAtMs = 0, keptMs = -1, value } = this.#answer ?? {};

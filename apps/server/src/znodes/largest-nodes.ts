@@ -4,7 +4,7 @@ import type { ReplicaSource } from '../replica/replica.ts';
 import { Kept } from './kept.ts';
 
 const LISTED = 20;
-/** How long an answer is reused, ms. */
+/** How long the list of the largest znodes is cached, ms. */
 const KEPT_MS = 10_000;
 
 export interface LargestNodesParts {
@@ -14,8 +14,8 @@ export interface LargestNodesParts {
 }
 
 /**
- * Lists the largest znodes and subtrees from the replica. Without a replica, only the `sizes` job can find them, by
- * reading the whole tree.
+ * Lists the largest znodes and subtrees, using the dashboard's local copy of the tree (the replica). If there is no
+ * replica, the user must run the `sizes` job instead, which reads the whole tree from the ensemble.
  */
 export class LargestNodesList {
   readonly #parts: LargestNodesParts;

@@ -21,7 +21,7 @@ export function lastKnownNode({ replica, inStepAtMs }: AgedReplica, path: string
   };
 }
 
-/** Converts the content of a replica's node for the page. */
+/** Converts a znode from the local replica of the tree to the data and stat fields that the API returns. */
 export function contentOf(
   replica: Replica,
   { path, stat, data }: ReplicaNode,

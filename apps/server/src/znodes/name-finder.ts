@@ -27,7 +27,7 @@ export interface NameFinderParts {
 /** Search-as-you-type for znode names. Results may be incomplete; the search job covers the whole tree. */
 export class NameFinder {
   readonly #parts: NameFinderParts;
-  /** Names that were read without a replica. */
+  /** Cache of znode names fetched from the ensemble. Used when there is no local replica of the tree. */
   readonly #listing: Kept<Listing>;
 
   constructor(parts: NameFinderParts) {
@@ -36,7 +36,7 @@ export class NameFinder {
     this.#listing = new Kept({ keptMs: KEPT_MS, nowMs: parts.wallMs, read });
   }
 
-  /** Returns the best matches, ranked by `fitOf` and then by shortest path. Ignores letter case. */
+  /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */
   async find(text: string): Promise<FoundNodes> {
     const replica = this.#parts.replica();
     const found = replica === null ? await this.#inListing(text) : await inReplica(replica, text);

@@ -20,7 +20,7 @@ export interface NodeKind {
 /** Fields of a stat that determine the kind. */
 export type KindStat = Pick<Stat, 'czxid' | 'ephemeralOwner'>;
 
-/** Returns the kind of the node with this creation zxid. */
+/** Returns the kind of a znode, such as ephemeral or container. The znode is identified by its path and czxid. */
 export type KindSource = (path: string, stat: KindStat) => Promise<NodeKind>;
 
 /**
@@ -38,7 +38,10 @@ export function isSession(owner: bigint): boolean {
   return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
 }
 
-/** Returns a function that looks up a znode's kind in the replica. If there is no replica, it uses the stat. */
+/**
+ * Returns a function that looks up a znode's kind in the local replica of the tree. If there is no replica, the
+ * function derives the kind from the znode's stat.
+ */
 export function kindsOf(replica: ReplicaSource): KindSource {
   return async (path, { czxid, ephemeralOwner }) => {
     const told = nodeKind(ephemeralOwner);

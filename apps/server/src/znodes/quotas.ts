@@ -54,7 +54,7 @@ export class Quotas {
    * @throws BAD_REQUEST, NONODE, QUOTA_NESTED
    */
   async write({ path, limits, guard }: QuotaBody, author: Author): Promise<QuotaView> {
-    // ZooKeeper does not store a quota for the root, and its own nodes have none.
+    // ZooKeeper does not store a quota for the root. `/zookeeper` and the nodes below it have no quotas either.
     if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/')) throw refuse('BAD_REQUEST');
     const client = this.#client();
     const now = await this.read(path);
@@ -106,7 +106,7 @@ async function put(client: ZooKeeper, path: string, text: string): Promise<void>
     return;
   }
   await unlessThere(client.create(`${at}/${LIMITS}`, text));
-  // Start with zeros: creating the stats node makes the servers count the subtree.
+  // Zeros are enough: when the stats node is created, the servers count the subtree's actual usage.
   await unlessThere(client.create(`${at}/${STATS}`, 'count=0,bytes=0'));
 }
 

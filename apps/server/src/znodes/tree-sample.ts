@@ -17,7 +17,7 @@ export interface SampledNode {
 /** Why a read has no result. `unknown`: no permission, too many children, or the read budget is used up. */
 export type Unread = 'absent' | 'unknown';
 
-/** Read access to a part of the tree, for example to recognise an application. */
+/** Read access to a part of the tree, for example to recognise which software (such as Kafka) uses a subtree. */
 export interface TreeSample {
   node(path: string): Promise<SampledNode | Unread>;
   /** Returns the names of the children, sorted. */
@@ -92,8 +92,8 @@ export class LimitedSample implements TreeSample {
   }
 
   /**
-   * Tries a read on the replica. Returns null if there is no replica or the read fails. The caller then asks the
-   * ensemble, which may have newer data or grant more permissions.
+   * Tries a read on the local copy of the tree. Returns null if there is no copy or the read fails. The caller then
+   * asks the ensemble, which may have newer data or grant more permissions.
    */
   #fromReplica<T>(read: (replica: Replica) => T): T | null {
     const replica = this.#replica();

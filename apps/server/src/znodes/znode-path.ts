@@ -15,7 +15,7 @@ export function nameOf(path: string): string {
   return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Replaces the beginning `from` of a path by `to`. */
+/** Replaces the path prefix `from` with `to`. */
 export function moved(path: string, from: string, to: string): string {
   const rest = from === '/' ? path : path.slice(from.length);
   if (rest === '' || rest === '/') return to;

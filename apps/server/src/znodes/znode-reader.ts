@@ -95,7 +95,10 @@ export class ZnodeReader {
     });
   }
 
-  /** Returns the stat and ACL, as far as permitted, of a znode whose data may not be read. @throws NONODE */
+  /**
+   * Returns the stat and ACL of a znode whose data we may not read, if we may read those.
+   * @throws NONODE
+   */
   async access(path: string): Promise<AccessView> {
     const [stat, list] = await Promise.all([this.#statIfTold(path), this.#acl(path)]);
     if (stat === null) throw refuse('NONODE');
@@ -114,9 +117,11 @@ export class ZnodeReader {
   }
 
   /**
-   * Returns one page of children with their stats, sorted by name (UTF-16 code units). With a replica, they can also be
-   * sorted by time, and a page costs the ensemble only one small read. While no member answers, returns the last known
-   * state.
+   * Returns one page of children with their stats, sorted by name (UTF-16 code units). If no member answers, returns
+   * the last known state.
+   *
+   * Sorting by time requires a local replica of the tree. With a replica, a page needs only one small read from the
+   * ensemble.
    */
   async children(
     path: string,
@@ -137,18 +142,21 @@ export class ZnodeReader {
       try {
         return await from(known);
       } catch (other) {
-        // If the replica fails too, report the original connection error. The replica's error could mislead, because
-        // the replica may just lack a login or a recently created node.
+        // If reading the local replica fails too, report the original connection error. A NOAUTH or NONODE from the
+        // replica could mislead: it has no login, and it may not have the newest nodes.
         throw other instanceof ZooKeeperError ? error : other;
       }
     }
   }
 
-  /** Lists children from the replica; null if there is none, or if it is behind what this connection has seen. */
+  /**
+   * Reads a page of children from the local replica of the tree. Returns null if there is no replica, or if the replica
+   * is older than the state that the client connection sees.
+   */
   async #fromReplica(path: string, wanted: ChildrenWanted): Promise<ChildrenPage | null> {
     // Before ZooKeeper 3.6, children must be listed through `TreeObserver`, which sets the one-shot watches.
     if (this.#replica() === null || this.#observer.watching === 'one-shot') return null;
-    // Ask the ensemble first: the result must include this connection's latest writes and respect its permissions.
+    // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.
     const known = await this.#client().exists(path);
     const replica = this.#replica();
     if (known === null || replica === null) return null;
@@ -159,7 +167,8 @@ export class ZnodeReader {
         path,
         stat: statViewOf(stat),
         total,
-        // Ask the ensemble for stats that the replica withholds, because the replica cannot check digest logins.
+        // The replica cannot check digest logins, so it omits stats that an ACL protects. Read those stats from the
+        // ensemble.
         rows: await inParallel(rows, STATS_IN_FLIGHT, async (row) => {
           if (row.stat !== null) return { name: row.name, stat: statViewOf(row.stat) };
           const told = await this.#statIfTold(below(path, row.name));
@@ -170,7 +179,8 @@ export class ZnodeReader {
         readAtMs: this.#wallMs(),
       };
     } catch (error) {
-      // Fall back to the ensemble, which may grant the dashboard permissions that the replica cannot verify.
+      // Let the caller read from the ensemble instead. The dashboard may have permissions there that the replica cannot
+      // verify.
       if (error instanceof ZooKeeperError) return null;
       throw error;
     }

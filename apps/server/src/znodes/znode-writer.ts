@@ -40,8 +40,8 @@ export interface Done<T> {
 }
 
 /**
- * Writes znodes for the page. A write fails if the znode has changed since the user saw it. Each write passes the write
- * guard and stores an undo record.
+ * Writes znodes on behalf of dashboard users. A write fails if the znode has changed since the user saw it. Each write
+ * is checked and audited by `GuardedWrites`, and stores an undo record.
  */
 export class ZnodeWriter {
   readonly #options: ZnodeWriterOptions;
@@ -50,7 +50,7 @@ export class ZnodeWriter {
     this.#options = options;
   }
 
-  /** Returns the path of the created node. */
+  /** Creates a znode and returns its path. */
   async create(body: CreateBody, author: Author): Promise<Done<string>> {
     const data = bytesOf(body.data);
     const options = createOptions(body.kind, body.ttlMs ?? null, body.acl);
@@ -101,8 +101,8 @@ export class ZnodeWriter {
     const { view: before, made } = await this.#expect(body);
     const client = this.#options.client();
     const { kind, ttlMs } = made;
-    // Offer no undo if the node is ephemeral, because it belongs to its session, or if its ACL is hidden, because the
-    // ACL could not be restored.
+    // Offer no undo for an ephemeral node, which belongs to its session. Also offer none if we cannot read the full
+    // ACL, because the undo could not restore it.
     const isHidden = before.aclFault !== null || isMasked(before.acl);
     const { path, data, acl } = before;
     const back: Inverse | null =
@@ -120,7 +120,7 @@ export class ZnodeWriter {
     return back === null ? { value: null } : this.#kept(null, seq, back);
   }
 
-  /** Returns the stat after the write. Fails with BADVERSION if the ACL was changed meanwhile. */
+  /** Sets a znode's ACL and returns the new stat. Fails with BADVERSION if the ACL changed since the user saw it. */
   async setAcl(body: AclBody, author: Author): Promise<Done<StatView>> {
     const { view: before } = await this.#options.reader.read(body.path);
     if (before.stat.czxid !== body.czxid) throw refuse('RECREATED', { current: before });
@@ -146,7 +146,10 @@ export class ZnodeWriter {
     return inverse === null ? { value: view } : this.#kept(view, seq, inverse);
   }
 
-  /** Undoes a write by applying its stored inverse, which can itself be undone. @throws NOT_UNDOABLE */
+  /**
+   * Undoes a write by applying its stored inverse. Returns an offer to undo this undo.
+   * @throws NOT_UNDOABLE
+   */
   async undo(step: NodeInverse, author: Author): Promise<UndoOffer | undefined> {
     const { path } = step;
     if (step.op === 'create') {
@@ -190,7 +193,7 @@ export class ZnodeWriter {
       for (const written of await this.#options.writes.batch(planned, author)) {
         if (written.ok) continue;
         const { error } = written;
-        // Another client has created this parent meanwhile.
+        // Ignore NODEEXISTS: another client has created this parent in the meantime.
         if (!(error instanceof ZooKeeperError) || error.codeName !== 'NODEEXISTS') throw error;
       }
     }
@@ -233,8 +236,8 @@ export class ZnodeWriter {
 }
 
 /**
- * Returns the missing parents, highest first. All nodes above an existing one exist, so a binary search finds the first
- * missing one.
+ * Returns the ancestors of `path` that do not exist, from the top down. If a node exists, so do all its ancestors, so a
+ * binary search can find the first missing one.
  */
 async function missingParents(client: ZooKeeper, path: string): Promise<string[]> {
   const parents: string[] = [];

@@ -9,7 +9,7 @@ import { stateOf } from '../../src/state/ensemble-state.ts';
 import { Asker } from '../asker.ts';
 import type { TestSettings } from './team.ts';
 
-/** A server whose declared ensembles all connect to the same ZooKeeper member. */
+/** A test server with several configured ensembles, which all point to the same ZooKeeper member. */
 export interface TeamPage {
   readonly server: DashboardServer;
   readonly base: string;

@@ -14,7 +14,7 @@ const START = Date.UTC(2026, 11, 23);
 interface Moment extends Partial<Omit<Facts, 'members' | 'nowMs'>> {
   /** State of the second member; the others are healthy. */
   readonly second?: Partial<MemberFacts>;
-  /** Figures that the second member reports every ten seconds. */
+  /** Metrics that the second member reports every ten seconds. */
   readonly figures?: MemberSample['values'];
 }
 

@@ -62,7 +62,7 @@ it('finds an application that is created right after a search', async () => {
     return roots(after).includes('/search');
   };
   await vi.waitUntil(isFound, { timeout: 60_000, interval: 500 });
-  // The next regular search would come after 30 s.
+  // The application must be found before the next periodic search, which is due after 30 s.
   expect(after.atMs - before.atMs).toBeLessThan(30_000);
   await Promise.all(members.map((member) => member.close()));
 });

@@ -21,7 +21,7 @@ it('recognizes the replicated tables of ClickHouse at any depth', async () => {
 });
 
 it('recognizes the tables of current versions of ClickHouse, whose paths begin with a UUID', async () => {
-  // The tree was recorded from chdb, which registers replicas but cannot activate them.
+  // The tree was recorded from chdb (embedded ClickHouse), which registers replicas but cannot activate them.
   expect(await applicationsIn(RecordedTree.read('clickhouse-26', '/clickhouse'))).toMatchObject([
     {
       root: '/clickhouse',

@@ -4,7 +4,8 @@ import { applicationsIn, RecordedTree } from './recorded-tree.ts';
 it('recognizes Druid with its servers and the first participant of each election as leader', async () => {
   for (const root of ['/druid', '/prod/druid']) {
     const [druid, ...others] = await applicationsIn(RecordedTree.read('druid', root));
-    // Druid also registers with Curator in `discovery`, which must not count as a second application.
+    // Druid also uses Curator's service discovery, below its `discovery` znode. That subtree must not be reported as a
+    // second application.
     expect(others).toEqual([]);
     expect(druid).toMatchObject({
       root,

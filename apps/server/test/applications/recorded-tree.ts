@@ -43,7 +43,7 @@ export class RecordedTree implements TreeSample {
     return this;
   }
 
-  /** Refuses to return the data and the children of a node. */
+  /** Makes a node unreadable: later requests for its data and its children are refused. */
   hide(path: string): this {
     this.#secret.add(path);
     return this;

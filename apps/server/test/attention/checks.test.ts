@@ -257,7 +257,7 @@ describe('applications', () => {
 });
 
 describe('Kafka with more partitions than one run may read', () => {
-  /** Creates the check for two topics of 300 partitions each. */
+  /** Creates the check of Kafka's in-sync replicas, for a fake cluster with two topics of 300 partitions each. */
   const checkOf = (isShrunk: (statePath: string) => boolean) => {
     const partitions = { ...Array.from({ length: 300 }, () => [1, 2]) };
     const stat = { ephemeralOwner: 0n, numChildren: 2 };

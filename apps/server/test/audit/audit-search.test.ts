@@ -26,8 +26,8 @@ const write = (znode: string, job?: string): WriteEntry => ({
 });
 
 /**
- * Writes an audit log in three parts: records in the format of the released version, then December with a large job,
- * then January.
+ * Writes an audit log in three parts: records in the older format that has no version field, records from December that
+ * include a large job, and records from January.
  */
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
@@ -67,7 +67,7 @@ describe('audit log search', () => {
     }
     expect(seen.length).toBe(OLD_WRITES + 1 + JOB_WRITES + 2);
     expect(seen.every((seq, at) => at === 0 || seq < (seen[at - 1] as number))).toBe(true);
-    // These two writes never received an outcome.
+    // The audit log has no outcome for these two writes.
     expect(unknown).toEqual(['/restarted', '/january']);
   });
 

@@ -75,7 +75,7 @@ const REFUSED6 = [
   'fd00:0ec2:0:0:0:0:0:254',
   'fd20:ce::254',
 ];
-/** 11 IPv4 addresses in 31 notations each, and the forbidden IPv6 addresses. */
+/** Addresses that must be refused: 11 IPv4 addresses, each written in 31 ways, and the IPv6 addresses in `REFUSED6`. */
 const FORBIDDEN = [
   ...[...METADATA, ...NOBODY, ...LINKS].flatMap((each) => [...spellingsOf(each), ...wrappingsOf(each)]),
   ...REFUSED6,
@@ -154,7 +154,7 @@ describe('connections to our own port', () => {
     });
     await new Promise<void>((resolve) => trap.listen(0, resolve));
     const { port } = trap.address() as { port: number };
-    // Some parser reads each of these as an address of this machine.
+    // Each of these hosts means the local machine to at least one address parser.
     const hosts = ['0.0.0.0', '0', '2130706433', '0x7f000001', '0177.0.0.1', '127.1', '017700000001'];
     const bracketed = ['::', '0:0:0:0:0:0:0:0', '::7f00:1', '64:ff9b::7f00:1', '2002:7f00:1::'];
     const all = [...hosts, ...bracketed.map((each) => `[${each}]`)].map((host) => `${host}:${port}`);

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 
-/** A member with a TLS port and a plain port. `read` returns one of the files in its folder. */
+/** A test member with a TLS port and a plaintext port. `read` returns the content of a file in `folder`. */
 export interface SecureMember {
   readonly folder: string;
   readonly secure: number;

@@ -32,7 +32,7 @@ afterAll(() => member.stop());
 let unused: number;
 let count = 0;
 
-/** Starts a dashboard with these options and opens its page. It contacts no other server. */
+/** Starts a dashboard with these options and opens its page. The dashboard contacts only the servers in `options`. */
 async function visit(options: DashboardOptions): Promise<PageClient> {
   count += 1;
   const dataDir = join(member.folder, `dashboard-${count}`);
@@ -42,8 +42,8 @@ async function visit(options: DashboardOptions): Promise<PageClient> {
 }
 
 /**
- * Writes a configuration file that connects to the member's TLS port, trusts its certificate, and has a login that may
- * read everything.
+ * Writes a dashboard configuration file. With it, the dashboard connects to the member's TLS port, trusts the member's
+ * certificate, and logs in as a user who may read everything.
  */
 function declare(
   changes: { port?: number; ca?: string; password?: string; chroot?: string } = {},

@@ -20,7 +20,7 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all([member.stop(), strict.stop()]));
 
-/** Returns the names of the steps that passed, followed by the reason why the next one failed. */
+/** Runs the connection check. Returns the name of each step; a failed step is followed by its problem. */
 async function check(
   connectString: string,
   options: EnsembleConnection['options'] = {},

@@ -10,7 +10,7 @@ export class ConnectedDashboard {
   /** The connect string. It lists the servers in reverse order, to catch code that uses a position as a server id. */
   readonly connect: string;
   readonly page: PageClient;
-  /** Folder of the dashboard. */
+  /** Data directory of the dashboard. */
   readonly folder: string;
   private readonly dataDir: string;
   private readonly ensemble: EmbeddedEnsemble;

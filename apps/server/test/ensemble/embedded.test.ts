@@ -16,8 +16,8 @@ const GAP_TOLERANCE_MS = 50;
 /** Tolerance for comparing timestamps, ms: members and clients read separate clocks at slightly different times. */
 const CLOCKS_MS = 10;
 /**
- * The outage durations on the page and at the client are compared only in `npm run release-check`, because load on the
- * machine lengthens them unequally.
+ * Whether to compare the outage duration on the page with the one that a client measures. Only `npm run release-check`
+ * does so, because load on the machine lengthens the two by different amounts.
  */
 const isMachineIdle = process.env.VIVARIUM_COMPARE_OUTAGE === '1';
 
@@ -133,7 +133,7 @@ describe('embedded ensemble', () => {
     await page.control({ action: 'restart', member });
     await page.settled();
     const found = () => page.ensemble?.members.find(({ id }) => id === member);
-    // The member serves shortly before its synchronization is reported as done.
+    // A member starts serving shortly before it reports that its synchronization is done, so wait for that report.
     await page.until(() => found()?.sync?.done === true);
     const back = found();
     expect(back).toMatchObject({ state: 'up', mode: 'follower', thread: 'running', sync: { done: true } });
@@ -210,7 +210,8 @@ describe('embedded ensemble', () => {
     await page.until(() => page.ensemble?.standing.canary?.enabled === false);
     const other = new ZooKeeper(dashboard.member);
     await other.connect();
-    // Poll, because an earlier canary session whose member went down still owns the node until the session expires.
+    // The canary (the dashboard's test writer) may have left a session on a member that went down. That session owns
+    // the znode until it expires, so poll.
     await expect.poll(() => other.exists('/vivarium/canary')).toBeNull();
     await new Promise((resolve) => setTimeout(resolve, 1_500));
     await other.sync('/');

@@ -31,7 +31,8 @@ beforeAll(async () => {
   page = await PageClient.enter(dashboard);
   client = new ZooKeeper(dashboard.member);
   await client.connect();
-  // If the tap connected before the page was opened, there is no event to wait for.
+  // Wait until the dashboard receives the leader's transactions (observer tap). If that began before the page was
+  // opened, the page gets no event about it, so check the current state first.
   const { replica } = await get<ConnectionView>('/api/connections');
   if (replica?.streaming !== true) await page.until(() => page.changes.some(isTapOn));
 });
@@ -61,7 +62,7 @@ describe('election probe and observer tap', () => {
     await client.create('/open', 'before');
     await client.create('/listed', 'before');
     page.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: '/open', plant: true }));
-    // The first `plant` change shows that the server has processed the `look` message.
+    // Wait until the server has processed the message above. It answers with the data for the tree drawing (`plant`).
     await page.change(({ kind }) => kind === 'plant');
     await client.setData('/open', 'after');
     const open = await page.change(isStatOf('/open'));
@@ -160,7 +161,8 @@ describe('election probe and observer tap', () => {
       const { nodes, subtrees } = await get<LargestNodes>('/api/tree/largest');
       return { node: nodes?.[0], subtrees: subtrees?.slice(0, 2) };
     };
-    // Poll, because the first answer may predate the last create in the replica, and is cached for ten seconds.
+    // Poll, because the dashboard may answer before its copy of the tree has all the new nodes. That stale answer is
+    // cached for ten seconds.
     await expect.poll(largest, { timeout: 30_000 }).toEqual({
       node: { path: '/heavy/one', bytes: 50_000 },
       subtrees: [
@@ -185,7 +187,7 @@ describe('election probe and observer tap', () => {
     await client.create('/sought', 'a needle in it');
     await client.create('/sought/needle', null);
     const body = { under: '/sought', query: 'NEEDLE', in: ['name', 'data'], as: 'text', matchCase: false };
-    // The search must find everything that the client could already see, even if the replica is behind.
+    // The search must find everything that the client wrote, even if the dashboard's copy of the tree is behind.
     const job = await Asker.of(page.base, page.headers).run('/api/bulk/search', body);
     expect(['looked', 'names', 'data'].map((name) => countOf(job, name))).toEqual([2, 1, 1]);
   });

@@ -11,7 +11,7 @@ import { stateOf } from '../../src/state/ensemble-state.ts';
 import { Asker } from '../asker.ts';
 import { enter, sessionStands } from '../dashboard.ts';
 
-/** The cluster as a Keeper leader describes it to its own dashboard. */
+/** The member list that a ClickHouse Keeper leader sends to Keeper's built-in dashboard. */
 const MEMBERS = [1, 2, 3, 4].map((id) => ({
   server_id: id,
   endpoint: `keeper-${id}:9234`,

@@ -23,9 +23,7 @@ function ended(id: number, state: FailoverRecord['state'] = 'ended') {
   } as unknown as FailoverRecord;
 }
 
-/**
- * Simulates one run of the dashboard, in which `records` are stored. Returns the failovers loaded from earlier runs.
- */
+/** Simulates one run of the dashboard that stores `records`. Returns the failovers that earlier runs stored. */
 async function run(...records: readonly FailoverRecord[]): Promise<readonly FailoverRecord[]> {
   const kept = new KeptFailovers(directory, Date.now);
   kept.look({ ...EMPTY_VIEW, failovers: [...kept.earlier, ...records] });

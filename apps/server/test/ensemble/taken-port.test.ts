@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Dashboard, startDashboard } from '../../src/index.ts';
 import { PageClient } from '../page-client.ts';
 
-/** Number of connections that the other server must receive before the test checks its tree. */
+/** Number of connections that the unrelated ZooKeeper server must receive before the test checks its tree. */
 const DIALLED = 40;
 
 let folder: string;
@@ -37,7 +37,7 @@ afterEach(async () => {
   await rm(folder, { recursive: true });
 });
 
-/** Forwards connections on this port to the other server. Resolves after `DIALLED` connections. */
+/** Forwards connections on `port` to the unrelated ZooKeeper server. Resolves after `DIALLED` connections. */
 function answerAt(port: number): Promise<void> {
   return new Promise((resolve, reject) => {
     let dialled = 0;
@@ -59,8 +59,8 @@ function answerAt(port: number): Promise<void> {
 }
 
 it('writes nothing to another ZooKeeper on the port of a killed member, and shows none of its data', async () => {
-  // Enable the canary, so that the test covers all of the dashboard's clients: its own session, the demo and the
-  // canary.
+  // Enable the canary (the dashboard's periodic test write), so that the test covers all of the dashboard's clients:
+  // its own session, the demo and the canary.
   expect((await page.post('/api/ensemble/canary', { enabled: true })).status).toBe(200);
   await page.until(() => page.ensemble?.standing.canary?.lastAckAtMs !== null);
   const port = Number(dashboard.member.split(':')[1]);

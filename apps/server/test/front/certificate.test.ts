@@ -11,7 +11,7 @@ import { Certificate } from '../../src/front/certificate.ts';
 const folder = mkdtempSync(join(tmpdir(), 'vivarium-certificate-'));
 const files = { cert: join(folder, 'tls.crt'), key: join(folder, 'tls.key') };
 
-/** Puts a certificate, or only one of its files, where the server reads it. */
+/** Copies the certificate `name` and its key (or only the given `parts`) to the paths that the server reads. */
 function install(name: string, parts: readonly ('cert' | 'key')[] = ['cert', 'key']): void {
   for (const part of parts) copyFileSync(join(folder, `${name}.${part}`), files[part]);
 }

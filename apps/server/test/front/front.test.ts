@@ -62,7 +62,7 @@ describe('a server with two ensembles', () => {
       for (;;) {
         const body = { path, data: '', kind: 'persistent' };
         const { status } = await send(`${base()}${prefix}/tree/create`, { method: 'POST', headers, body });
-        // Until its session is open, an ensemble refuses writes.
+        // Retry on 503: the server refuses writes until it has opened its ZooKeeper session with this ensemble.
         if (status !== 503) return status;
         await new Promise((resolve) => setTimeout(resolve, 20));
       }

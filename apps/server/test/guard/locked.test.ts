@@ -106,7 +106,10 @@ describe('--safe-mode', () => {
   });
   afterAll(() => rm(dataDir, { recursive: true }));
 
-  /** Starts a dashboard on the same folder, changes its safe mode if `chosen` is given, and stops it. */
+  /**
+   * Starts a dashboard with the option `safeMode`, tries to switch it to the mode `chosen` (if given), and stops it.
+   * Returns the initial mode and the result of the switch. All calls share one data folder.
+   */
   async function modeWith(safeMode: SafeMode | null, chosen?: SafeMode): Promise<readonly [string, string]> {
     const flag = safeMode === null ? {} : { safeMode };
     const options = { port: 0, dataDir, connect: page.member, print: () => undefined, ...flag };

@@ -58,7 +58,7 @@ describe('recursive delete', () => {
     expect(Buffer.from((await other.getData('/gone/b2/n3')).data ?? []).toString()).toBe('leaf 3');
     expect((await asker.post('/api/undo', { id: undo })).json<Fault>().code).toBe('NOT_UNDOABLE');
 
-    // The undo can be undone, and this second undo too.
+    // Undoing the undo deletes the subtree again. That step can be undone as well.
     const redo = await asker.post('/api/undo', { id: undone.undo?.id });
     const redone = await asker.until(redo.json<UndoResult>().job ?? '');
     expect([redone.state, countOf(redone, 'undone'), countOf(redone, 'failed')]).toEqual(['done', 16, 0]);

@@ -77,7 +77,7 @@ export class LaggingEnsemble {
   static async start(folder: string): Promise<LaggingEnsemble> {
     const quorum = [await freePort(), await freePort(), await freePort()];
     const election = [await freePort(), await freePort(), await freePort()];
-    // With empty logs, the member with the highest sid is elected.
+    // Put the proxy in front of member 3, which will lead: with empty logs, the highest sid wins the election.
     const strait = await Strait.before(quorum[2] as number);
     const begin = async (sid: number): Promise<RunningServer> => {
       const dataDir = join(folder, `member-${sid}`);

@@ -50,7 +50,7 @@ afterAll(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** Starts a job while the dashboard's member does not know the last write yet. */
+/** Runs `write`, then starts a job before that write has reached the member that the dashboard is connected to. */
 async function behind(write: () => Promise<unknown>, path: string, body: unknown): Promise<JobView> {
   const asked = ensemble.strait.hold();
   try {

@@ -50,7 +50,7 @@ afterAll(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** Creates one node of each kind that outlives its session. */
+/** Creates `top` with three children: a persistent node, a container and a TTL node. */
 async function grow(top: string): Promise<void> {
   await other.create(top);
   await other.create(`${top}/plain`);

@@ -78,7 +78,8 @@ describe('export and import', () => {
       ['data of 中文', undefined],
       [undefined, 'AP8KDSI='],
     ]);
-    // Clients cannot see whether a node is a container or has a TTL, and this dashboard has no replica.
+    // The kind is unknown, because clients cannot see whether a node is a container or has a TTL. A local copy of the
+    // tree would show the kind, but the dashboard in this test has none.
     for (const path of ['/src/box', '/src/ttl']) expect(of(path).kind).toBeUndefined();
     expect(of('/src/mine')).toMatchObject({
       kind: 'ephemeral',

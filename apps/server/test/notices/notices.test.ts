@@ -58,7 +58,7 @@ describe('the list of important events', () => {
     for (const end of ends.splice(0).reverse()) await end();
   });
 
-  /** Opens the notices stored in `dataDir` with the clock at `nowMs`, and collects what is sent to pages. */
+  /** Loads the notices (important events) from `dataDir` at the time `nowMs`, and collects what is sent to pages. */
   async function openIn(dataDir: string, nowMs: number) {
     const picture = new EnsemblePicture({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
     const hub = new Hub(picture, () => nowMs);

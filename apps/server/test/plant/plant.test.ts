@@ -21,7 +21,7 @@ const STAT: Stat = {
   pzxid: 1 as Zxid,
 };
 
-/** A tree in memory. Maps each path to the session that owns it, or to 0. */
+/** A znode tree in memory. `nodes` maps each path to its ephemeral owner, or to 0 for a persistent node. */
 class Garden implements PlantSoil {
   readonly nodes = new Map<string, bigint>([['/', 0n]]);
   reads = 0;
@@ -120,7 +120,7 @@ describe('background of the overview', () => {
     hub.publish({ kind: 'znode', change: 'created', path: '/n1/new', stat: null });
     const { nodes } = await page.next();
     expect(nodes.find(({ path }) => path === '/n1/new')?.changedAtMs).toBe(7);
-    // Reads the node's stat, and its parent's stat and child names.
+    // Expect three reads: the new node's stat, its parent's stat, and its parent's child names.
     expect(soil.reads).toBe(3);
   });
 

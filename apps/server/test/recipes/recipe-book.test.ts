@@ -16,7 +16,10 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Creates a `RecipeBook` for an external ensemble with one lock. Returns its mock ensemble and replica readers. */
+/**
+ * Creates a `RecipeBook` for an external ensemble that has one lock. Returns the two mock readers: `ensemble` reads
+ * from the servers, and `replica` reads from the dashboard's copy of the tree.
+ */
 function open(hasReplica: boolean) {
   const reader = () => ({
     hasReplica,

@@ -45,7 +45,7 @@ const follow = (...paths: string[]) =>
     }),
   );
 
-/** Waits for an update of this recipe for which `isSo` returns true, and returns its facts. */
+/** Waits until the server sends a state (`facts`) of this recipe that satisfies `isSo`, and returns that state. */
 async function told<K extends RecipeKind>(
   path: string,
   kind: K,
@@ -187,7 +187,7 @@ it('finds the recipes in the tree', async () => {
   follow('/found/members');
   const list = async () => (await page.get('/api/recipes/found')).json<FoundRecipes>();
   const has = ({ recipes }: FoundRecipes) => recipes.some(({ path }) => path === '/found/members');
-  // The server may return a cached list, so ask again after each update of the group.
+  // The server may return a cached list of recipes, so request it again after each update of `/found/members`.
   let found = await list();
   for (; !has(found); found = await list()) await told('/found/members', 'group', () => true);
   const kinds = found.recipes
@@ -215,7 +215,7 @@ it('does not list the line of idle consumers of a work queue as a lock', async (
     const { recipes } = (await page.get('/api/recipes/found?kind=lock')).json<FoundRecipes>();
     return recipes.map(({ path }) => path).filter((path) => path.startsWith('/post/'));
   };
-  // The result of an earlier search may be reused for a while.
+  // Poll, because the server caches the result of its search for recipes.
   await expect.poll(locks, { timeout: 60_000 }).toContain('/post/locks/idle');
   expect(await locks()).toEqual(['/post/locks/idle']);
   await queue.put('one');
@@ -229,7 +229,7 @@ it('finds a lock behind hundreds of siblings only in a search of the whole tree'
   for (let n = 100; n < 305; n++) await zk.create(`/wide/${n}`);
   const lease = await new Lock(zk, '/wide/304/lock').acquire();
   const search = async () => (await page.get('/api/recipes/found')).json<FoundRecipes>();
-  // The result of an earlier search may be reused for a while.
+  // Poll, because the server caches the result of its search for recipes.
   await expect.poll(async () => (await search()).isPartial, { timeout: 60_000 }).toBe(true);
   const limited = await search();
   const whole = (await page.get('/api/recipes/found?all=true')).json<FoundRecipes>();
@@ -255,8 +255,8 @@ it('leaves out configurations and groups of one in the data of a recognised appl
   const list = async () =>
     (await page.get('/api/recipes/found')).json<FoundRecipes>().recipes.map(({ path }) => path);
   await expect.poll(list, { timeout: 60_000 }).toContain('/app.json');
-  // Recipes inside an application are hidden only once it is recognised. Poll, because the server searches for
-  // applications less often than for recipes.
+  // The server omits the recipes below /mq only after it has recognised which product uses /mq. Poll, because it
+  // searches for products less often than for recipes.
   const inside = async () => (await list()).filter((path) => path.startsWith('/mq'));
   await expect.poll(inside, { timeout: 60_000 }).toEqual([]);
   await new Membership(zk, '/mq/brokers/ids', '2').joined();

@@ -90,7 +90,8 @@ describe('recipe recognition', () => {
   it('recognizes a queue only by a typical name and by numbers from its own server', () => {
     expect(recognise(shape('/x', [`x-${number(0)}`, `x-${number(1)}`], false))).toBeNull();
     expect(recognise(shape('/jobs', ['job-1700000000', 'job-1700000001'], false))).toBeNull();
-    // The sequence number exceeds the parent's counter, as it does when nodes were copied from another parent.
+    // The prefix `qn-` is enough to identify a queue, even if the sequence number exceeds the parent's counter. That
+    // happens when nodes were copied from another parent.
     expect(recognise(shape('/x', [`qn-${number(5_000)}`], false))).toMatchObject({ kind: 'queue' });
   });
 
@@ -125,7 +126,7 @@ describe('line of a lock', () => {
         expect(held).toBeGreaterThan(0);
         const holders = line.slice(0, held).map(accessOf);
         expect(holders.length === 1 || holders.every((access) => access === 'read')).toBe(true);
-        // Each waiting client waits for one that is ahead of it.
+        // Each waiting client must wait for a client that is ahead of it in the queue.
         for (let at = held; at < line.length; at += 1) {
           const ahead = waitsFor(line, at);
           expect(ahead?.number ?? at).toBeLessThan(at);

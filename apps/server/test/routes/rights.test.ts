@@ -130,7 +130,7 @@ describe('declared routes', () => {
       (await send(`${page.base}/api/sessions`, { headers: await headersOf(rights) })).json<{
         sessions: { id: string | null }[];
       }>();
-    // A session whose connection broke during the request stays listed until it expires. Its id must be hidden too.
+    // The list also has sessions that lost their connection but have not expired yet. Their ids must be hidden too.
     const shown = (await asked(['view'])).sessions.map(({ id }) => id);
     expect([shown.length > 0, shown.filter((id) => id !== null)]).toEqual([true, []]);
     for (const { id } of (await asked(['view', 'operate'])).sessions) expect(id).toMatch(/^0x/);

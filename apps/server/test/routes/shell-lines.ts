@@ -1,6 +1,6 @@
 import type { Right } from '@vivarium/contract';
 
-/** One line for every command that contacts a server, with the right that it needs. */
+/** For each shell command that contacts a server: the right that it requires, and an example command line. */
 export const SHELL_LINES: Readonly<Record<string, readonly [Right, string]>> = {
   addWatch: ['view', 'addWatch /seen'],
   addauth: ['view', 'addauth digest ann:secret'],

@@ -40,7 +40,7 @@ const chooseGuard = async (body: GuardBody) => expect((await post('/api/guard', 
 
 const textOf = ({ parts }: ShellLine) =>
   parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
-/** Returns the printed lines without those of watch events. */
+/** Returns the shell's output lines, except empty lines and watch notifications. */
 const said = ({ lines }: ShellResult) =>
   lines.map(textOf).filter((line) => line !== '' && !/^(WATCHER::|WatchedEvent )/.test(line));
 
@@ -104,7 +104,7 @@ it('the shell writes only what the safe mode allows', async () => {
 
 it('the shell refuses a redo that has become a write since it was sent, and records a known one', async () => {
   const { session } = await run(null, 'create /redone x');
-  // Let a `set` become history entry 1 after the redo was planned and before it runs.
+  // Simulate a race: after the server has inspected `redo 1` but before it runs it, a `set` becomes history entry 1.
   const held = vi.spyOn(ShellSession.prototype, 'run');
   held.mockImplementationOnce(async function (this: ShellSession, line, plan) {
     held.mockRestore();

@@ -3,7 +3,10 @@ import { BesideFacts } from '../../src/series/beside-facts.ts';
 
 type Ports = ConstructorParameters<typeof BesideFacts>[0];
 
-/** Creates `BesideFacts` for a fake ensemble with four connections from two hosts, and a replica if `isTapped`. */
+/**
+ * Creates `BesideFacts` for a fake ensemble with four connections, two of them from the same host. If `isTapped` is
+ * true, the dashboard also has a local copy of the tree.
+ */
 function factsOf(thread: 'running' | null, isTapped: boolean) {
   let asked = 0;
   let nowMs = 0;
@@ -28,7 +31,7 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
   } as unknown as Ports;
   const facts = new BesideFacts(ports, () => nowMs);
   return {
-    /** Advances the clock by `afterMs` and returns the member's facts once the background reads have finished. */
+    /** Advances the clock by `afterMs`, waits for the background reads, and returns the member's metrics. */
     async of(member: number, leads: boolean, afterMs = 0) {
       nowMs += afterMs;
       facts.of(member, leads);

@@ -75,7 +75,7 @@ describe('Recorder', () => {
 
     const day = await recorder.page(ZK, { from: nowMs - DAY_MS, to: nowMs - 1 });
     expect([day.stepMs, day.count]).toEqual([300_000, 288]);
-    // Each step covers 30 rising samples, so the average is their midpoint and the peak is the last one.
+    // Each 5-minute step averages 30 samples that rise by 1 each. Its peak is the last of these samples.
     const first = valueAt(day.fromMs) + SERIES.indexOf('znodes');
     expect(day.members[0]?.averages.znodes?.[0]).toBe(first + 14.5);
     expect(day.members[0]?.peaks.znodes?.[0]).toBe(first + 29);
@@ -83,7 +83,7 @@ describe('Recorder', () => {
 
     const all = await recorder.page(ZK, { from: nowMs - 89 * DAY_MS, to: nowMs - 1 });
     expect(all.members[0]?.averages.outstanding).not.toContain(null);
-    // The ring buffer has wrapped around, so the last day has overwritten the first.
+    // The ring buffer has wrapped around, so the samples of the first day have been overwritten.
     const old = await recorder.page(ZK, { from: START_MS, to: START_MS + DAY_MS - 1 });
     expect(old.members[0]?.averages).toEqual({});
   });

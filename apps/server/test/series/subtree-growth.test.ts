@@ -97,7 +97,7 @@ it('keeps the history during a read error, and continues it afterwards', async (
   expect(JSON.parse(await readFile(file, 'utf8')).records).toEqual([first, expect.anything()]);
 });
 
-/** Returns the sizes of `count` children with 1,000 znodes each. */
+/** Returns `[znodes, bytes]` by path for `count` child subtrees of `parent`. Each subtree has 1,000 znodes. */
 const childrenOf = (parent: string, count: number) =>
   Object.fromEntries(Array.from({ length: count }, (_, i) => [`${parent}/n${i}`, [1000, 0] as const]));
 

@@ -71,7 +71,7 @@ describe('sessions', () => {
     expect(blast.vanishing[0]?.path).toBe('/locks/held');
     expect(blast.vanishing[0]?.watchedBy).toContain(watching);
     expect(blast.told).toContain(watching);
-    // This member's watches are known only from `wchc`, so the result must warn that recursive ones may be missed.
+    // This member's watches come only from `wchc`, so the result must warn that recursive watches may be missing.
     expect(blast.blind).toMatchObject([
       { member: 1, word: 'wchc', cause: expect.stringContaining('recursive') },
     ]);

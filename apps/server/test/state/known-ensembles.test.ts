@@ -62,7 +62,7 @@ describe('ensemble that runs elsewhere', () => {
   });
   afterEach(() => rm(dataDir, { recursive: true }));
 
-  /** Returns the name by which a freshly started process recognizes this ensemble. */
+  /** Returns the name that a freshly started dashboard assigns to the ensemble with these hosts and the tree `now`. */
   async function nameOf(hosts: string[], now: TreeSight | null, name?: string): Promise<string> {
     const known = await KnownEnsembles.open(dataDir, () => 1_000);
     const { state } = await known.recognise({

@@ -19,7 +19,7 @@ let http: Server;
 let sockets: WebSocketServer;
 let pages: Page[];
 
-/** A page in a browser, and the server's end of its socket. */
+/** Simulates a browser page. Holds both ends of its WebSocket: `socket` is the page's, `ours` is the server's. */
 class Page {
   readonly socket: WebSocket;
   readonly ours: WebSocket;
@@ -57,7 +57,7 @@ class Page {
     page.say({ type: 'hello', ticket: '' });
     page.say({ type: 'look', open: ['/'], focus: null });
     await page.until(() => page.messages.length > 0);
-    // The first message only confirms the sign-in. Also wait until the server has processed our `look` message.
+    // The server's first message only confirms the sign-in. Also wait until it has processed the `look` above.
     while (!hub.isSeen('/any')) {
       hub.looked();
       await new Promise((resolve) => setTimeout(resolve, 5));

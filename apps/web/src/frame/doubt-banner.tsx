@@ -13,8 +13,8 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { faultOf } from '../shared/wire/call.ts';
 
 /**
- * Banner shown when the known znode tree was replaced by a different one. Asks whether this is a new ensemble; writes
- * are blocked until the user answers.
+ * Banner shown when the ensemble's znode tree does not match the one that the dashboard saw earlier. It asks whether
+ * this is a new ensemble. Writes are blocked until the user answers.
  */
 export function DoubtBanner() {
   const doubt = useStore(live, (now) => now.guard?.doubt ?? null);

@@ -8,8 +8,8 @@ import { notify } from './notifications.ts';
 const SEEN_MS = 15_000;
 
 /**
- * Announces a new leader in the tab title until the user has seen the tab, and shows a notification for a new leader or
- * a lost quorum. The first leader after a page load is not announced.
+ * Shows a notification when the leader changes or the quorum is lost. A new leader is also announced in the tab title
+ * until the user has seen the tab. The first leader after a page load is not announced.
  */
 export function useLeaderNews(verdict: VerdictView | undefined): void {
   const t = useTranslate();

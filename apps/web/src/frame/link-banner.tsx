@@ -16,7 +16,7 @@ export function LinkBanner() {
   const language = useLanguage();
   const tree = useTree();
   const link = useStore(live, (now) => now.link);
-  // Select null while connected: `heardAtMs` changes with every message, and each change would cause a re-render.
+  // Ignore `heardAtMs` while connected. It changes with every message, and each change would cause a re-render.
   const heardAtMs = useStore(live, (now) => (now.link.state === 'live' ? null : now.heardAtMs));
   const nowMs = useNowMs();
   if (link.state === 'live' || link.state === 'connecting') return null;

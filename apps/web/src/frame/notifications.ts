@@ -20,7 +20,7 @@ export async function switchNotifications(on: boolean): Promise<boolean> {
   try {
     localStorage.setItem(STORED, String(on && isGranted));
   } catch {
-    // Storage may be forbidden; then the choice lasts until the page is closed.
+    // If localStorage is unavailable, the setting lasts only until the page is closed.
   }
   return isGranted;
 }

@@ -9,8 +9,8 @@ import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { faultOf } from '../shared/wire/call.ts';
 
 /**
- * Replaces a page that failed to render. If the server has a newer version, reloads as soon as no unsaved
- * text would be lost.
+ * Error view for a page that failed to render. If the server runs a newer version of the dashboard, reloads the page
+ * automatically, but not while the user has unsaved text.
  */
 export function PageFault({ error }: { readonly error: unknown }) {
   const t = useTranslate();

@@ -16,7 +16,7 @@ const GROUPS: readonly { readonly group: PageGroup; readonly name: Key | null }[
 /** CSS module with the classes `group`, `title`, `entry`, `name` and `count`. */
 type Look = Readonly<Record<string, string>>;
 
-/** Links to all pages in groups. */
+/** Navigation menu: links to all pages, arranged in groups. */
 export function PageGroups({ look }: { readonly look: Look }) {
   const t = useTranslate();
   const counts = usePageCounts();

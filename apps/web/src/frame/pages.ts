@@ -42,7 +42,7 @@ export interface PageEntry {
 
 const RECIPES = '/c/$conn/recipes/$kind';
 
-/** All pages, in the order of the navigation menu. The palette and the keyboard shortcuts use the same order. */
+/** All pages, in the order of the navigation menu. The command palette and the shortcuts use the same order. */
 export const PAGES: readonly PageEntry[] = [
   { group: 'main', to: '/c/$conn', name: 'nav.overview', letter: 'C', icon: Sprout },
   { group: 'main', to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', icon: Orbit },

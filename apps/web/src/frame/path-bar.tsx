@@ -9,7 +9,7 @@ import { usePlace } from '../shared/url/use-place.ts';
 import { lastSteps } from './crumbs.ts';
 import css from './top-bar.module.css';
 
-/** Width reserved for the two buttons and the marker for omitted ancestors, px. */
+/** Width of the path bar that is reserved for its two buttons and for the marker of omitted ancestors, px. */
 const BESIDE_PX = 84;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Writes the query of a URL as plain `key=value` and keeps `/ : , @` readable. Values are literal text: no
- * JSON, no `+` for a space. A znode path with `%`, `#`, `?` or `&` must survive the round trip.
+ * Formats the query string of a URL as plain `key=value` pairs, leaving `/ : , @` unescaped. Values are not
+ * JSON-encoded, and a space is not written as `+`. A znode path with `%`, `#`, `?` or `&` must parse back unchanged.
  */
 export function searchText(search: Readonly<Record<string, unknown>>): string {
   const pairs = Object.entries(search)

@@ -9,8 +9,8 @@ import { Switcher } from './switcher/switcher.tsx';
 import css from './top-bar.module.css';
 
 /**
- * Top bar with the ensemble switcher, safe mode, path and search. Except on phones, it also has the demo button and the
- * settings.
+ * Top bar with the ensemble switcher, the safe-mode indicator, the znode path and the search. Except on phones, it also
+ * has the demo button and the settings.
  */
 export function TopBar() {
   // Check the matched route, not the URL: during a navigation, the URL changes before the page does.

@@ -1,6 +1,9 @@
 import { hostOf, type SessionView } from '@vivarium/contract';
 
-/** Minimum number of hex digits in a full session id. Ids from server 0 have leading zeros, which logs omit. */
+/**
+ * Minimum number of hex digits in a full session id. It is below 16 because logs omit leading zeros, which the ids from
+ * server 0 have.
+ */
 const WHOLE_DIGITS = 13;
 const HEX_ID = /(?<![\w-])0x([0-9a-f]{13,16})(?![\w-])/i;
 /** Matches a session id as a signed decimal number, the form that some clients, such as the Go client, print. */
@@ -10,7 +13,7 @@ const PATH = /(?:^|[\s'"=([,])(\/[^\s'",)\]]+)/g;
 /** Matches a network address as server logs print it. It starts with a slash, so it could be mistaken for a path. */
 const ADDRESS = /^\/(?:[\w.[\]:%-]+:\d+|\d+(?:\.\d+){3})$/;
 
-/** Text with at least this many words may be a pasted log line. In shorter text every word must match. */
+/** Search text with at least this many words may be a pasted log line, so not all of its words have to match. */
 const LINE_WORDS = 4;
 
 /** Parsed search text: a session id, a znode path, or plain words. */
@@ -44,15 +47,21 @@ export function readQuery(typed: string): SessionQuery {
   };
 }
 
-/** Returns whether a search text may be put into the page's URL. Session ids may not, because they are credentials. */
+/**
+ * Returns whether a search text may be put into the page's URL. Returns false for text that may contain a session id,
+ * because session ids are credentials.
+ */
 export function isPublic(typed: string): boolean {
   return !/0x|[0-9a-f]{13}/i.test(typed) && !(ONLY_DIGITS.test(typed.trim()) && typed.trim().length > 8);
 }
 
 /**
- * Returns the sessions that match the query. A session matches if the server found it (`found`), if its id begins with
- * the query's digits, or if it matches every word. If none matches and the text may be a pasted log line, returns the
- * sessions whose address appears in that line.
+ * Returns the sessions that match the query. A session matches in any of these cases:
+ * - The server's search found it (its alias is in `found`).
+ * - Its id begins with the query's hex digits.
+ * - Every word of the query occurs in its alias, address or member name.
+ *
+ * If no session matches and the text may be a pasted log line, returns the sessions whose address is in that line.
  */
 export function matching(
   sessions: readonly SessionView[],

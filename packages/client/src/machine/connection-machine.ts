@@ -34,7 +34,10 @@ const STABLE_MS = 1_000;
 const STALL_MS = 1_000;
 /** Limits a back-off to this fraction of the session timeout, so that waiting does not make the session expire. */
 const BACK_OFF_SHARE = 1 / 6;
-/** Minimum divisor for the connect timeout, which is `session timeout / max(number of hosts, MIN_DIALS)`. */
+/**
+ * Each connection attempt may take the session timeout divided by the number of hosts. If there are fewer hosts than
+ * this, the timeout is divided by this number instead.
+ */
 const MIN_DIALS = 3;
 /** Longest time between pings, even if the session timeout is long. Same value as Apache's client. */
 const LONGEST_PING_INTERVAL_MS = 10_000;
@@ -44,7 +47,9 @@ const KEEPER_WITHOUT_LEADER = 42;
 type Phase = 'idle' | 'waiting' | 'dialling' | 'greeting' | 'login' | 'live' | 'closing' | 'over';
 /** Phases in which the connect timeout applies. */
 const CONNECTING: readonly Phase[] = ['dialling', 'greeting', 'login'];
-/** Phases in which received bytes are processed. In other phases they belong to an abandoned connection. */
+/**
+ * Phases in which received bytes are processed. Bytes that arrive in other phases come from an abandoned connection.
+ */
 const LISTENING: readonly Phase[] = ['greeting', 'login', 'live', 'closing'];
 type FinalState = 'expired' | 'auth-failed' | 'closed';
 
@@ -80,9 +85,12 @@ export class ConnectionMachine<R extends Request> {
   private lastHeardMs = 0;
   private liveSinceMs = 0;
   private isReadOnly = false;
-  /** True once a connection was reported to the caller. From then on, a lost one is reported as `disconnected`. */
+  /**
+   * True once the caller has been notified of a successful connection. From then on, losing a connection is reported as
+   * `disconnected` rather than `connecting`.
+   */
   private isAnnounced = false;
-  /** This connection continues an existing session. */
+  /** Whether the current connection resumes a session that this client was connected to before. */
   private isReattached = false;
 
   constructor(hosts: HostList, limits: MachineLimits, login: Login) {
@@ -159,7 +167,7 @@ export class ConnectionMachine<R extends Request> {
     this.dial();
   }
 
-  /** Fails a request that arrives after the session has ended. Returns true if it did. */
+  /** If the session has ended or is closing, fails the request and returns true. */
   private isRefused(request: R): boolean {
     if (this.final === null && this.phase !== 'closing') return false;
     this.talk.queues.settle(request, FINAL_ERROR[this.final ?? 'closed']);
@@ -319,7 +327,7 @@ export class ConnectionMachine<R extends Request> {
       if (!had) throw new JuteError('malformed', 'a new session was refused', reader.offset);
       this.finish('expired', 'the session has expired');
     } else if (had && response.sessionId !== ticket.id) {
-      // The server opened a new session instead of resuming ours. ClickHouse Keeper always does this.
+      // The server opened a new session instead of resuming ours. ClickHouse Keeper never resumes a session.
       this.finish('expired', 'the server opened another session instead');
     } else {
       ticket.take(response, isReadOnly);

@@ -38,7 +38,7 @@ export class Conversation<R extends Request> {
   /** Request that closes the session; the session ends with its reply. */
   closeRequest: R | null = null;
   outbox: MachineOutbox<R> | null = null;
-  /** Time of the last tick, ms. */
+  /** Current time in ms. `ConnectionMachine` updates it on each timer tick. */
   nowMs = 0;
   lastSentMs = 0;
   private readonly limits: MachineLimits;
@@ -115,7 +115,7 @@ export class Conversation<R extends Request> {
   }
 
   private send(request: R): void {
-    // Operations up to `multi` are supported by every server, so skip the version check for these frequent requests.
+    // Every server supports the opcodes up to `OpCode.multi`, so skip the version check for these frequent requests.
     if ((request.shape.needs ?? request.shape.op) > OpCode.multi && !this.isAdmitted(request)) return;
     const xid = this.lastXid === MAX_XID ? 1 : this.lastXid + 1;
     if (!this.write(request, xid)) return;
@@ -188,7 +188,8 @@ export class Conversation<R extends Request> {
       const expected = request === undefined ? 'none' : `xid ${request.xid}`;
       throw new JuteError('malformed', `a reply with xid ${xid}, expected ${expected}`, reader.offset);
     }
-    // Decode first. If the reply is malformed, the request stays in `inFlight` and fails when the connection closes.
+    // Decode the reply before removing its request from `inFlight`. If the reply is malformed, the request then stays
+    // there and fails when the connection closes.
     if (err === ErrorCode.ok && request.shape.replyCodec !== null && request.phase === 'sent') {
       request.body = request.shape.replyCodec.read(reader);
     }
@@ -210,7 +211,7 @@ export class Conversation<R extends Request> {
     this.outbox?.deliveries.push(delivery);
   }
 
-  /** Notes that the server closed the connection, which may be its way of refusing the oldest unanswered request. */
+  /** Call when the server closed the connection. Servers may do that to refuse the oldest unanswered request. */
   closedByServer(): void {
     const unanswered = this.restore.pendingOp ?? this.queues.inFlight.peek()?.shape.op ?? null;
     if (this.isLive) this.gate.closed(unanswered, this.nowMs - this.lastSentMs);

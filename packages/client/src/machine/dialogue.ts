@@ -3,17 +3,17 @@ import type { Endpoint } from './host-list.ts';
 import type { Request, Watcher, WatchKind } from './request.ts';
 import type { ServerAbilities } from './server-abilities.ts';
 
-/** All inputs of the connection machine. A request is itself an input, without a wrapper object. */
+/** Inputs of the connection state machine. A request is passed in directly, without a wrapper object. */
 export type MachineInput<R extends Request> =
   | { readonly type: 'start' }
-  /** Current time in ms on a monotonic clock. The machine's time changes only with ticks. */
+  /** Current time in ms on a monotonic clock. The state machine's time advances only through this input. */
   | { readonly type: 'tick'; readonly nowMs: number }
   /**
    * The socket has connected. `abilities` records which operations the server supports; all connections to that server
    * share this object.
    */
   | { readonly type: 'connectionUp'; readonly abilities: ServerAbilities }
-  /** The query for the server's version has ended; any answer is already stored in the connection's abilities. */
+  /** The query for the server's version has ended. If the server answered, `ServerAbilities` is already updated. */
   | { readonly type: 'versionAsked' }
   | { readonly type: 'connectionDown'; readonly cause: string }
   | { readonly type: 'received'; readonly bytes: Uint8Array }
@@ -37,14 +37,14 @@ export type MachineInput<R extends Request> =
 export type WatchNotice =
   /** The connection was lost and restored. Changes in between may have been missed, so read again. */
   | 'restored'
-  /** This server is too old for persistent watches: they have been removed. */
+  /** The client's persistent watches were removed, because the connected server is too old to support them. */
   | 'unsupported'
   /** The session or the client ended: no more events will follow. */
   | 'expired'
   | 'auth-failed'
   | 'closed';
 
-/** A finished request or an event for watchers. Callers receive these in the order of the outbox's `deliveries`. */
+/** A finished request or an event for watchers. Callers receive them in the order of `MachineOutbox.deliveries`. */
 export type Delivery<R extends Request> =
   | R
   | {
@@ -65,13 +65,13 @@ export type Delivery<R extends Request> =
 export class MachineOutbox<R extends Request> {
   deliveries: Delivery<R>[] = [];
   /**
-   * If not null, close the current connection, even if it is still being established. The value is the reason, for the
-   * log. The caller does this before `dial`.
+   * If not null, the caller must close the current connection, even if it is still being established. It must do so
+   * before it connects to `dial`. The value is the reason to log.
    */
   hangUp: string | null = null;
   dial: Endpoint | null = null;
-  /** Ask this server on a separate connection (`isro`) whether it has a quorum. */
+  /** If not null, the caller must send `isro` to this server on a separate connection, to learn if it has a quorum. */
   probe: Endpoint | null = null;
-  /** Ask the connected server for its version (`srvr`), then pass in `versionAsked`. */
+  /** If true, the caller must ask the connected server for its version (`srvr`), then send the input `versionAsked`. */
   askVersion = false;
 }

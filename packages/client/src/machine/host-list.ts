@@ -8,8 +8,9 @@ const FIRST_BACK_OFF_MS = 100;
 const LONGEST_BACK_OFF_MS = 3_000;
 
 /**
- * The servers of a connect string, shuffled for each client, and the reconnect back-off. The first pass through the
- * list has no delay. In later passes each attempt is delayed, and the delay doubles with every pass.
+ * Chooses the next server of a connect string, and the delay before connecting. The list is shuffled for each client.
+ * The first pass through the list has no delay. In later passes each attempt is delayed, and the delay doubles with
+ * every pass.
  */
 export class HostList {
   private readonly hosts: readonly Endpoint[];
@@ -34,7 +35,10 @@ export class HostList {
     return this.hosts.length;
   }
 
-  /** Returns the next server to ask whether it has a quorum, without changing which one is dialled next. */
+  /**
+   * Returns the next server to ask whether it has a quorum. Used while the client is connected in read-only mode. Does
+   * not affect which server `take` returns next.
+   */
   other(): Endpoint {
     this.asked = (this.asked + 1) % this.hosts.length;
     return this.hosts[this.asked] as Endpoint;
@@ -65,7 +69,7 @@ export class HostList {
     return full / 2 + (full / 2) * this.random();
   }
 
-  /** Resets the delay after a stable connection: the next loss is followed by an immediate attempt. */
+  /** Resets the reconnect delay. Call after a stable connection was lost, so that the client reconnects immediately. */
   succeeded(): void {
     this.failures = 0;
   }

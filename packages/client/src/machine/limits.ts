@@ -1,7 +1,7 @@
 export interface MachineLimits {
   /** Session timeout to request; the server limits it to between 2 and 20 times its `tickTime`. */
   readonly sessionTimeoutMs: number;
-  /** Accept a member that has no quorum (reads may be stale, writes are refused). */
+  /** Whether to accept a member that has no quorum. Its reads may be stale, and it refuses writes. */
   readonly acceptReadOnly: boolean;
   /** Longest reply in bytes; a longer one closes the connection. */
   readonly maxReplyBytes: number;
@@ -10,6 +10,6 @@ export interface MachineLimits {
    * without an answer.
    */
   readonly maxRequestBytes: number;
-  /** Largest number of requests that are waiting or in flight; more are refused. */
+  /** Maximum number of requests that are queued or in flight. Further requests are rejected. */
   readonly maxOutstanding: number;
 }

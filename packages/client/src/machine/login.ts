@@ -43,7 +43,7 @@ export class Login {
   private schemes: string[] = [];
   private sasl: SaslExchange | null = null;
   private saslXid = 0;
-  /** We have sent our proof of the password; the server has not confirmed it yet. */
+  /** True if we have sent our proof of the password and the server has not confirmed it yet. */
   private hasProved = false;
   private closedAfterProof = 0;
 

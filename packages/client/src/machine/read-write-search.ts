@@ -2,7 +2,8 @@ const FIRST_WAIT_MS = 100;
 const LONGEST_WAIT_MS = 60_000;
 
 /**
- * Decides when a client of a read-only member asks another member whether it has a quorum. Source: Apache's ClientCnxn.
+ * Schedules the search for a read-write member. While a client is connected to a read-only member, it periodically asks
+ * other members whether they have a quorum. Source: Apache's ClientCnxn.
  */
 export class ReadWriteSearch {
   private nextAtMs = Infinity;

@@ -58,14 +58,18 @@ export class RequestQueues<R extends Request> {
   }
 
   /**
-   * Handles a lost connection: sent requests fail with an unknown outcome, credentials wait for the next connection.
+   * Handles a lost connection. Requests in flight fail with `connectionLoss`, so their outcome is unknown. Auth
+   * requests stay in `auths` and are sent again on the next connection.
    */
   lose(): void {
     this.authInFlight.drain();
     for (const request of this.inFlight.drain()) this.settle(request, ErrorCode.connectionLoss);
   }
 
-  /** Fails all requests at the end of the session, except `spared`, the request that closed it, which succeeds. */
+  /**
+   * Fails all requests with `err` when the session ends. The exception is `spared`, the request that closed the
+   * session: it succeeds.
+   */
   end(err: number, spared: R | null): void {
     this.authInFlight.drain();
     for (const request of this.inFlight.drain())

@@ -7,7 +7,7 @@ export type Watcher = object;
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'persistentRecursive';
 
 export interface WatchRegistration {
-  /** An `exist` watch is registered as a `data` watch if the node exists, as on the server. */
+  /** Kind of the watch. If the node exists, an `exist` watch is registered as a `data` watch, as the server does. */
   readonly kind: WatchKind;
   /** Server path, including the chroot. */
   readonly path: string;
@@ -48,8 +48,8 @@ export interface Request {
   /** 0 until the request is sent. If the connection is lost after that, the outcome of the request is unknown. */
   xid: number;
   /**
-   * Result: 0, the server's error code, or one set by the client (connectionLoss, sessionExpired, authFailed,
-   * requestTimeout, throttledOp).
+   * Result code: 0 for success, otherwise an error code from the server or from the client. The client sets
+   * connectionLoss, sessionExpired, authFailed, requestTimeout and throttledOp.
    */
   err: number;
 }

@@ -35,7 +35,7 @@ export class ServerAbilities {
   version: ServerVersion | null = null;
   /** Whether the server is ClickHouse Keeper, whose release numbers do not tell which operations it supports. */
   isKeeper = false;
-  /** False until the server was asked for its version, with or without success. */
+  /** True once the client has asked the server for its version, whether or not it got an answer. */
   wasAsked = false;
   private readonly refused = new Set<number>();
 
@@ -60,7 +60,7 @@ export class ServerAbilities {
   knows(op: number): boolean | null {
     const first = FIRST_RELEASE.get(op);
     if (first === undefined) return true;
-    // Keeper reacts to an unknown operation by ending the connection and the session: never try one.
+    // ClickHouse Keeper closes the connection and the session on an unknown operation, so never send it one.
     if (this.refused.has(op) || this.isKeeper) return false;
     return this.version === null ? null : !isBefore(this.version, first);
   }

@@ -10,17 +10,22 @@ const AT_ONCE_MS = 1_000;
 const SWITCHABLE: readonly number[] = [OpCode.createTTL, OpCode.reconfig];
 
 /**
- * Decision about a request: send it (`request.shape` may have been replaced by its older form), ask for the server's
- * version first, or refuse it.
+ * Decision about a request:
+ * - `send`: send it. `request.shape` may have been replaced by a form for older servers.
+ * - `ask`: ask for the server's version first.
+ * - `refuse`: do not send it.
  */
 export type Verdict = 'send' | 'ask' | 'refuse';
 
-/** Holds back operations that the server is too old for, because sending one would make it close the connection. */
+/** Blocks operations that the server is too old to support. Such an operation would make it close the connection. */
 export class VersionGate {
   /** True while requests wait for the server's version. */
   isAsking = false;
   private abilities = new ServerAbilities();
-  /** The `SWITCHABLE` operation whose reply was just UNIMPLEMENTED: it is either disabled or unsupported. */
+  /**
+   * Opcode that the server has just answered with UNIMPLEMENTED, if it is one that servers can disable (`SWITCHABLE`).
+   * It is not known yet whether the operation is disabled or unsupported.
+   */
   private maybeUnknown: number | null = null;
 
   /** Resets the gate for a new connection. */
@@ -41,7 +46,7 @@ export class VersionGate {
     const op = shape.needs ?? shape.op;
     if (!isRecent(op)) return 'send';
     const verdict = this.judge(op);
-    // The request's fallback form works on every server: use it unless the newer form is known to be supported.
+    // `shape.older` is a form that every server supports. Use it unless the newer form is known to be supported.
     if (verdict === 'ask' || shape.older === undefined || this.abilities.knows(op) === true) return verdict;
     request.shape = shape.older;
     return this.admit(request);
@@ -65,8 +70,8 @@ export class VersionGate {
   }
 
   /**
-   * Marks an operation as unsupported if the server closed the connection right after it, as some servers do for
-   * unknown operations. `unanswered` is the operation of the oldest request in flight.
+   * Call when the server closes the connection. Some servers do that for unknown operations, so an operation that was
+   * sent just before is marked as unsupported. `unanswered` is the operation of the oldest request in flight.
    */
   closed(unanswered: number | null, sinceLastSentMs: number): void {
     const op = this.maybeUnknown ?? unanswered;

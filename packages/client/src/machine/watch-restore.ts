@@ -25,7 +25,9 @@ const FIELD = {
   persistentRecursive: 'persistentRecursiveWatches',
 } as const satisfies Record<WatchKind, keyof SetWatches2Request>;
 
-/** Notice for the watchers of persistent watches after a reconnect. */
+/**
+ * Tells watchers after a reconnect whether their persistent watches were restored or the server does not support them.
+ */
 export interface RestoreNotice {
   readonly notice: 'restored' | 'unsupported';
   readonly watchers: readonly Watcher[];
@@ -55,7 +57,10 @@ export class WatchRestore {
     return this.table.hasLasting ? OpCode.setWatches2 : OpCode.setWatches;
   }
 
-  /** Appends the setWatches requests to `out`. Returns `ask` if the server's version must be known first. */
+  /**
+   * Appends the setWatches requests to `out`. If the requests depend on the server's version and that version is still
+   * unknown, writes nothing and returns `'ask'`.
+   */
   write(out: ByteWriter, lastZxidSeen: Zxid): 'ask' | RestoreNotice | null {
     const verdict = this.table.hasLasting ? this.gate.judge(OpCode.setWatches2) : 'send';
     if (verdict === 'ask') return verdict;

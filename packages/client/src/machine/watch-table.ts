@@ -11,7 +11,10 @@ const KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'pe
  */
 const FEW = 16;
 
-/** The watches of this client by kind and path. Decides who receives an event and which watches to set again. */
+/**
+ * The watches of this client, by kind and path. Decides which watchers receive an event, and which watches to set again
+ * after a reconnect.
+ */
 export class WatchTable {
   private readonly byKind = new Map<WatchKind, Map<string, Set<Watcher>>>(
     KINDS.map((kind) => [kind, new Map()]),
@@ -24,7 +27,7 @@ export class WatchTable {
     else there.add(watcher);
   }
 
-  /** Registers a watch if the request that set it succeeded. An `exists` watch is also registered after NONODE. */
+  /** Registers a watch if its request succeeded. An `exists` watch is also registered if the reply is NONODE. */
   stands(watch: WatchRegistration, err: number): void {
     if (watch.kind === 'exist' && err === ErrorCode.ok) this.add({ ...watch, kind: 'data' });
     else if (err === ErrorCode.ok || (watch.kind === 'exist' && err === ErrorCode.noNode)) this.add(watch);

@@ -35,7 +35,8 @@ export class Barrier {
   /** Opens the barrier, so that all waiting processes continue; does nothing if it is already open. */
   lift(options: RecipeOptions = {}): Promise<void> {
     const { client, path } = this;
-    // Delete only the node that is found first, so that a retry cannot lift a barrier that was raised again.
+    // Remember the znode that the first attempt finds, and delete only that znode. Otherwise a retry could lift a
+    // barrier that another process has raised again.
     let first: Stat | undefined;
     return within(client, options, (term) =>
       deleteIf(term, path, (stat) => {

@@ -66,8 +66,8 @@ export class Configuration {
   }
 
   /**
-   * Subscribes to the node and resolves once its current version is read. `heard` receives that version and all later
-   * ones.
+   * Subscribes to the node and resolves once its current version is read. `heard` is called with that version and then
+   * after each observed change. It receives null if the node is deleted.
    */
   async follow(
     heard: (version: ConfigurationVersion | null) => void,

@@ -13,7 +13,7 @@ type ElectionLayout = 'latch' | 'master';
 export interface ElectionOptions {
   /** Id of this candidate, stored in its node for the others to read. */
   readonly id: string;
-  /** Default: `latch`. */
+  /** Naming scheme of the candidates' nodes. Default: `latch`. */
   readonly layout?: ElectionLayout;
   readonly acl?: readonly Acl[];
 }

@@ -26,7 +26,7 @@ export interface Line {
   readonly acl?: readonly Acl[];
 }
 
-/** Returns the children that wait in a line, in order. Like Curator, it sorts by the text after the prefix. */
+/** Returns the children that belong to the waiting line, sorted by the text after their name prefix, as in Curator. */
 export function inOrder(line: Pick<Line, 'prefixes'>, children: readonly string[]): string[] {
   return children
     .map((name) => ({ name, number: numberIn(line, name) }))
@@ -45,8 +45,8 @@ function numberIn({ prefixes }: Pick<Line, 'prefixes'>, name: string): string | 
 }
 
 /**
- * Returns the node that the node at index `mine` must wait for, or null if it is that node's turn. `places` lists all
- * nodes of the waiting line in order.
+ * Decides which node a client must wait for. `places` lists the names of all nodes in the waiting line, in order, and
+ * `mine` is the index of the client's own node. Returns null if it is the client's turn.
  */
 export type WaitsFor = (places: readonly string[], mine: number) => string | null;
 
@@ -69,7 +69,7 @@ export class Place {
   private readonly line: Line;
   private hasLeft = false;
   private losing: (error: PlaceLostError) => void = () => {};
-  /** Resolves if somebody else deletes the node. */
+  /** Resolves if another client deletes the node. */
   readonly lost: Promise<PlaceLostError>;
 
   private constructor(client: ZooKeeper, line: Line, name: string, czxid: number) {
@@ -133,7 +133,10 @@ export class Place {
     return place;
   }
 
-  /** Resolves when it is this node's turn. Calls `told` with each new path that this node has to wait for. */
+  /**
+   * Resolves when this node no longer has to wait for another node in the waiting line. Calls `told` with the path of
+   * each node that it has to wait for.
+   */
   async turn(term: Term, waitsFor: WaitsFor, told: (path: string) => void = () => {}): Promise<void> {
     const { client, line } = this;
     let before: string | null = null;
@@ -195,8 +198,8 @@ export class Place {
 }
 
 /**
- * Deletes a node, retrying until it is gone or the session has ended. Safe to repeat because its name is never used
- * again.
+ * Deletes a node, retrying until it is gone or the session has ended. Retrying is safe because no other node will ever
+ * have the same name.
  */
 async function deleteSurely(term: Term, path: string): Promise<void> {
   try {

@@ -17,9 +17,9 @@ export interface AcquireOptions extends RecipeOptions {
 }
 
 /**
- * A lock between processes, compatible with Curator's InterProcessMutex: a line of `_c_<uuid>-lock-` sequential
- * ephemeral nodes, each watching the one ahead. It is not reentrant: a second `acquire` waits for the first to be
- * released.
+ * A lock between processes, compatible with Curator's InterProcessMutex. Each contender creates a sequential ephemeral
+ * node `_c_<uuid>-lock-` and watches the node ahead of it. The lock is not reentrant: a second `acquire` waits for the
+ * first to be released.
  */
 export class Lock {
   private readonly client: ZooKeeper;
@@ -34,7 +34,7 @@ export class Lock {
 
   /**
    * Resolves when the lock is held. Rejects with SessionLostError, PlaceLostError, RecipeDeadlineError, the signal's
-   * reason or a ZooKeeperError; the lock's node is then removed from the line.
+   * reason or a ZooKeeperError. After a rejection, the znode that this call created is deleted.
    */
   acquire(options: AcquireOptions = {}): Promise<Lease> {
     return acquire(this.client, this.line, this.waitsFor, options);
@@ -46,7 +46,10 @@ export class Lock {
  * order of arrival, so later readers cannot starve a writer.
  */
 export class ReadWriteLock {
-  /** The read lock. A reader waits for the nearest writer ahead, so all readers behind a writer continue together. */
+  /**
+   * The read lock. A reader waits only for the nearest writer ahead of it in the queue, so consecutive readers get the
+   * lock together.
+   */
   readonly read: { acquire(options?: AcquireOptions): Promise<Lease> };
   /** The write lock. A writer waits for the node directly ahead, whether that is a reader or a writer. */
   readonly write: { acquire(options?: AcquireOptions): Promise<Lease> };
@@ -79,7 +82,7 @@ function acquire(
       await place.turn(term, waitsFor, (ahead) => onWait?.(place.path, ahead));
       return new Lease(client, place);
     } catch (error) {
-      // Do not await this: while the client is disconnected, it would block until the reconnect.
+      // Do not await `leave`: while the client is disconnected, it would block until the reconnect.
       void place.leave().catch(() => undefined);
       throw error;
     }

@@ -8,8 +8,8 @@ export function isOwnedBy({ state }: ZooKeeper, stat: Stat): boolean {
 }
 
 /**
- * Deletes a node if it exists and `isMeant` accepts its stat. After a lost connection the check is repeated too: the
- * first delete may have succeeded, and another client may have created a node at the same path since.
+ * Deletes a node if it exists and `isMeant` accepts its stat. After a connection loss, `isMeant` is checked again
+ * before the retry. The first delete may have succeeded, and another client may have created a node at the same path.
  */
 export async function deleteIf(term: Term, path: string, isMeant: (stat: Stat) => boolean): Promise<void> {
   const { client } = term;

@@ -27,7 +27,7 @@ export class Term {
 
   constructor(client: ZooKeeper, { signal, deadlineMs }: RecipeOptions = {}) {
     this.client = client;
-    // A tree cache passes the signal to one request per node, which can exceed Node's default limit of 10 listeners.
+    // Lift Node's limit of 10 listeners: a tree cache sends one request per znode, and each listens to this signal.
     setMaxListeners(0, this.controller.signal);
     const look = (state: ClientState) => {
       const cause = finalCause(state);

@@ -63,7 +63,7 @@ export class TreeCache {
   private means: 'recursive' | 'one-shot' | null = null;
   private failure: unknown = null;
   private isCurrent = false;
-  /** The connection was lost, and not everything has been read again since. */
+  /** True from a connection loss until the whole subtree has been reread. */
   private hasGap = false;
   private running: Promise<void> | null = null;
 
@@ -89,12 +89,12 @@ export class TreeCache {
     return this;
   }
 
-  /** True when all reported changes have been read; false while loading or without a connection. */
+  /** True if the cache has caught up with all watch events; false while it is loading or disconnected. */
   get current(): boolean {
     return this.isCurrent && !this.hasGap;
   }
 
-  /** Kind of watch in use; null until the server has answered. */
+  /** Kind of watch that the cache uses; null until it is known whether the server supports recursive watches. */
   get watching(): 'recursive' | 'one-shot' | null {
     return this.means;
   }

@@ -42,7 +42,7 @@ export interface ClaimedItem {
   readonly token: number;
   /**
    * Removes the item from the queue. Rejects with ItemLostError if the claim was lost and another consumer has, or had,
-   * the item. After a lost connection it checks whether the item was removed.
+   * the item. If the connection is lost during the call, checks afterwards whether the item was removed.
    */
   finish(options?: RecipeOptions): Promise<void>;
   /** Releases the item to other consumers; it keeps its place in the queue. */
@@ -76,16 +76,16 @@ export class ItemInDoubtError extends Error {
   }
 }
 
-/** The first item of a queue node. */
+/** The first item stored in a queue's znode. One znode can hold several items. */
 interface Head {
   readonly data: Uint8Array;
-  /** Data of the node without this item; null if it is the only one. */
+  /** The queue node's data after removing this item; null if the node holds no other items. */
   readonly rest: Uint8Array | null;
   /** Version of the node when it was read. */
   readonly version: number;
 }
 
-/** A persistent queue. Items leave it in first-in, first-out order if consumers finish in order. */
+/** A persistent first-in, first-out queue. Items can leave it out of order if consumers finish out of order. */
 export class WorkQueue {
   readonly path: string;
   readonly claimsPath: string;
@@ -321,7 +321,8 @@ export class WorkQueue {
         // While the session lives, only we delete our claim. So if the claim is gone, the transaction succeeded.
         if (claim === null) return;
         if (claim.czxid === token) continue;
-        // The claim is a newer one. If the node had more items, our removal succeeded and this claim is for the next.
+        // Another consumer has created a new claim at this path. If the queue node held more items, our transaction
+        // succeeded and the new claim is for the next item.
         if (head.rest !== null) return;
         throw new ItemLostError(path);
       }
@@ -337,8 +338,8 @@ export class WorkQueue {
   }
 
   /**
-   * Reads the first item of a node. Returns null if the node is gone. If the node holds no items, deletes it and
-   * returns null.
+   * Reads the first item stored in the znode at `path`. Returns null if the znode is gone. If the znode holds no items,
+   * deletes it and returns null.
    */
   private async readHead(term: Term, path: string): Promise<Head | null> {
     const { client } = this;

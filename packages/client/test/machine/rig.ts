@@ -183,7 +183,7 @@ export class Rig {
     this.step({ type: 'connectionUp', abilities: this.abilities });
   }
 
-  /** Reports a connection to the same server as before. */
+  /** Tells the state machine that it has reconnected to the same server. */
   upAgain(): void {
     this.step({ type: 'connectionUp', abilities: this.abilities });
   }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LeaderElection, Lock, Membership, WorkQueue, type ZooKeeper } from '../../src/index.ts';
 import { type Relay, Rig, untilTree } from './rig.ts';
 
-// Connections are lost at the worst moment: after a request was sent and before its reply arrives.
+// These tests drop connections at the worst moment: after a request was sent and before its reply arrives.
 
 let rig: Rig;
 let observer: ZooKeeper;

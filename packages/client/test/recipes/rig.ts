@@ -9,13 +9,11 @@ import { type ClientState, ZooKeeper, type ZooKeeperOptions } from '../../src/in
 export interface Relay {
   readonly connectString: string;
   cut(): void;
-  /** Accepts connections and forwards replies again. */
+  /** Makes the proxy accept connections and forward replies again. */
   heal(): void;
   /** Drops all replies of the member from now on. */
   mute(): void;
-  /**
-   * Forwards the next write but closes the connection instead of forwarding its reply; resolves when that has happened.
-   */
+  /** Forwards the next write, then closes the connection so that the reply is lost. Resolves when it has done so. */
   loseNextReply(): Promise<void>;
 }
 
@@ -57,7 +55,9 @@ export class Rig {
     return client;
   }
 
-  /** Creates a client whose session a test can expire. It connects through a relay and has the shortest timeout. */
+  /**
+   * Creates a client whose session a test can expire. It connects through a proxy and uses the minimum session timeout.
+   */
   async mortal(): Promise<{ client: ZooKeeper; relay: Relay; expire: () => Promise<void> }> {
     const relay = await this.relay();
     const client = await this.client(relay.connectString, { sessionTimeoutMs: 1_000 });

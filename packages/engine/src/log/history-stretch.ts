@@ -11,8 +11,8 @@ export interface HistoryEntry {
 
 export interface HistoryRange {
   /**
-   * Newest zxid that the learner has. The result starts with the log entry of this zxid, or with the preceding entry if
-   * the log has no such entry.
+   * Newest zxid that the learner has. The result starts with the log entry of this zxid. If the log has no such entry,
+   * the result starts with the last entry before it.
    */
   readonly from: Zxid;
   /** Zxid of the last durable log entry. Later entries may be only partly written. */
@@ -23,10 +23,10 @@ export interface HistoryRange {
 
 /**
  * Collects the transactions that a learner lacks. The caller reads the logs, oldest first, and passes each entry to
- * `take`. The result is empty if it would be too large, or if the log does not reach back far enough or may have a gap.
+ * `take`. The result is empty if it would be too large, if the log starts too late, or if the log may have a gap.
  *
- * A SNAP sync leaves a gap in the log. Within an epoch, the zxid counters reveal the gap. Between epochs or at the
- * end of the log, the only sign is a snapshot whose zxid matches no log entry.
+ * A SNAP sync leaves a gap in the log. Within an epoch, the gap shows as a jump in the zxid counter. Between epochs or
+ * at the end of the log, the only sign of a gap is a snapshot whose zxid matches no log entry.
  */
 export class HistoryStretch {
   private readonly range: HistoryRange;
@@ -45,7 +45,9 @@ export class HistoryStretch {
     return this.isUsable && !this.isOver;
   }
 
-  /** Returns the log files to read, in order. The first may hold the last entry that leader and learner share. */
+  /**
+   * Returns the log files to read, in order. The first file may contain the last entry that the learner already has.
+   */
   logsIn(names: Iterable<string>): string[] {
     return logsAfter(logFiles(names), (this.range.from - 1) as Zxid).map(({ name }) => name);
   }
@@ -58,7 +60,7 @@ export class HistoryStretch {
     this.isOver = zxid === durable;
     const last = this.entries.at(-1);
     if (last !== undefined && zxid <= from) {
-      // Of the entries that the learner may already have, only the newest matters.
+      // The learner may already have this entry, so drop the older ones. Only the newest such entry is needed.
       this.entries = [];
       this.bytes = 0;
     } else if (last !== undefined && !isSuccessor(last.zxid, zxid)) this.isUsable = false;

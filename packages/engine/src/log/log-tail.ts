@@ -92,7 +92,7 @@ function isZero(bytes: Uint8Array, from: number, to: number): boolean {
  * the bytes before the record are ignored, because an earlier write made them durable.
  */
 function hasLostSector(tail: LogTail, recordEnd: number): boolean {
-  // Zeros after the last byte of data may be padding and prove nothing.
+  // Ignore zeros after the last byte of data: they may be padding, so they do not indicate an unwritten sector.
   const end = Math.min(recordEnd, tail.bytes.length);
   let at = 0;
   while (at < end) {

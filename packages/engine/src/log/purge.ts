@@ -25,7 +25,7 @@ export function planPurge(
   const oldestKept = sound.slice(-Math.max(retain, SNAPSHOTS_RETAINED_MIN))[0];
   if (oldestKept === undefined) return { snapshots: [], logs: [] };
   const older = logFiles(logNames).filter((log) => log.zxid <= oldestKept.zxid);
-  // Keep the newest of these logs, because it may hold transactions after the snapshot's zxid.
+  // Keep the last log that starts at or before `oldestKept`, because it may also contain later transactions.
   older.pop();
   return {
     snapshots: snapshots.filter((each) => each.zxid < oldestKept.zxid).map((each) => each.name),

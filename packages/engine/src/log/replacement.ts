@@ -39,10 +39,10 @@ export function unfinishedCut(names: readonly string[], text: string | null): Zx
   const zxid = Number.parseInt(zxidHex, 16) as Zxid;
   const held = Number.parseInt(heldHex, 16);
   const name = snapshotName(zxid);
-  // The rename (step 3) is complete only if the temporary name is gone.
+  // The rename of the snapshot (step 3 in `Replacement`) is complete only if its temporary name is gone.
   if (!names.includes(name) || names.includes(SNAPSHOT_TEMPORARY_PREFIX + name)) return null;
-  // A file with a zxid above `held` means that another server has since used this directory and answered clients. In
-  // that case, delete nothing.
+  // `held` is the last zxid of the replaced history. A file with a higher zxid means that another server has since used
+  // this directory and answered clients. In that case, delete nothing.
   const isContinued = [...snapshotFiles(names), ...logFiles(names)].some((file) => file.zxid > held);
   return isContinued ? null : zxid;
 }

@@ -21,16 +21,16 @@ const ZXID_OFFSET = 12;
 const TYPE_OFFSET = 28;
 
 /**
- * Applies logs to the tree and sessions of a snapshot. Skips transactions that the snapshot already contains;
- * after that, each zxid must follow the previous one. Throws LogError.
+ * Replays transaction logs onto the tree and sessions loaded from a snapshot. Transactions that the snapshot already
+ * contains are skipped. The remaining zxids must have no gaps. Throws LogError.
  */
 export class Replay {
   /** Number of transactions applied. */
   replayed = 0;
   /**
-   * Zxids of unreadable snapshots. A zxid is removed from this set when replay reaches it in the log. If a zxid is
-   * still here after replay, its snapshot was received from another member. The log then has a gap at that zxid, and
-   * the entries before the gap may belong to another history.
+   * Zxids of unreadable snapshots that replay has not yet found in the log. If a zxid remains after replay, its
+   * snapshot was received from another member. The log then has a gap at that zxid, and the entries before the gap may
+   * belong to a different history.
    */
   readonly missed = new Set<Zxid>();
   private readonly tree: DataTree;
@@ -80,8 +80,9 @@ export class Replay {
   }
 
   /**
-   * Whether this record is a request that Apache 3.9 could not parse. Apache logs it as an error without a zxid of its
-   * own: the record repeats the last zxid, or has counter 0 in an epoch without transactions. It has no effect.
+   * Whether this record stands for a request that Apache 3.9 could not parse. Apache logs such a request as an error
+   * that has no effect and gets no new zxid. The record repeats the previous zxid, or has counter 0 if the epoch has no
+   * transactions yet.
    */
   private isUnnumberedError(bytes: Uint8Array, zxid: Zxid): boolean {
     if (zxid !== this.last && (zxid < this.last || counterOf(zxid) !== 0)) return false;
@@ -109,8 +110,8 @@ export class Replay {
   }
 
   /**
-   * Returns false if a create reveals that an earlier create is missing from the logs. `parentCVersion` counts the
-   * creates under the parent, so it must be 1 if the parent has never had a child in our tree.
+   * Returns false if this transaction is a create and shows that an earlier create is missing from the logs.
+   * `parentCVersion` counts the creates under the parent, so it must be 1 for the parent's first child in our tree.
    */
   private isFirstWhereNoneWas(body: TxnBody): boolean {
     if (!('parentCVersion' in body) || body.parentCVersion < 0) return true;

@@ -43,7 +43,7 @@ export interface Truncation {
   readonly snapshots: readonly string[];
   /** Logs to delete, newest first, so that a crash leaves no gap. */
   readonly logs: readonly string[];
-  /** The log that contains the last zxid to keep. Truncate it at the offset that `Cut` finds. */
+  /** Name of the log file that contains the last zxid to keep. Truncate it at the offset that the class `Cut` finds. */
   readonly cut: string | null;
 }
 
@@ -71,7 +71,7 @@ export function planTruncation(
 /** Result of a recovery that skipped all transactions after a zxid. */
 export interface Rebuilt {
   readonly lastZxid: Zxid;
-  /** Zxid of the first skipped record; null if none was skipped. */
+  /** Zxid of the first log record that recovery did not replay; null if it replayed all of them. */
   readonly beyond: Zxid | null;
 }
 

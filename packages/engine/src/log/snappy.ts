@@ -9,7 +9,7 @@ const LENGTH_BYTES = 4;
  * Largest unpacked block that is accepted. Real blocks are far smaller: ZooKeeper uses snappy-java's default of 32 KiB.
  */
 const BLOCK_BYTES_MAX = 8 * 1024 * 1024;
-/** Largest size that Snappy can produce for a block. */
+/** Largest possible compressed size of a block, in bytes. */
 const PACKED_BYTES_MAX = 32 + BLOCK_BYTES_MAX + Math.ceil(BLOCK_BYTES_MAX / 6);
 
 /**
@@ -20,11 +20,11 @@ const PACKED_BYTES_MAX = 32 + BLOCK_BYTES_MAX + Math.ceil(BLOCK_BYTES_MAX / 6);
 export class SnappyUnpacker {
   private readonly visit: (unpacked: Uint8Array) => void;
   private rest = new Uint8Array(0);
-  /** Offset of `rest` in the file. */
+  /** Offset in the file of the bytes that are not unpacked yet (`rest`). */
   private start = 0;
   private hasHeader = false;
 
-  /** `visit` gets each unpacked block and may keep it. */
+  /** `visit` is called with each unpacked block, and may keep a reference to it. */
   constructor(visit: (unpacked: Uint8Array) => void) {
     this.visit = visit;
   }

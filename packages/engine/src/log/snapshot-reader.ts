@@ -35,9 +35,9 @@ export interface SnapshotContent {
 const aclVector = vector(acl);
 const SESSION_BYTES = 12;
 const SEAL_BYTES = 13;
-/** A seal ends a section of the snapshot: an i64 checksum and the string "/". */
+/** The character "/". Each section of a snapshot ends with a "seal": an i64 checksum followed by the string "/". */
 const SLASH = 0x2f;
-/** ACL id and StatPersisted, which follow a node's data. */
+/** Size of the ACL id and the StatPersisted record that follow a node's data. */
 const NODE_END_BYTES = 8 + STAT_PERSISTED_BYTES;
 /** Largest accepted size of a znode's path or data. jute.maxbuffer keeps real values far smaller. */
 const VALUE_BYTES_MAX = 512 * 1024 * 1024;

@@ -141,8 +141,8 @@ export class SnapshotWriter implements TreeHook {
   }
 
   /**
-   * Writes a node's unwritten ancestors, then the node. The ancestors still exist: an ancestor can only be deleted
-   * after this node, and all of them are written before this node is deleted.
+   * Writes a node's unwritten ancestors, then the node. The ancestors still exist at this point, because a node is
+   * always written before it is deleted, and its ancestors can only be deleted after it.
    */
   private writeNode(node: NodeId): void {
     const { tree, ancestors } = this;

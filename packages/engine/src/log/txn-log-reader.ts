@@ -26,17 +26,20 @@ export interface LogFileEnd {
   /** Bytes up to the end of the last whole record; the file may be cut here. */
   readonly validBytes: number;
   readonly sizeBytes: number;
-  /** Why the bytes after `validBytes` can be dropped; null if there are none, or only preallocated zeros. */
+  /**
+   * Explains why the bytes after `validBytes` can be dropped. Null if the file ends there or only preallocated zeros
+   * follow.
+   */
   readonly lostWrite: string | null;
 }
 
 /**
- * Reads one log file in chunks of any size. Throws LogError if the file is too damaged to use, but not for the remains
- * of an interrupted write. Based on Apache's FileTxnLog, but stricter; see judgeTail.
+ * Reads one log file in chunks of any size. Throws LogError if the file is too damaged to use. An interrupted write at
+ * the end of the file is tolerated. Based on Apache's FileTxnLog, but stricter; see `judgeTail`.
  */
 export class TxnLogReader {
   private readonly file: string;
-  /** Bytes that are not a whole record yet; `start` is their offset in the file. */
+  /** Buffered bytes that do not form a complete record yet. The field `start` holds their offset in the file. */
   private rest: Uint8Array = EMPTY;
   private start = 0;
   private sizeBytes = 0;
@@ -44,7 +47,9 @@ export class TxnLogReader {
   private headerRead = false;
   /** True once the bytes at `start` failed to parse as a record. The rest of the file is examined only in `finish`. */
   private ended = false;
-  /** Number of trailing zero bytes after `rest` that are counted instead of buffered. Used once `ended` is set. */
+  /**
+   * Number of zero bytes that follow the buffer `rest` in the file. Counted only after parsing has stopped (`ended`).
+   */
   private zeros = 0;
 
   constructor(file: string) {
@@ -157,8 +162,8 @@ export class TxnLogReader {
   }
 
   /**
-   * Buffers the unparsable end of the file for `judgeTail`. Trailing zeros are only counted. Buffering stops once the
-   * buffer exceeds twice `UNSYNCED_LIMIT_BYTES`.
+   * Buffers the unparsable end of the file, so that `judgeTail` can tell an interrupted write from corruption. Trailing
+   * zeros are counted instead of buffered. Buffering stops once the buffer exceeds twice `UNSYNCED_LIMIT_BYTES`.
    */
   private keepTail(chunk: Uint8Array): void {
     const last = lastNonZero(chunk);

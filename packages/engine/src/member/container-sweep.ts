@@ -34,7 +34,7 @@ export class ContainerSweep {
       this.nextSweepMs +=
         this.config.containerCheckIntervalMs *
         Math.ceil((nowMs - this.nextSweepMs + 1) / this.config.containerCheckIntervalMs);
-      // Look for new candidates only if the previous sweep has finished; otherwise a later sweep finds them.
+      // Look for new nodes to delete only if none are left from the previous sweep. A later sweep finds any new ones.
       if (this.candidates.length === 0) {
         this.candidates = this.collect(at.wallMs);
         this.nextDeleteMs = nowMs;
@@ -45,7 +45,7 @@ export class ContainerSweep {
       this.nextDeleteMs += this.pauseMs;
       count++;
     }
-    // A candidate may have been used, written or recreated since it was found.
+    // Check each node again, because it may have gained a child, been written or been recreated since it was found.
     return this.candidates.splice(0, count).filter((path) => this.isOutlived(path, at.wallMs));
   }
 

@@ -57,7 +57,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   /** When the leader was lost, monotonic ms; null while there is one. */
   private leaderlessSinceMs: number | null = null;
   private mayTurnReadOnly: boolean;
-  /** Identifies the leader's snapshot while it is already in use but not yet on disk; otherwise null. */
+  /** Set while the leader's snapshot is loaded in memory but not yet written to disk; otherwise null. */
   private installing: { readonly zxid: Zxid; readonly inPlaceOf?: Zxid } | null = null;
   /** When to retry writing the leader's snapshot to disk, monotonic ms; null unless the write failed. */
   private installAgainMs: number | null = null;
@@ -114,7 +114,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
         break;
       case 'diskFailed':
         this.peer.stop({ code: 'diskFailed' }, turn);
-        // Notify the service after the peer, so that the event log shows the disk failure, not the mode change.
+        // The order matters: stopping the peer first makes the event log show the disk failure, not the mode change.
         this.service.step(input, outbox);
         this.mayTurnReadOnly = false;
         break;
@@ -127,7 +127,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     if (this.mayTurnReadOnly) this.judgeReadOnly(turn);
   }
 
-  // Replica: gives the peer access to the log, the tree and the sessions.
+  // Methods of `Replica`: they give `Peer`, which runs Zab, access to the log, the tree and the sessions.
 
   get lastLogged(): Zxid {
     return this.service.pipeline.lastProposed;
@@ -188,7 +188,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     this.service.pipeline.synced(at, outbox);
   }
 
-  // PeerOwner: callbacks from the peer.
+  // Methods of `PeerOwner`: callbacks from `Peer`, which runs elections and Zab.
 
   startServing(as: Exclude<PeerState, 'looking'>, { at, outbox }: Turn): void {
     const { configText, configVersion } = this.peer.identity;
@@ -249,7 +249,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     if (outbox.eventsWanted) outbox.events.push(event);
   }
 
-  // Read-only state for the server that runs this member.
+  // Methods that report this member's state to the server that runs it. They change nothing.
 
   traffic(): LearnerTraffic[] {
     return this.peer.traffic();
@@ -299,7 +299,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
   }
 
   private noteInstalled(zxid: Zxid, turn: Turn): void {
-    // Ignore other snapshots, such as one of the previous tree that was still being written.
+    // React only when the leader's snapshot is stored. An older snapshot of our previous tree may finish late.
     if (this.installing?.zxid !== zxid) return;
     this.installing = null;
     this.installAgainMs = null;

@@ -1,7 +1,6 @@
 /**
- * Four-letter commands, in the order of Apache's documentation. A client sends one in place of its first
- * frame length.
- * Source: Apache's FourLetterCommands.
+ * Four-letter commands, in the order of Apache's documentation. A client sends a command as the first four bytes of a
+ * connection, in place of a frame length. Source: Apache's FourLetterCommands.
  */
 export const FOUR_LETTER_COMMANDS = [
   'conf',

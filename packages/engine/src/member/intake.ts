@@ -26,7 +26,7 @@ const REQUEST_HEADER_BYTES = 8;
 export interface IntakeOwner {
   /** False while there is no leader: clients can neither open nor resume sessions. */
   readonly isServing: boolean;
-  /** True if there is no leader but clients that accept read-only mode may read. */
+  /** True in read-only mode: there is no leader, but clients that accept this mode can still read. */
   readonly isReadOnly: boolean;
   /** True if this member must ask the leader whether a reconnecting client's session is still alive. */
   readonly revalidates: boolean;
@@ -35,14 +35,14 @@ export interface IntakeOwner {
   close(connection: Connection, reason: Reason): void;
   pause(connection: Connection): void;
   fourLetterWord(connection: Connection, word: string): void;
-  /** Gives the connection a session that only this member knows. Nothing is proposed. */
+  /** Opens a local session for the connection. Only this member knows the session, so no transaction is proposed. */
   openLocalSession(connection: Connection, session: Session, at: Instant): void;
   sessionClosed(session: Session, asked: boolean): void;
   /** Called when a connection has taken over an existing session. */
   sessionReattached(connection: Connection, session: Session): void;
 }
 
-/** Splits chunks into frames, and handles handshakes and requests. */
+/** Splits the bytes received from clients into frames, and handles handshakes and requests. */
 export class Intake {
   private readonly state: ServerState;
   private readonly pipeline: Pipeline;

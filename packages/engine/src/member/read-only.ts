@@ -11,7 +11,7 @@ import type { Session } from '../session/session.ts';
 /** Shortest time without a leader before read-only clients are accepted. Source: Apache's QuorumPeer. */
 const GRACE_MS = 2000;
 
-/** Returns how long a member is without a leader before it accepts read-only clients, ms. */
+/** Returns how long a member must be without a leader before it accepts read-only clients, ms. */
 export function readOnlyAfterMs(tickTimeMs: number): number {
   return Math.max(GRACE_MS, tickTimeMs);
 }

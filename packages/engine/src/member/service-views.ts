@@ -95,7 +95,7 @@ export class ServiceViews {
     return bySession;
   }
 
-  /** Returns watches of every kind; `wchc` and `wchp` list data watches only. */
+  /** Returns each session's watches of every kind, unlike `wchc` and `wchp`, which list only data watches. */
   watchViews(): WatchView[] {
     return [...this.state.watches.holdings()].map(([watcher, watches]) => ({
       session: sessionOf(watcher),

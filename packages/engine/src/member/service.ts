@@ -270,7 +270,7 @@ export class Service implements PipelineOwner, IntakeOwner {
 
   private clientGone(id: ConnectionId, reason: Reason): void {
     const connection = this.connections.get(id);
-    // The connection is unknown if we closed it before the report of the disconnect arrived.
+    // `connection` is undefined if this member had already closed it when the disconnect was reported.
     if (connection !== undefined) this.forget(connection, reason);
   }
 
@@ -313,7 +313,9 @@ export class Service implements PipelineOwner, IntakeOwner {
     for (const path of this.sweep.due(at)) this.pipeline.deleteContainer(path, at, outbox);
   }
 
-  /** Disconnects all clients. Drops the pending syncs, session revalidations, and uncommitted changes and sessions. */
+  /**
+   * Disconnects all clients. Drops pending syncs, session revalidations, uncommitted changes and uncommitted sessions.
+   */
   private dismissClients(reason: Reason): void {
     for (const connection of [...this.connections.values()]) {
       if (connection.state !== 'probed') this.close(connection, reason);

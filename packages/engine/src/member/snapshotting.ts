@@ -28,7 +28,7 @@ export class Snapshotting {
   private writer: SnapshotWriter | null = null;
   private zxid = 0 as Zxid;
   private inPlaceOf: Zxid | undefined;
-  /** All chunks were sent, but the host has not stored the file yet. */
+  /** Whether all chunks of the snapshot have been handed to the I/O code, but the file is not stored yet. */
   private draining = false;
 
   constructor(config: MemberConfig, tree: DataTree, sessions: SessionTable, seed: number) {

@@ -10,7 +10,7 @@ export class ClientSyncs {
     this.queue.push({ connection, waiting });
   }
 
-  /** Marks the oldest sync as confirmed. Returns its connection, or null if none waits. */
+  /** Marks the oldest waiting `sync` as confirmed and returns its connection. Returns null if no `sync` is waiting. */
   confirm(): Connection | null {
     const oldest = this.queue.shift();
     if (oldest === undefined) return null;

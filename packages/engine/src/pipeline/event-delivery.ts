@@ -18,8 +18,8 @@ export class EventDelivery implements TreeListener, WatchSink<Connection> {
   private frameType = 0;
   private framePath: string | null = null;
   /**
-   * The node whose ACL applies to the current event: the znode itself, or the parent for changes of its
-   * children.
+   * The node whose ACL decides who receives the current watch event. This is the changed znode, or its parent if the
+   * event reports a change of children.
    */
   private node: NodeId = NO_NODE;
 

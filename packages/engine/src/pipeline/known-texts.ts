@@ -1,7 +1,7 @@
 import type { ByteReader } from '@vivarium/jute';
 
 const SLOTS = 4096;
-/** Maximum length of a cached string. With all slots full the cache takes a quarter of a megabyte. */
+/** Maximum length of a cached string, bytes. A full cache takes a quarter of a megabyte. */
 const KEPT_BYTES_MAX = 64;
 const PRIME = 0x9e3779b1;
 
@@ -12,7 +12,7 @@ const PRIME = 0x9e3779b1;
 export class KnownTexts {
   private readonly slots: string[] = new Array(SLOTS).fill('');
 
-  /** Like `reader.string()`. Throws JuteError. */
+  /** Reads a string like `reader.string()`, but returns the cached copy if there is one. Throws JuteError. */
   read(reader: ByteReader): string {
     const start = reader.offset;
     const length = reader.skipBuffer();

@@ -61,12 +61,15 @@ export class LeaderRequests {
     if (!this.isHolding) this.sendSync(ensemble, connection, waiting);
   }
 
-  /** Confirms the oldest sync. Returns its connection; null if none waits. */
+  /**
+   * Marks the oldest pending `sync` request as answered by the leader. Returns the client's connection; null if no
+   * `sync` is pending.
+   */
   confirm(): Connection | null {
     return this.syncs.confirm();
   }
 
-  /** Forgets the syncs that a lost leader has not confirmed. */
+  /** Drops the `sync` requests that the leader has not confirmed. Call it when the leader is lost or replaced. */
   clear(): void {
     this.syncs.clear();
   }
@@ -85,8 +88,8 @@ export class LeaderRequests {
   release(ensemble: Ensemble, connections: Iterable<Connection>, at: Instant, outbox: Outbox): void {
     for (const connection of connections) {
       const waiting = [...connection.waiting].filter((each) => !isSent(each));
-      // If we are the leader now, clear the session's `closing` flag, so that requests queued before its closeSession
-      // are accepted. Preparing the closeSession sets the flag again.
+      // If this member is now the leader, clear the session's `closing` flag. Otherwise the requests queued before the
+      // closeSession would be rejected. The flag is set again when the closeSession is prepared.
       const isClosing = waiting.some(({ op }) => op === OpCode.closeSession);
       if (isClosing && ensemble.leads) sessionOf(connection).closing = false;
       for (const each of waiting) {
@@ -96,7 +99,10 @@ export class LeaderRequests {
     }
   }
 
-  /** Forwards a write to the leader. If we are the leader now and `own` is set, proposes the write locally instead. */
+  /**
+   * Forwards a write to the leader. If `own` is given and this member is the leader, proposes the write locally
+   * instead. That case occurs when the member became the leader while the write was queued.
+   */
   private send(
     ensemble: Ensemble,
     connection: Connection,
@@ -117,7 +123,10 @@ export class LeaderRequests {
   }
 }
 
-/** Returns the fields of a waiting request. `body` is not copied, because socket buffers are never reused. */
+/**
+ * Returns the fields to store for a request that waits for the leader. `body` shares the socket's buffer, which is safe
+ * because socket buffers are never reused.
+ */
 function factsOf({ ids }: Connection, op: number, xid: number, reader: ByteReader, at: Instant) {
   const body = reader.bytes.subarray(reader.offset, reader.end);
   return { xid, op, arrivedMs: at.monotonicMs, body, ids };

@@ -24,8 +24,8 @@ export function writeMultiEnd(writer: ByteWriter): void {
 }
 
 /**
- * Reads a MultiHeader. Returns the type of the operation, or null at the end. The err field has no meaning in
- * a request.
+ * Reads the MultiHeader of a request. Returns the opcode of the next operation, or null if there are no more. Skips the
+ * `err` field, which has no meaning in a request.
  */
 export function readMultiHeader(reader: ByteReader): number | null {
   const type = reader.i32();

@@ -1,6 +1,6 @@
 import { OpCode } from '@vivarium/jute';
 
-/** How to handle a request of the client port. */
+/** How a client's request is handled, depending on its opcode. */
 export const Kind = { refused: 0, read: 1, write: 2, setWatches: 3 } as const;
 
 /** Largest opcode in the lookup table; larger ones are refused. */

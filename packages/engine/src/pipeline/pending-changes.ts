@@ -3,7 +3,7 @@ import { Fifo } from '../ports/fifo.ts';
 import { type DataTree, NO_NODE, type NodeId } from '../tree/data-tree.ts';
 
 export const DATA_AS_IN_TREE = -1;
-/** Maximum length at which the `hidden` array is reused. A longer one, left by a large multi, is freed. */
+/** The undo log's array (`hidden`) is reused up to this length. It is freed if a large multi made it longer. */
 const HIDDEN_KEPT = 16;
 /** Placeholder zxid of a `Change` that only mirrors the tree, with no pending transaction behind it. */
 const NOT_PENDING = 0 as Zxid;
@@ -67,7 +67,7 @@ export class PendingChanges {
   private readonly queue = new Fifo<Change>();
   /** Undo log for `rollback`: the entries of `latest` that were replaced since the last call of `keep`. */
   private readonly hidden: (Change | undefined)[] = [];
-  /** Number of valid entries in `hidden`, which is reused for the next transaction. */
+  /** Number of entries in use in the undo log (`hidden`). The array is reused, so it may be longer. */
   private hiddenCount = 0;
 
   constructor(tree: DataTree) {
@@ -109,13 +109,13 @@ export class PendingChanges {
     this.queue.push(change);
   }
 
-  /** Makes all changes so far permanent, so that `rollback` does not undo them. */
+  /** Clears the undo log, so that `rollback` does not undo the changes made so far. */
   keep(): void {
     if (this.hiddenCount > HIDDEN_KEPT) this.hidden.length = 0;
     this.hiddenCount = 0;
   }
 
-  /** Undoes all changes since `keep`, newest first. */
+  /** Undoes all changes since the last call of `keep()`, newest first. */
   rollback(): void {
     while (this.hiddenCount > 0) {
       const hidden = this.hidden[--this.hiddenCount];
@@ -133,7 +133,7 @@ export class PendingChanges {
     this.hiddenCount = 0;
   }
 
-  /** Drops the changes up to this zxid, which the tree now includes. */
+  /** Drops the pending changes up to `zxid`. Call it once they have been applied to the tree. */
   release(zxid: Zxid): void {
     for (let change = this.queue.peek(); change !== undefined && change.zxid <= zxid; ) {
       this.queue.shift();

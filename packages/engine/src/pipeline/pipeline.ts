@@ -162,7 +162,7 @@ export class Pipeline {
       const unknown = session ?? new Session(sessionId, 0);
       this.propose(null, unknown, cxid, op, errorBody(ErrorCode.sessionExpired), at, outbox);
     } else if (kindOf(op) !== Kind.write && op !== OpCode.check) {
-      // Clients may not use this operation. Propose an error transaction, which the learner needs to answer its client.
+      // Clients may not use this operation. Propose an error transaction, so that the learner can answer its client.
       this.propose(null, session, cxid, op, errorBody(ErrorCode.unimplemented), at, outbox);
     } else {
       const context = this.contextOf(session, null, at);
@@ -332,7 +332,7 @@ export class Pipeline {
     at: Instant,
   ): void {
     this.state.statistics.updates.add(at.monotonicMs - arrivedMs);
-    // Like Apache, do not show the operation of a failed write as the connection's last operation in `cons`.
+    // Like Apache, record a failed write as `OpCode.error`. The `cons` command shows this as the last operation.
     const named = header.type === OpCode.error ? OpCode.error : op;
     connection.answer(named, xid, header.zxid, arrivedMs, at.monotonicMs);
   }

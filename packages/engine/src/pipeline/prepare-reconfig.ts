@@ -24,8 +24,10 @@ function successorIn({ newMembers }: ReconfigRequest): number | null | undefined
 
 /**
  * Prepares a leader hand-over. The request needs the same permission as a reconfig. It does not need `reconfigEnabled`,
- * because the membership stays the same. An Apache follower can only answer its client with a transaction, so the
- * result is a setData that writes the unchanged configuration.
+ * because the membership stays the same.
+ *
+ * The result is a setData that rewrites the unchanged configuration. This no-op is needed because an Apache follower
+ * can answer its client only when it receives a transaction.
  */
 function prepareHandOver(
   state: ServerState,
@@ -59,7 +61,7 @@ export function prepareReconfig(
   const found = state.pending.find(CONFIG_PATH);
   if (found === undefined) return ErrorCode.noNode;
   if (!mayChange(state, found, Perms.write, context)) return ErrorCode.noAuth;
-  // Store the configuration before logging the transaction, so that a crash cannot leave only the latter on disk.
+  // Store the configuration first, so that a crash cannot leave the transaction on disk without its configuration.
   ensemble.proposeConfiguration(next);
   return rewritten(state, context, found, new TextEncoder().encode(membershipText(next)), OpCode.reconfig);
 }

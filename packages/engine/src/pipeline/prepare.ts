@@ -38,8 +38,8 @@ const SPECIAL_PATHS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Checks a write against the tree with all pending changes, and records what it changes. Source: Apache's
- * PrepRequestProcessor. `ensemble` is null for a standalone member.
+ * Validates a write against the tree, including all pending changes, and adds its own changes to the pending ones.
+ * `ensemble` is null for a standalone member. Source: Apache's PrepRequestProcessor.
  */
 export function prepareWrite(
   state: ServerState,

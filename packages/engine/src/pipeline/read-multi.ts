@@ -40,8 +40,8 @@ function retyped(create: CreateWrite): CreateWrite {
 }
 
 /**
- * True for a create that has a TTL create mode but no TTL value. Such a create fails the whole multi, but only after
- * the operations before it were checked.
+ * Whether a create has a TTL mode in its flags but no TTL value. Such a create fails the whole multi. The operations
+ * before it are still checked first.
  */
 export function lacksTtl(write: OneWrite): boolean {
   if (

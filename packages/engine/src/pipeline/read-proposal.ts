@@ -3,7 +3,8 @@ import { readEntry, type TxnEntry } from '../tree/txn.ts';
 import { txnFault } from '../tree/txn-fault.ts';
 
 /**
- * Reads another member's proposal. Throws JuteError if it is no valid transaction or has a different zxid.
+ * Parses another member's proposal. Throws JuteError if the bytes are not a valid transaction, or if the transaction's
+ * zxid differs from `zxid`.
  */
 export function readProposal(zxid: Zxid, bytes: Uint8Array): TxnEntry {
   const entry = readEntry(new ByteReader(bytes));

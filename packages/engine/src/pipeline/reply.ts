@@ -31,7 +31,10 @@ export function writeEmptyReply(writer: ByteWriter, xid: number, zxid: Zxid, err
   return endReply(writer, startReply(writer, xid, zxid, err));
 }
 
-/** Writes a WatcherEvent as a frame. `zxid` is that of the write that caused it, -1 for setWatches. */
+/**
+ * Writes a WatcherEvent as a frame. `zxid` is the zxid of the write that triggered the event, or -1 if a setWatches
+ * request triggered it.
+ */
 export function writeEvent(
   writer: ByteWriter,
   zxid: Zxid,

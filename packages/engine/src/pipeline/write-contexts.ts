@@ -8,7 +8,7 @@ import type { WriteContext } from './prepare.ts';
 
 const NO_IDS: readonly AuthId[] = [];
 
-/** Reuses one WriteContext for all writes. */
+/** Provides the `WriteContext` for each write. It refills a single object instead of allocating one per write. */
 export class WriteContexts {
   private readonly plainSchemes: ReadonlySet<string>;
   private readonly secureSchemes: ReadonlySet<string>;

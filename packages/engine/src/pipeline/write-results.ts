@@ -32,7 +32,8 @@ export function writeResult(tree: DataTree, result: TxnResult, writer: ByteWrite
       break;
     case OpCode.setData:
     case OpCode.setACL:
-      // A leader hand-over is logged as setData but requested as a reconfig, whose reply includes the configuration.
+      // A leader hand-over is requested as a reconfig but logged as setData. Send a reconfig reply, which includes the
+      // configuration.
       if (op === OpCode.reconfig) writer.buffer(tree.data(result.node));
       tree.writeStat(result.node, writer);
       break;

@@ -5,7 +5,7 @@ import type { RecoveredState } from './recovered-state.ts';
 /** Id of a client connection. Assigned by the host (the code that does a member's I/O) and never reused. */
 export type ConnectionId = number;
 
-/** Time at which an input arrived, on both clocks. */
+/** Time at which an input arrived, by the monotonic clock and by the wall clock. */
 export interface Instant {
   /** Monotonic, ms. For latencies and expiry. */
   readonly monotonicMs: number;
@@ -13,7 +13,7 @@ export interface Instant {
   readonly wallMs: number;
 }
 
-/** Properties of a client connection that the member may use. */
+/** Details of a client connection that the I/O code passes to the member. */
 export interface ClientOrigin {
   /** Textual IP address. */
   readonly address: string;
@@ -45,7 +45,7 @@ export type QuorumInput =
     }
   /** An outgoing connection to another member is established. */
   | { readonly type: 'linkOpened'; readonly at: Instant; readonly link: LinkId }
-  /** A link was closed or could not be opened. `refused`: nobody listened at the other end. */
+  /** A link was closed or could not be opened. `refused` is true if nothing listened at the other end. */
   | {
       readonly type: 'linkClosed';
       readonly at: Instant;
@@ -93,7 +93,9 @@ export type MemberInput =
       readonly connection: ConnectionId;
       readonly origin: ClientOrigin;
     }
-  /** A chunk as read from the socket. It belongs to the member, so the host must not reuse the buffer. */
+  /**
+   * A chunk as read from the socket. The member takes ownership of `bytes`, so the I/O code must not reuse the buffer.
+   */
   | {
       readonly type: 'clientBytes';
       readonly at: Instant;
@@ -116,13 +118,13 @@ export type MemberInput =
   | { readonly type: 'flushed'; readonly at: Instant; readonly zxid: Zxid }
   /** The log cannot be written any more. No `flushed` follows. */
   | { readonly type: 'diskFailed'; readonly at: Instant; readonly cause: string; readonly reason?: Reason }
-  /** The host has room for the next chunk of the running snapshot. */
+  /** The I/O code is ready for the next chunk of the snapshot that is being written. */
   | { readonly type: 'snapshotDrained'; readonly at: Instant }
   | { readonly type: 'snapshotStored'; readonly at: Instant; readonly zxid: Zxid; readonly bytes: number }
   | { readonly type: 'snapshotFailed'; readonly at: Instant; readonly cause: string }
   /**
-   * Request to take a snapshot now, from an administrator or from the member itself. `inPlaceOf` is set if a leader's
-   * snapshot replaces a longer local history, and is the last zxid of that history.
+   * Request to take a snapshot now, from an administrator or from the member itself. `inPlaceOf` is set if a snapshot
+   * from the leader replaces a longer local history; it is the last zxid of that local history.
    */
   | { readonly type: 'snapshotWanted'; readonly at: Instant; readonly inPlaceOf?: Zxid }
   /** Asks the leader to hand over to server `to` (null: any voter in sync). Other members ignore this input. */
@@ -130,7 +132,7 @@ export type MemberInput =
 
 type WithoutTime<Input> = Input extends unknown ? Omit<Input, 'at'> : never;
 
-/** Result of a disk request: a `MemberInput` without the timestamp `at`, which the host adds. */
+/** Result of a disk request. It is a `MemberInput` without the timestamp `at`, which is added on delivery. */
 export type DiskReport = WithoutTime<
   Extract<
     MemberInput,

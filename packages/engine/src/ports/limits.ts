@@ -9,5 +9,5 @@ export const SESSIONLESS_TIMEOUT_MS = 10_000;
 export const STEP_REPLY_BYTES = 256 * 1024;
 /** Largest reply to a multiRead. Without a limit, one request could read thirty thousand znodes of a megabyte each. */
 export const MULTI_READ_REPLY_BYTES_MAX = 32 * 1024 * 1024;
-/** Bytes of a snapshot that are serialised in one step. */
+/** Number of snapshot bytes that are serialised at a time. */
 export const SNAPSHOT_CHUNK_BYTES = 256 * 1024;

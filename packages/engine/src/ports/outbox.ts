@@ -3,17 +3,23 @@ import type { Caused, EventBody } from '@vivarium/timeline';
 import { appendRecord } from '../log/txn-record.ts';
 import type { ConnectionId, LinkId, MemberPortName, Ticket } from './input.ts';
 
-/** Commands for client sockets. The host must run them in sequence, after sending the replies. */
+/** Commands for client sockets. The I/O code must run them in order, after it has sent the replies. */
 export type ClientOrder =
   | ({ readonly type: 'close'; readonly connection: ConnectionId } & Caused)
   /** Stop or resume reading from the socket: back-pressure that keeps queues bounded. */
   | { readonly type: 'pause' | 'resume'; readonly connection: ConnectionId }
-  /** Stop reading from the socket until all replies so far are sent; then send `clientDrained` and resume. */
+  /**
+   * Stop reading from the socket until all queued replies are sent. Then pass the input `clientDrained` to the member
+   * and resume reading.
+   */
   | { readonly type: 'tellDrained'; readonly connection: ConnectionId }
-  /** Answer a four-letter command and close the connection. Only the host has all the data for the answer. */
+  /**
+   * Answer a four-letter command and close the connection. The member lacks some of the data for the answer, so the
+   * server code around it must do this.
+   */
   | { readonly type: 'fourLetterWord'; readonly connection: ConnectionId; readonly word: string };
 
-/** Records to append to the log and make durable together; answered by `flushed` with `lastZxid`. */
+/** Records to append to the log and make durable together. The I/O code then reports `flushed` with `lastZxid`. */
 export interface LogAppend {
   readonly type: 'append';
   readonly firstZxid: Zxid;
@@ -22,7 +28,7 @@ export interface LogAppend {
   readonly records: ByteWriter;
 }
 
-/** Commands for the disk. The host must run them in sequence. */
+/** Commands for the disk. The I/O code must run them in order. */
 export type DiskOrder =
   | QuorumDiskOrder
   | LogAppend
@@ -39,7 +45,9 @@ export type DiskOrder =
       /** Version of the configuration, a zxid. */
       readonly version: number;
     }
-  /** A chunk of the snapshot at `zxid`; answered by `snapshotDrained`, the last one by `snapshotStored`. */
+  /**
+   * Write a chunk of the snapshot at `zxid`. Answered by `snapshotDrained`, or by `snapshotStored` for the last chunk.
+   */
   | {
       readonly type: 'snapshotChunk';
       readonly zxid: Zxid;
@@ -53,7 +61,7 @@ export type DiskOrder =
       readonly inPlaceOf?: Zxid;
     };
 
-/** Commands for connections between members. The host must run them in sequence, before sending `linkBytes`. */
+/** Commands for connections between members. The I/O code must run them in order, before it sends `linkBytes`. */
 export type LinkOrder =
   | {
       readonly type: 'dial';
@@ -70,7 +78,7 @@ export type LinkOrder =
 
 /** Disk commands that only ensemble members issue. Each is answered by an input with the same `ticket`. */
 export type QuorumDiskOrder =
-  /** Write a temporary file, fsync it, rename it, fsync the directory; answered by `epochStored`. */
+  /** Store an epoch durably (temporary file, fsync, rename, fsync of the directory); answered by `epochStored`. */
   | {
       readonly type: 'storeEpoch';
       readonly ticket: Ticket;
@@ -92,9 +100,9 @@ const POOLED_CAPACITY_MAX = 256 * 1024;
 const POOL_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Collects the I/O commands ("orders") of one or more steps of a member. The member does no I/O itself: the code that
- * runs it (the "host") executes them. Replies may be sent at once, because the reply to a write is added only after
- * `flushed` has covered that write.
+ * Collects the I/O commands ("orders") that a member issues while it handles one or more inputs. The member does no I/O
+ * itself; the code that runs it (the "host") executes the commands. The host may send replies at once, because the
+ * reply to a write is added only after a `flushed` input has confirmed that the write is on disk.
  */
 export class Outbox {
   /** Bytes to send to clients, one buffer per connection. The order between connections does not matter. */
@@ -105,7 +113,7 @@ export class Outbox {
   readonly linkOrders: LinkOrder[] = [];
   readonly diskOrders: DiskOrder[] = [];
   readonly events: EventBody[] = [];
-  /** If false, no events are created. */
+  /** If false, the member does not add timeline events to `events`. */
   eventsWanted = false;
   private readonly pool: ByteWriter[] = [];
   private pooledBytes = 0;
@@ -153,8 +161,8 @@ export class Outbox {
   }
 
   /**
-   * Keeps the buffer of a `LogAppend` for reuse once the host has copied its records. Only one spare buffer is kept,
-   * which is enough for most steps.
+   * Keeps the buffer of a `LogAppend` for reuse. Call it once the records have been copied. Only one spare buffer is
+   * kept, because handling an input rarely needs more.
    */
   recycleRecords(records: ByteWriter): void {
     if (records.bytes.length <= POOLED_CAPACITY_MAX) this.spareRecords = records.reset();
@@ -166,9 +174,9 @@ export class Outbox {
   }
 
   /**
-   * Returns the buffer for the log record of `zxid`. The record is added to the last queued append if both belong to
-   * the same epoch. A new epoch starts a new append, because the host may have to store the epoch before its first
-   * record.
+   * Returns the buffer for the log record of `zxid`. The record is added to the last queued `append` command if both
+   * belong to the same epoch. A new epoch starts a new command, because the I/O code may have to store the epoch on
+   * disk before it writes the epoch's first record.
    */
   recordsFor(zxid: Zxid): ByteWriter {
     const last = this.diskOrders.at(-1);

@@ -28,10 +28,10 @@ export interface MemberView {
   readonly authFailedCount: number;
   readonly staleSessionsExpired: number;
   readonly connectionRequestCount: number;
-  /** Sizes of replies in bytes, -1 before the first. */
+  /** Last, minimum and maximum reply size in bytes; -1 until the first reply. */
   readonly responseBytes: { readonly last: number; readonly min: number; readonly max: number };
   readonly watchesByData: { readonly connections: number; readonly paths: number; readonly total: number };
-  /** Data and child watches. */
+  /** Total number of data watches and child watches. */
   readonly watchCount: number;
 }
 

@@ -9,15 +9,19 @@ import type { QuorumDisk } from './quorum-disk.ts';
  */
 export class HistoryChange {
   /**
-   * Epoch of the leader whose TRUNC we could not carry out; null if that never happened. We ask that leader for a SNAP
-   * instead.
+   * Epoch of the leader whose TRUNC request we could not carry out; null if no TRUNC has failed. We ask that leader for
+   * a snapshot (SNAP) instead.
    */
   treeWantedIn: number | null = null;
   private readonly disk: QuorumDisk;
-  /** Reason for the election that is deferred until this change ends; null if there is none. */
+  /**
+   * If an election is deferred until the truncation or snapshot installation ends, the reason for it; otherwise null.
+   */
   private lookReason: Reason | null = null;
   private ticket: Ticket | null = null;
-  /** Zxid of the snapshot being installed if the log has later transactions to truncate; otherwise null. */
+  /**
+   * Zxid after which the log must be truncated once the leader's snapshot is stored; null if nothing must be truncated.
+   */
   private excessAfter: Zxid | null = null;
 
   constructor(disk: QuorumDisk) {
@@ -36,7 +40,7 @@ export class HistoryChange {
     return this.ticket;
   }
 
-  /** Starts installing the leader's snapshot at `zxid`. `held` is the last zxid of our history on disk. */
+  /** Starts installing the leader's snapshot at `zxid`. `held` is the last zxid that this member has on disk. */
   install(zxid: Zxid, held: Zxid): Ticket {
     this.ticket = this.disk.ticket();
     this.excessAfter = held > zxid ? zxid : null;
@@ -44,9 +48,11 @@ export class HistoryChange {
   }
 
   /**
-   * Called when the snapshot is on disk; returns true if the installation is complete. If the log has transactions
-   * after the snapshot's zxid, starts truncating them, because a restart would replay them. They cannot be truncated
-   * earlier: until now, the old history was the only durable copy of our data.
+   * Called when the leader's snapshot is on disk. Returns true if the installation is complete.
+   *
+   * If the log has transactions after the snapshot's zxid, starts truncating them and returns false. Otherwise a
+   * restart would replay them. They cannot be truncated earlier, because the log is the only durable copy of our data
+   * until the snapshot is stored.
    */
   installed(): boolean {
     const { excessAfter } = this;
@@ -56,7 +62,10 @@ export class HistoryChange {
     return false;
   }
 
-  /** Ends the truncation or installation. Returns its disk request id, and the reason for any deferred election. */
+  /**
+   * Ends the log truncation or snapshot installation. Returns the id of its disk request (`ticket`). If an election was
+   * deferred in the meantime, `lookReason` is the reason for that election.
+   */
   end(): { readonly ticket: Ticket | null; readonly lookReason: Reason | null } {
     const { ticket, lookReason } = this;
     this.ticket = null;

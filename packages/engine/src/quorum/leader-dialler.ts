@@ -2,14 +2,14 @@ import type { LinkId } from '../ports/input.ts';
 import type { MemberAddress } from './membership.ts';
 
 /**
- * Number of attempts and first delay of the exponential backoff when dialling a leader that may not be listening yet.
- * The delays add up to 630 ms, longer than Apache's Learner waits (5 attempts, by default 100 ms apart). The first
- * delays are short, so a leader that opens its port a moment late is reached quickly.
+ * Exponential backoff for connecting to a leader that may not be listening yet: the number of attempts and the first
+ * delay. The delays add up to 630 ms, which is longer than Apache's Learner waits (5 attempts, by default 100 ms
+ * apart). The first delays are short, so that a leader that opens its port slightly late is reached quickly.
  */
 const DIAL_TRIES = 7;
 const DIAL_PAUSE_MS = 10;
 
-/** Dials the quorum port of an elected leader until it opens or the attempts are used up. */
+/** Connects to the quorum port of an elected leader. Retries until it succeeds or has used up its attempts. */
 export class LeaderDialler {
   /** The link that is being dialled or is open. */
   link: LinkId | null = null;

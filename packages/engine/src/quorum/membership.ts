@@ -13,7 +13,7 @@ export interface MemberAddress {
   readonly client: { readonly host: string; readonly port: number } | null;
 }
 
-/** The members of an ensemble. Notifications and NEWLEADER carry it as text. */
+/** The members of an ensemble. Election notifications and NEWLEADER packets carry the membership as text. */
 export interface Membership {
   readonly members: ReadonlyMap<number, MemberAddress>;
   /** Zxid of the reconfig that created this membership; 0 for a static configuration. */

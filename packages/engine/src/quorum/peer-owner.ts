@@ -46,7 +46,7 @@ export function identityOf({ sid, times }: PeerConfig, configuration: Configurat
   };
 }
 
-/** Returns this member's data for an election. `config` always reflects the latest committed configuration. */
+/** Describes this member as an election candidate. `config` always reflects the latest committed configuration. */
 export function candidateOf(
   identity: QuorumIdentity,
   isObserver: boolean,
@@ -65,7 +65,7 @@ export function candidateOf(
   };
 }
 
-/** Callbacks of the peer to the member that owns it. */
+/** Callbacks through which a `Peer` (the quorum protocol) controls the member that owns it. */
 export interface PeerOwner {
   /** Lets clients connect: this member has a role and is in sync. */
   startServing(as: Exclude<PeerState, 'looking'>, turn: Turn): void;
@@ -73,13 +73,16 @@ export interface PeerOwner {
   stopServing(reason: Reason, turn: Turn): void;
   /** Keeps the clients connected until the next leader serves, then sends their requests to that leader. */
   awaitLeader(reason: Reason, turn: Turn): void;
-  /** With `isHeld` true, starts queuing our clients' writes. With `isHeld` false, sends the queued writes. */
+  /** If `isHeld` is true, starts queuing our clients' writes. If it is false, sends the queued writes to the leader. */
   holdWrites(isHeld: boolean, turn: Turn): void;
   streamSnapshot(): SnapshotStream;
   receiveSnapshot(zxid: Zxid): SnapshotSink;
   /** Switches to the tree from the leader's snapshot. `Peer.snapshotInstalled` is called once it is on disk. */
   installSnapshot(turn: Turn): void;
-  /** Replaces the tree with the state recovered from disk, after applied transactions were truncated. */
+  /**
+   * Replaces the tree with the state recovered from disk. Called when a log truncation has removed transactions that
+   * were already applied.
+   */
   recovered(state: RecoveredState): void;
   note(event: EnsembleEventBody): void;
 }

@@ -31,7 +31,7 @@ import type { Epochs, QuorumIdentity } from './zab/role-ports.ts';
 /** Connect timeout of the election port. Kept short: after a partition, redialling is faster than TCP's retries. */
 const ELECTION_DIAL_TIMEOUT_MS = 1500;
 
-/** A member's role in its ensemble: it elects a leader, then leads or follows, and starts over. */
+/** Runs a member's part in its ensemble: it joins an election, then leads or follows until the next election. */
 export class Peer {
   readonly identity: QuorumIdentity;
   private readonly configuration: Configuration;
@@ -283,8 +283,8 @@ export class Peer {
   }
 
   /**
-   * Redials a voter whose link closed, at most once a round, because a vote may have been lost. If the voter refuses
-   * the new connection, we know that it is down and stop waiting for it (see `refusedBy`).
+   * Reconnects to a voter whose link closed, because a vote may have been lost. Does so at most once per round. If the
+   * voter refuses the connection, it is down, and we stop waiting for it (see `refusedBy`).
    */
   private lostVoter(sid: number): void {
     const { state, round } = this.election;
@@ -292,7 +292,7 @@ export class Peer {
     if (matters && this.identity.verifier.voters.has(sid)) this.links.redial(sid, round);
   }
 
-  /** Stops waiting for a member that refused a connection. Starts an election if it is the leader that we dial. */
+  /** Called when a member refuses a connection. Stops waiting for it, or starts an election if it is our leader. */
   private refusedBy(at: Instant): void {
     const { following } = this;
     if (following === null || this.learner !== null) this.elected(this.election.tick(at.monotonicMs));
@@ -353,7 +353,7 @@ export class Peer {
     if (this.learner !== null) this.packets.pump(this.learner.link);
   }
 
-  /** Runs after each input: starts an election if we stopped leading or following, or lets a ready leader serve. */
+  /** Runs after each input. Starts an election if our role has ended, or starts serving once we lead a quorum. */
   private settle(): void {
     const over = this.leader?.over ?? this.learner?.over ?? null;
     if (over !== null) this.look(over, this.running().at);

@@ -4,8 +4,8 @@ import type { MemberAddress, Membership } from './membership.ts';
 export type ReconfigRequest = TypeOf<typeof reconfigRequest>;
 
 /**
- * Thrown to reject a reconfig request with an error code. Like Apache, we report some invalid configurations as
- * BadArguments and others, which Apache fails to parse, as MarshallingError.
+ * Thrown to reject a reconfig request with an error code. The codes match Apache's: MarshallingError for configurations
+ * that Apache fails to parse, and BadArguments for other invalid ones.
  */
 class Refusal extends Error {
   readonly code: ErrorCode;
@@ -20,8 +20,8 @@ const PORT_MAX = 65_535;
 const ANY_HOST = '0.0.0.0';
 
 /**
- * Returns the configuration that follows from a client's request, or the error code. Source: Apache's
- * PrepRequestProcessor, QuorumPeerConfig.parseDynamicConfig and QuorumServer.
+ * Returns the configuration that results from a reconfig request, or an error code if the request is invalid. Source:
+ * Apache's PrepRequestProcessor, QuorumPeerConfig.parseDynamicConfig and QuorumServer.
  */
 export function planReconfiguration(
   current: Membership,
@@ -60,7 +60,7 @@ function changed(current: Membership, { joiningServers, leavingServers }: Reconf
   return { ...current, members: sorted(members) };
 }
 
-/** Reads a whole configuration, whose lines may be separated by commas. */
+/** Parses the full member list of a non-incremental reconfig. Its lines may be separated by commas. */
 function readWhole(text: string, standaloneEnabled: boolean): Membership {
   const members = new Map<number, MemberAddress>();
   const groups = new Map<number, number[]>();
@@ -144,7 +144,7 @@ function itemsOf(list: string | null): string[] {
     .filter((item) => item !== '');
 }
 
-/** Returns keys and values of lines such as `key=value`; the last of repeated keys counts. */
+/** Parses lines such as `key=value` into a map. If a key is repeated, its last value wins. */
 function propertiesIn(text: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const line of text.split(/[\r\n]+/)) {

@@ -14,7 +14,7 @@ export class QuorumDisk {
   private readonly orders: () => DiskOrder[];
   private nextTicket = 1;
 
-  /** `orders` returns the queue of disk commands in the current outbox. */
+  /** `orders` returns the current outbox's queue, to which this class adds its disk commands. */
   constructor(epochs: Epochs, orders: () => DiskOrder[]) {
     this.epochs = epochs;
     this.orders = orders;

@@ -32,7 +32,7 @@ export interface QuorumView {
   readonly voters: number;
   /** Null unless this member leads. */
   readonly leading: LeadingView | null;
-  /** The configuration in force, as in /zookeeper/config. */
+  /** The active configuration, as in /zookeeper/config. */
   readonly configuration: string;
   /** Problems in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];
@@ -41,7 +41,7 @@ export interface QuorumView {
   readonly electionMs: LatencySummary;
 }
 
-/** A connected observer in sync, with the number of packets since it connected. */
+/** An observer that is connected and in sync. `received` and `sent` count packets since it connected. */
 export interface ObserverView {
   readonly link: LinkId;
   readonly sid: number;
@@ -70,7 +70,7 @@ export interface LeadingView {
 
 /** Counters since the start of the member. */
 export interface QuorumCounts {
-  /** Elections started. */
+  /** Number of elections started. */
   readonly looking: number;
   /** Numbers of transactions that this member proposed and committed as leader. */
   readonly proposals: number;

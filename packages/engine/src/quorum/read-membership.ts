@@ -8,9 +8,9 @@ const GROUP = /^group\.(\d{1,15})=(\d{1,15}(?::\d{1,15})*)$/;
 const WEIGHT = /^weight\.(\d{1,15})=(\d{1,15})$/;
 
 /**
- * Parses a configuration from a notification, from /zookeeper/config or from the answer to `conf`. Uses the
- * first of several addresses of a server. Ignores other lines.
- * Source: Apache's QuorumVerifier.toString.
+ * Parses an ensemble configuration from an election notification, /zookeeper/config or the answer to `conf`. If a
+ * server has several addresses, only the first is used. Unknown lines are ignored. Source: Apache's
+ * QuorumVerifier.toString.
  */
 export function readMembership(text: string): Membership {
   const members = new Map<number, MemberAddress>();

@@ -15,13 +15,13 @@ export function reconfigurationIn(entry: Uint8Array): Membership | null {
   return body.type === OpCode.reconfig && body.data !== null ? readConfiguration(body.data) : null;
 }
 
-/** Reads the configuration of a packet. Returns null if it names no voter. */
+/** Parses the ensemble configuration in a quorum packet or reconfig transaction. Returns null if it has no voter. */
 export function readConfiguration(data: Uint8Array): Membership | null {
   const membership = readMembership(new TextDecoder().decode(data));
   return [...membership.members.values()].some(({ role }) => role === 'participant') ? membership : null;
 }
 
-/** Returns the configuration in this text if it is later than `version`; null otherwise. */
+/** Parses the configuration in `text` if its version is higher than `version`; otherwise returns null. */
 export function laterConfiguration(text: string, version: number): Membership | null {
   const told = VERSION.exec(text);
   if (told === null || Number.parseInt(told[1] ?? '0', 16) <= version) return null;

@@ -21,7 +21,7 @@ interface Role {
 
 interface Callbacks {
   role(): Role;
-  /** Called after each change of the configuration in force. */
+  /** Called after each change of the active configuration. */
   changed(): void;
   /** True if a quorum of a new configuration is connected to this leader and in sync. */
   isInSync(next: Membership): boolean;

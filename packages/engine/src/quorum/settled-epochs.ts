@@ -14,7 +14,10 @@ const EPOCH_MAX = 0x7fff_ffff;
 export interface EpochTexts {
   readonly current: string | null;
   readonly accepted: string | null;
-  /** Content of currentEpoch's temporary file. An epoch is stored there before its first transactions are written. */
+  /**
+   * Content of currentEpoch's temporary file. A member stores a new epoch in that file before it writes the epoch's
+   * first transactions.
+   */
   readonly claimed: string | null;
 }
 
@@ -41,8 +44,9 @@ export class EpochError extends Error {
 }
 
 /**
- * Returns the epochs of a member at startup, and the epoch files that must be written (both, in a new directory).
- * Throws EpochError if the files contradict each other. Source of the rules: Apache's QuorumPeer.loadDataBase.
+ * Returns the epochs of a member at startup, and the epoch files that must be written. In a new data directory, both
+ * files must be written. Throws EpochError if the files contradict each other. Source of the rules: Apache's
+ * QuorumPeer.loadDataBase.
  *
  * `lastZxid` is null if there is neither a snapshot nor a transaction. Such a member gets current epoch 0, whatever the
  * currentEpoch file says. Otherwise it could win an election against a member that still has data.

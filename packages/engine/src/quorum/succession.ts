@@ -11,7 +11,7 @@ export class Succession {
   private appointed: number | null = null;
   /** The member that the next election should choose if possible. */
   private favourite: number | null = null;
-  /** Reason for keeping clients connected when the current role ends; null to disconnect them. */
+  /** The leader hand-over in progress; null if there is none. If set, clients stay connected when our role ends. */
   private reason: Reason | null = null;
   /** Deadline for clients that wait for the next leader, monotonic ms; null if none are waiting. */
   private untilMs: number | null = null;

@@ -12,7 +12,7 @@ import type { Session } from './session.ts';
 /**
  * State of a connection:
  * - `fresh`: no ConnectRequest has arrived yet.
- * - `opening`: the session's transaction is not committed yet.
+ * - `opening`: the createSession transaction is not committed yet.
  * - `probed`: the client sent a four-letter command, so no more input is read.
  */
 export type ConnectionState = 'fresh' | 'opening' | 'established' | 'probed' | 'closed';

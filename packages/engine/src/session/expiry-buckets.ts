@@ -17,7 +17,7 @@ export class ExpiryBuckets {
     this.nextMs = this.bucketOf(nowMs);
   }
 
-  /** Moves a session to the bucket that is `timeoutMs` from now. */
+  /** Extends a session: moves it to the bucket of sessions that expire `timeoutMs` from now. */
   touch(session: Session, nowMs: number, timeoutMs: number): void {
     const expiresMs = this.bucketOf(nowMs + timeoutMs);
     if (expiresMs === session.expiresMs) return;
@@ -36,7 +36,7 @@ export class ExpiryBuckets {
     session.expiresMs = 0;
   }
 
-  /** Removes and returns the sessions of all past buckets, in the order in which they were added. */
+  /** Removes and returns the sessions that have expired by `nowMs`, bucket by bucket and in insertion order. */
   takeExpired(nowMs: number): Session[] {
     const expired: Session[] = [];
     while (this.nextMs <= nowMs) {

@@ -1,6 +1,6 @@
-/** Size of the length that precedes a frame. */
+/** Size of a frame's length prefix. */
 export const LENGTH_BYTES = 4;
-/** Initial buffer for a partly received frame. It grows with the bytes that arrive. */
+/** Initial size of the buffer for a partly received frame. The buffer grows as more bytes arrive. */
 const FIRST_BYTES = 1024;
 
 const NOTHING = new Uint8Array(0);

@@ -23,7 +23,7 @@ export interface Proposal {
   readonly body: TxnBody;
   /** Size of the log entry. */
   readonly bytes: number;
-  /** The log entry for other members; null for a standalone member. */
+  /** The encoded log entry to send to the other members; null on a standalone server. */
   readonly entry: Uint8Array | null;
 }
 

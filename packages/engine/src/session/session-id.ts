@@ -21,16 +21,19 @@ export function nextSessionId(id: SessionId): SessionId {
   return BigInt.asIntN(64, id + 1n) as SessionId;
 }
 
-/** Multiplier for the epoch in a session id's low bits, so that ids do not repeat when the zxid counter restarts. */
+/**
+ * The epoch is multiplied by this when a session id is derived from a zxid. This keeps the ids distinct when the zxid
+ * counter restarts in a new epoch.
+ */
 const EPOCH_STRIDE = 1_000_003;
 const LOW_BITS = 2 ** 32;
 
 /**
  * Returns the next session id to use if the clock was set back across a restart. `id` was assigned before the restart.
  *
- * The result has the same server id as `id`. Its time bits are advanced to the next 65 s boundary, and an offset
- * derived from `lastZxid` is added. Every new session advances the zxid, so repeated restarts with a wrong clock do not
- * repeat ids.
+ * The result has the same server id as `id`. The timestamp inside the id is rounded up to the next multiple of 65,536
+ * ms, and an offset derived from `lastZxid` is added. Every new session advances the zxid, so the offset differs after
+ * each restart and ids do not repeat.
  */
 export function idBehindLife(id: SessionId, lastZxid: Zxid): SessionId {
   const low = (epochOf(lastZxid) * EPOCH_STRIDE + counterOf(lastZxid)) % LOW_BITS;

@@ -7,7 +7,7 @@ export function isDigestId(id: string): boolean {
   return parts.length === 2;
 }
 
-/** Returns `user:x`, which clients without admin permission see instead of the digest id. */
+/** Replaces the hash in `user:hash` with `x`. Clients without admin permission see digest ids in this form. */
 export function maskedDigestId(id: string): string {
   return id.replace(/:.*/g, ':x');
 }

@@ -132,7 +132,7 @@ export function authenticate(scheme: string, data: Uint8Array | null, config: Au
   return ids;
 }
 
-/** Hides digests from clients that may read but not administer a znode, for getACL. */
+/** Hides the password digests in an ACL. getACL uses this for clients that may read a znode but not administer it. */
 export function maskAcl(acl: readonly Acl[]): Acl[] {
   return acl.map((entry) => (entry.scheme === 'digest' ? { ...entry, id: maskedDigestId(entry.id) } : entry));
 }

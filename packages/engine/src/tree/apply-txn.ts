@@ -11,7 +11,7 @@ export interface OpResult {
   readonly type: number;
   readonly err: number;
   readonly path: string | null;
-  /** The created or changed node, else NO_NODE. Outside a multi, the reply contains this node's Stat. */
+  /** The created or changed node; otherwise NO_NODE. The reply to a single operation contains this node's Stat. */
   readonly node: NodeId;
 }
 

@@ -11,7 +11,7 @@ const BLOCK_BYTES_MAX = 4096;
 const SPARE_PAGES_MAX = 16;
 const NONE = -1;
 
-/** Reference to a stored value. Negative references mark null, empty and large values. */
+/** Reference to a stored value. Negative references stand for null, for an empty value, or for a large value. */
 export type ArenaRef = number;
 export const NULL_REF: ArenaRef = -1;
 export const EMPTY_REF: ArenaRef = -2;

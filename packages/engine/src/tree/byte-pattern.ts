@@ -3,8 +3,8 @@ const UPPER_Z = 0x5a;
 const CASE_BIT = 0x20;
 
 /**
- * Searches bytes for a text in UTF-8. Uses Horspool's algorithm, which can skip up to the length of the text
- * at each step and allocates nothing.
+ * Searches a byte array for a UTF-8 string. Uses Horspool's algorithm, which can skip up to the string's length at each
+ * step and allocates nothing.
  */
 export class BytePattern {
   readonly length: number;

@@ -204,8 +204,8 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Sets a znode's data. To save a lookup, pass the node from an earlier lookup of `path` as `found`. It is ignored if
-   * it no longer has that path.
+   * Sets a znode's data. If the caller has already looked up `path`, it can pass the node as `found` to save a lookup.
+   * `found` is ignored if that node no longer has this path.
    */
   setData(
     path: string,
@@ -307,8 +307,8 @@ export class DataTree extends NodeStore {
   }
 
   /**
-   * Finds the parent of a loaded node. Siblings are usually adjacent in a snapshot, so compare with the last
-   * parent before searching.
+   * Finds the parent of a node that is being loaded from a snapshot. Siblings are usually adjacent in a snapshot, so
+   * the previous node's parent is tried first.
    */
   private parentToLoad(bytes: Uint8Array, end: number): NodeId {
     if (end > 0 && this.lastParent !== NO_NODE && this.names.matches(this.lastParent, bytes, 0, end))

@@ -17,8 +17,8 @@ const SLASH = 0x2f;
 const PRIME = 0x9e3779b1;
 
 /**
- * Continues the hash of a path with bytes[start, end). Each step is invertible and mixes high bits into low
- * ones, so names that collide under one seed do not collide under another.
+ * Adds `bytes[start, end)` to the running hash of a path. Each step is invertible and mixes high bits into low ones, so
+ * names that collide under one seed do not collide under another.
  */
 export function hashBytes(hash: number, bytes: Uint8Array, start: number, end: number): number {
   let h = hash;
@@ -53,7 +53,7 @@ export class PathIndex {
     for (let i = 0; i < SEGMENTS; i++) this.segments.push(new Int32Array(FIRST_CAPACITY));
   }
 
-  /** Returns the node with the path bytes[start, end) and this hash, or -1. */
+  /** Returns the node whose path is `bytes[start, end)`, or -1 if there is none. `hash` is the hash of that path. */
   find(hash: number, bytes: Uint8Array, start: number, end: number): NodeId {
     const segment = this.segments[hash >>> SEGMENT_SHIFT] as Int32Array;
     const mask = segment.length - 1;
@@ -69,7 +69,7 @@ export class PathIndex {
     }
   }
 
-  /** Adds a node whose hash column is set and whose path is not in the index yet. */
+  /** Adds a node. Its `Column.hash` must already be set, and its path must not be in the index yet. */
   add(node: NodeId): void {
     const hash = this.table.get(node, Column.hash);
     const number = hash >>> SEGMENT_SHIFT;

@@ -24,8 +24,8 @@ export interface QuotaText {
 }
 
 /**
- * Parses `count=N,bytes=N=;byteHardLimit=N;…`. Values are not validated when they are written, so anything
- * that is not a number means "no limit".
+ * Parses `count=N,bytes=N=;byteHardLimit=N;…`. ZooKeeper does not validate a quota when it is written, so a value may
+ * not be a number. Such a value means "no limit".
  */
 export function parseQuota(text: string): QuotaText {
   const quota: QuotaText = { count: NO_LIMIT, bytes: NO_LIMIT, more: new Map() };

@@ -4,7 +4,7 @@ import type { SubBody, TxnBody } from './txn.ts';
 function opFault(op: SubBody): string | null {
   if (!('parentCVersion' in op)) return null;
   const { path } = op;
-  // Skip full path validation, because logs of other versions must stay readable.
+  // Do not validate the whole path, because logs written by other server versions must stay readable.
   return path.startsWith('/') && (path.length === 1 || !path.endsWith('/'))
     ? null
     : `it creates ${JSON.stringify(path.slice(0, 100))}`;

@@ -98,12 +98,12 @@ export class WatchTable<W extends object> {
   private trigger = 0;
   private readonly due: W[] = [];
 
-  /** Adds a one-shot watch of getData or exists. */
+  /** Adds a one-shot data watch, as set by getData or exists. */
   addData(path: string, watcher: W): void {
     this.add(path, watcher, DATA);
   }
 
-  /** Adds a one-shot watch of getChildren. */
+  /** Adds a one-shot child watch, as set by getChildren. */
   addChild(path: string, watcher: W): void {
     this.add(path, watcher, CHILD);
   }
@@ -167,7 +167,7 @@ export class WatchTable<W extends object> {
     this.tell(path, EventType.nodeChildrenChanged, sink);
   }
 
-  /** Number of data and child watches, as in `zk_watch_count`. A persistent watch counts in both sets. */
+  /** Number of data watches plus child watches, as in `zk_watch_count`. A persistent watch counts as one of each. */
   get count(): number {
     return this.dataSetSize + this.childSetSize;
   }
@@ -281,7 +281,10 @@ export class WatchTable<W extends object> {
     this.tell(path, type, sink);
   }
 
-  /** Collects the watchers on `path` that have a mode in the bit mask `wanted`, and clears their `oneShot` mode. */
+  /**
+   * Collects the watchers on `path` that have a watch type in the bit mask `wanted`. Removes their watches of the type
+   * `oneShot`.
+   */
   private collect(path: string, wanted: number, oneShot: number): void {
     // If there are no watches at all, skip the map lookup, which would hash the path.
     if (this.sites.size === 0) return;

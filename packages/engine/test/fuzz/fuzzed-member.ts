@@ -28,8 +28,8 @@ import { Random } from './random.ts';
 const CONNECTIONS = 24;
 const NEIGHBOUR: ConnectionId = 1;
 /**
- * Parent of the well-behaved client's znode. A delete is checked against the parent's ACL, so that ACL also allows only
- * this client.
+ * Parent of the well-behaved client's znode. The parent's ACL also allows only that client, because ZooKeeper checks a
+ * delete against the ACL of the parent.
  */
 const NEIGHBOUR_PARENT = '/neighbour';
 const NEIGHBOUR_PATH = '/neighbour/own';
@@ -40,9 +40,9 @@ const TAKEN_EVERY = 32;
 type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
 
 /**
- * A member that receives random frames on many connections, plus one well-behaved client, the neighbour. The disk
- * usually finishes at once, sometimes later. The test fails if the member throws an exception or the neighbour gets a
- * wrong answer.
+ * Fuzz harness: a member that receives random frames on many connections and also serves one well-behaved client (the
+ * "neighbour"). Simulated disk writes usually complete at once, but some are delayed. The test fails if the member
+ * throws or the neighbour gets a wrong answer.
  */
 export class FuzzedMember {
   /** Number of frames sent. Not all are processed: once a frame closes a connection, its later frames are ignored. */

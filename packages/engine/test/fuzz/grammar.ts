@@ -100,7 +100,7 @@ const multi: Write = (w, r) => {
   multiHeader.write(w, { type: -1, done: true, err: -1 });
 };
 
-/** Every operation of the client port with a function that writes a valid body. */
+/** Every op code of the client protocol, each paired with a function that writes a valid request body. */
 const OPERATIONS: readonly (readonly [number, Write])[] = [
   [OpCode.create, create],
   [OpCode.create2, create],
@@ -186,7 +186,7 @@ function soundRequest(writer: ByteWriter, random: Random): void {
  */
 function mutate(writer: ByteWriter, start: number, random: Random): void {
   const length = writer.length - start;
-  // Damage mostly the body: an unknown operation closes the connection, which wastes the frames that follow.
+  // Rarely damage the header. An unknown op code closes the connection, so the following frames would go untested.
   const head = random.oneIn(24) || length <= HEAD_BYTES ? 4 : HEAD_BYTES;
   const somewhere = () => start + head + random.below(Math.max(length - head, 1));
   switch (random.below(7)) {
@@ -198,7 +198,7 @@ function mutate(writer: ByteWriter, start: number, random: Random): void {
       writer.putI32(Math.min(somewhere(), writer.length - 4), random.pick(HOSTILE));
       break;
     case 2:
-      // Truncate the frame and adjust its length.
+      // Truncate the frame and update its length prefix to match.
       writer.length = start + Math.min(head, length) + random.below(Math.max(length - head, 1));
       writer.putI32(start, writer.length - start - 4);
       break;

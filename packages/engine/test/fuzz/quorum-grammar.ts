@@ -25,8 +25,8 @@ const HOSTILE_I32 = [0, 1, -1, -2, 0x7fffffff, -0x80000000, 0x100000, 0x100001, 
 const HOSTILE_I64 = [0, -1, -2, 1, 2 ** 32, 2 ** 53, 2 ** 62, -(2 ** 63), 2 ** 52, 2 ** 53 - 1];
 const SIDS = [1, 2, 3, 4, 9, 0, -1, 255, 1_000_000, 2 ** 40, -(2 ** 63)];
 /**
- * Server ids that the attacker uses as a learner. Only one of them is a voter: with more, the attacker would have a
- * quorum and could legitimately decide anything.
+ * Server ids that the fuzzer uses when it poses as a learner. Only one of them belongs to a voter. With more voters,
+ * the fuzzer would have a quorum and could legitimately decide anything.
  */
 const LEARNER_SIDS = [1, 3, 4, 9, 0, -1, 255, 1_000_000, 2 ** 40, -(2 ** 63)];
 const OPS = [-11, -10, 0, 1, 2, 3, 5, 6, 7, 9, 13, 14, 15, 16, 19, 20, 21, 99, 100, 101, 102, 0x7fffffff];
@@ -58,7 +58,7 @@ export function garbage(random: Random): Uint8Array {
   return Uint8Array.from({ length: 1 + random.below(GARBAGE_MAX) }, () => random.below(256));
 }
 
-/** Damages a valid message: one number, a few bytes, or its end. */
+/** Damages a copy of a valid message at random, for example by overwriting a number or by truncating the message. */
 export function mutate(random: Random, sound: Uint8Array): Uint8Array {
   const bytes = sound.slice();
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -123,7 +123,7 @@ function anyBody(random: Random): TxnBody {
   }
 }
 
-/** Creates a transaction as in a proposal, usually with this zxid, sometimes with another one. */
+/** Creates a random transaction for a proposal. Its header usually contains `zxid`, but sometimes `zxid + 1`. */
 export function entry(random: Random, zxid: Zxid): Uint8Array {
   const writer = new ByteWriter();
   const body = anyBody(random);
@@ -244,7 +244,7 @@ export function anySid(random: Random): number {
   return random.oneIn(3) ? 100 + random.below(1_000_000) : random.pick(SIDS);
 }
 
-/** Creates a framed notification of the election port. */
+/** Creates a random leader election notification, framed for sending to the election port. */
 export function notificationFrame(random: Random, epoch: number, last: number): Uint8Array {
   const states = ['looking', 'following', 'leading', 'observing'] as const;
   const bytes = writeNotification({

@@ -15,7 +15,7 @@ import {
 import { type Dial, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
-/** Number of frames to fuzz with. Release checks raise it, and change the seed, through the environment. */
+/** Number of frames to fuzz with. Release checks set a higher number and another seed through the environment. */
 const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 100_000);
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_MEMBER = 2_000;
@@ -23,11 +23,11 @@ const TIMEOUT_MS = 300_000;
 const MEMORY_LIMIT_BYTES = 200 * 1024 * 1024;
 const VICTIM = 3;
 const LEADER = 2;
-/** Number of hostile frames to send after the synchronization, while the member follows. */
+/** Number of hostile frames to send once the member has synchronized and is following the attacker. */
 const BROADCAST_FRAMES = 40;
 /**
- * Number of voting rounds with hostile messages at the start of an election. It is small because each closed link
- * delays the election.
+ * Number of voting rounds at the start of an election in which the attacker sends invalid messages. It is small because
+ * such messages make the member close links, which delays the election.
  */
 const HOSTILE_VOTES = 5;
 
@@ -49,7 +49,7 @@ class Impostors {
     this.net.onDial = (dial) => this.dialled(dial);
   }
 
-  /** Lets the member elect and follow the attacker once. With `spoiled`, hostile frames are mixed in. */
+  /** Makes the member elect and follow the attacker once. If `spoiled` is true, invalid frames are mixed in. */
   attempt(spoiled: boolean): void {
     this.spoiled = spoiled;
     const { net, random, victim } = this;
@@ -58,7 +58,8 @@ class Impostors {
     this.epoch = Math.max(acceptedEpoch, this.epoch) + (random.oneIn(10) ? 0 : 1);
     for (let turn = 0; turn < 1_000 && this.quorum === null; turn++) {
       net.run(20);
-      // Close the links first: a hostile length may make the member treat all later messages as part of one frame.
+      // Close the election links before sending valid votes. After a corrupt frame length, the member may be treating
+      // all later messages on a link as part of that frame.
       if (turn === HOSTILE_VOTES) for (const link of this.election.values()) net.hangUp(victim, link);
       for (const sid of [1, LEADER]) this.vote(sid, turn < HOSTILE_VOTES);
     }
@@ -92,7 +93,7 @@ class Impostors {
     const { net, random, victim } = this;
     const link = this.election.get(sid);
     if (link === undefined || !net.isOpen(victim, link)) {
-      // Act like a member with a lower sid: send the greeting, then wait for the victim to connect back.
+      // Act like a member with a lower sid: send the handshake, then wait for the victim to connect back.
       net.bytes(victim, net.accept(victim, 'election'), soundGreeting(sid));
       return;
     }
@@ -128,7 +129,7 @@ class Impostors {
   private broadcast(): void {
     const { random } = this;
     const first = makeZxid(this.epoch, 0);
-    // The first proposal of an epoch has the counter 1.
+    // If this epoch has no proposal yet, start from its counter 0, so that the first proposal gets counter 1.
     const last = Math.max(this.last, first);
     if (random.oneIn(30)) this.frame(garbage(random));
     else this.frame(leaderPacket(random, this.epoch, last));
@@ -177,7 +178,7 @@ it(`a member survives ${FRAMES} frames from hostile peers, and follows the first
     closed += impostors.victim.causes.length;
     for (const cause of impostors.victim.causes) expect(cause).not.toBe('');
   }
-  // The test proves something only if some attempts got past the greetings and some links were closed.
+  // The test is meaningful only if the member became a follower in some attempts, and also closed some links.
   expect(served).toBeGreaterThan(FRAMES / 1_000);
   expect(closed).toBeGreaterThan(FRAMES / 200);
   const { arrayBuffers, heapUsed } = process.memoryUsage();

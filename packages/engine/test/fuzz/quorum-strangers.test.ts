@@ -5,14 +5,14 @@ import { anySid, garbage, greeting, learnerPacket, mutate, notificationFrame } f
 import { type Port, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
-/** Number of frames to fuzz with. Release checks raise it, and change the seed, through the environment. */
+/** Number of frames to send. Release checks use environment variables to raise this number and to change the seed. */
 const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 100_000);
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_ENSEMBLE = 5_000;
 const LINKS = 12;
 const WRITE_EVERY = 100;
 const TIMEOUT_MS = 300_000;
-/** Upper limit for memory after the test: a few megabytes for each open link. */
+/** Upper limit for memory use after the test. It allows a few megabytes for each open link. */
 const MEMORY_LIMIT_BYTES = 200 * 1024 * 1024;
 const OPEN_ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 

@@ -7,7 +7,7 @@ export const STORM_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 20_231);
 export const STORM_TIMEOUT_MS = 600_000;
 /** Start a new member after this many frames, so that its tree does not grow without bound. */
 const FRAMES_PER_MEMBER = 25_000;
-/** Upper limit for memory after the test. */
+/** Maximum memory (heap plus array buffers) that may be in use after the test. */
 const MEMORY_LIMIT_BYTES = 256 * 1024 * 1024;
 
 /**
@@ -25,13 +25,13 @@ export function weather(firstSeed: number): void {
     } catch (error) {
       throw new Error(`seed ${seed}, about frame ${fuzzed.taken}`, { cause: error });
     }
-    // Watches end with their connection, ephemeral nodes with their session.
+    // All watches and ephemeral nodes must be gone, because their connections and sessions have ended.
     expect(fuzzed.member.view()).toMatchObject({ ephemeralsCount: 0, connections: 1, watchCount: 0 });
     expect(fuzzed.member.view()).toMatchObject({ globalSessions: 1, outstanding: 0, serving: true });
     frames += fuzzed.taken;
     closed += fuzzed.closed;
   }
-  // The test proves something only if some connections were closed, but not after every few frames.
+  // Some connections must have been closed, but not so many that each one received only a few frames.
   expect(closed).toBeGreaterThan(STORM_FRAMES / 1_000);
   expect(closed).toBeLessThan(STORM_FRAMES / 5);
   const { arrayBuffers, heapUsed } = process.memoryUsage();

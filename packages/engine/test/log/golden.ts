@@ -26,7 +26,7 @@ export function goldenNodes(): GoldenNode[] {
   });
 }
 
-/** Yields the entries of a log file. Their framing is tested elsewhere. */
+/** Yields the entries of a log file without validating the record framing, which other tests cover. */
 export function* logEntries(log: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(log.buffer, log.byteOffset, log.byteLength);
   for (let at = 16; at < log.length; ) {

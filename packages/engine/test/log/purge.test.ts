@@ -21,7 +21,7 @@ describe('planPurge', () => {
   });
 
   test('LO9 does not count a damaged snapshot', () => {
-    // Log 1 must stay: it is the newest log that begins at or before snapshot 10.
+    // log.1 must stay: snapshot.10 is kept, and log.1 is the newest log that begins at or before its zxid.
     const sound = new Set(['snapshot.0', 'snapshot.10', 'snapshot.30', 'snapshot.40']);
     expect(planPurge(snapshots, logs, sound, 3)).toEqual({ snapshots: ['snapshot.0'], logs: [] });
   });

@@ -92,7 +92,7 @@ describe('SnappyUnpacker', () => {
         expect(error).toBeInstanceOf(SnapshotError);
       }
     }
-    // A stream that is cut between two blocks looks complete; the snapshot's own checksum detects that.
+    // A stream that is cut between two blocks looks complete. Only the snapshot's checksum detects such a cut.
     expect(wholeParts.size).toBeLessThanOrEqual(6);
   });
 

@@ -124,7 +124,7 @@ describe('a snapshot', () => {
     const writer = new SnapshotWriter(tree, [], 1000 as Zxid);
     const start = writer.bufferedBytes;
     tree.setData('/n500', new Uint8Array(4000), 1, 1001 as Zxid, 2000);
-    // One buffered entry for the node itself and one for the root.
+    // The writer has buffered two nodes: `/n500` and the root.
     const afterOne = writer.bufferedBytes;
     expect(afterOne - start).toBeLessThan(100 + 2 * 90);
     for (let i = 0; i < 100; i++) tree.setData('/n500', new Uint8Array(4000), i, 1001 as Zxid, 2000);

@@ -100,7 +100,8 @@ describe('reading a log after an interrupted write', () => {
           sizes.map((size, i) => entryOf(i + 1, size)),
           padding,
         );
-        // The interrupted group commit starts at the third record. Earlier records in its sector were already durable.
+        // Simulate an interrupted group commit that starts at the third record. Zero only bytes from there on, because
+        // the first two records were already durable, even if they share a sector with the third.
         const groupStart = log.offsets[2] as number;
         const end = log.offsets.at(-1) as number;
         const bytes = log.bytes.slice();

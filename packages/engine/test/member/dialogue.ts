@@ -58,7 +58,7 @@ export interface Reply {
   readonly body: ByteReader;
 }
 
-/** A member with its clients and its disk in one thread. The test controls the clock and the disk. */
+/** Runs a member in the test's thread, with simulated clients and disk. The test controls the clock and the disk. */
 export class Dialogue {
   readonly member: Pick<Member, keyof Member>;
   readonly outbox = new Outbox();

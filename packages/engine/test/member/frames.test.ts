@@ -37,7 +37,7 @@ describe('SE7 frames', () => {
         script(dialogue);
         const edges = [0, ...cuts.sort((a, b) => a - b), bytes.length];
         for (let i = 1; i < edges.length; i++) {
-          // The member owns each chunk: waiting requests keep views of it, so it must not be changed or reused.
+          // Pass a copy: the member's queued requests point into the chunk, so it must not be changed or reused.
           const part = bytes.slice(edges[i - 1], edges[i]);
           dialogue.step({ type: 'clientBytes', connection: 1, bytes: part });
         }

@@ -27,7 +27,10 @@ type Piece =
   | { readonly text: string }
   | { readonly bytes: Uint8Array };
 
-/** Pieces of valid requests in random order, so that many bodies are almost valid. */
+/**
+ * Generates one field of a request body. The values are typical of real requests, so that many random sequences of
+ * fields are almost valid.
+ */
 const piece: fc.Arbitrary<Piece> = fc.oneof(
   fc.record({ i32: fc.oneof(fc.constantFrom(-1, 0, 1, 2, 5, 31, 0x7fffffff, -0x80000000), fc.integer()) }),
   fc.record({ u8: fc.constantFrom(0, 1, 255) }),

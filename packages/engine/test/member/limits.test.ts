@@ -138,7 +138,7 @@ describe('PI12 containers and TTL nodes', () => {
       remove(client, `${path}/child`);
     }
     dialogue.advance(60_000);
-    // One sweep finds both empty containers, but only one is deleted per second.
+    // The container check finds `/a` and `/b` empty, but deletes only one container per second.
     expect(dialogue.tree.find('/b')).not.toBe(-1);
     remove(client, '/b');
     create(client, '/b', container);

@@ -130,7 +130,8 @@ describe('PI3 the order of the checks in create', () => {
     create(client, '/closed', { acl: [{ perms: Perms.read, scheme: 'world', id: 'anyone' }] });
     create(client, '/closed2', { acl: NOBODY });
     create(client, '/e', { flags: 1 });
-    // Tests the order of the checks: each request fails the expected check and as many later ones as possible.
+    // Test the order of the checks. Each request violates as many later checks as possible, but must get the error of
+    // the first check that it violates.
     expect(create(client, 'noslash', { acl: [] }).err).toBe(-8);
     expect(create(client, '/nul\0/x', { acl: [] }).err).toBe(-8);
     expect(create(client, '/none//x', { acl: [] }).err).toBe(-114);

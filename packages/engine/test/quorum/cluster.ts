@@ -14,7 +14,7 @@ type PeerInput = QuorumInput | Extract<MemberInput, { type: 'tick' | 'flushed' }
 /** State of a member that survives a crash. */
 interface Disk {
   log: LoggedEntry[];
-  /** Entries before the start of the log, which are stored in a snapshot. */
+  /** Transactions that precede the log. They represent the content of the snapshot. */
   base: LoggedEntry[];
   accepted: number;
   current: number;
@@ -307,7 +307,7 @@ export class Cluster {
       Math.max(this.nowMs, this.diskBusyUntil.get(key) ?? 0) + Math.floor(this.random() * 4) * 10;
     this.diskBusyUntil.set(key, doneMs);
     const { disk, replica } = seat;
-    // Disk requests complete in sequence, so the entries of this append are still in the log.
+    // Copy the appended entries now, while they are still in the replica's log. Disk requests complete later, in order.
     const entries =
       order.type === 'append'
         ? replica.logged.filter((e) => e.zxid >= order.firstZxid && e.zxid <= order.lastZxid)
@@ -392,7 +392,7 @@ export class Cluster {
 
   private deliver(wire: Wire, receiver: Seat, link: LinkId, bytes: Uint8Array): void {
     if (this.cut.has(`${wire.from}-${wire.to}`)) return;
-    // Deliver the bytes in two random pieces, because a receiver may not rely on complete packets.
+    // Split the bytes at a random point, because the receiver must cope with partial packets.
     const at = 1 + Math.floor(this.random() * bytes.length);
     this.step(receiver, { type: 'linkBytes', at: this.at(), link, bytes: bytes.slice(0, at) });
     if (at < bytes.length)

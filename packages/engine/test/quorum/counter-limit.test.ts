@@ -29,8 +29,8 @@ class Net {
   }
 
   /**
-   * Runs `ask` with a client of the leader, and again with a new client if the connection was closed. Opening a session
-   * is a transaction too, so it counts towards LIMIT.
+   * Calls `ask` with a client that is connected to the leader. If the connection was closed, retries with a new client.
+   * Opening a session is a transaction too, so it counts towards `LIMIT`.
    */
   onLeader(ask: (client: SharedClient) => void): void {
     for (;;) {

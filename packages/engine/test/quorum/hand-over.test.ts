@@ -20,7 +20,7 @@ const ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const GAP_MAX_MS = 50;
 const ANY = { joiningServers: null, leavingServers: null, newMembers: 'nextLeader=any', curConfigId: -1 };
 
-/** Three members in sync, each with one client, and a znode. Server 3 leads. */
+/** Creates three members that are in sync, one client for each member, and the znode `/a`. Server 3 is the leader. */
 function ensemble() {
   const net = new QuorumNet([1, 2, 3], 3);
   const isReady = () => [...net.seats.values()].every(({ member }) => member.quorumView().serving);

@@ -20,11 +20,13 @@ import type { RolePorts } from '../../src/quorum/zab/role-ports.ts';
 const turn: Turn = { at: { monotonicMs: 0, wallMs: 0 }, outbox: new Outbox() };
 const epoch = 1;
 
-/** Server 1 as the leader of 2 and 3. Records the commits and syncs that it sends to learner 2. */
+/** Test fixture: server 1 leads servers 2 and 3. Records the commits and syncs that it sends to server 2. */
 export class Led {
   readonly leader: Leader;
   readonly said: string[] = [];
-  /** Startup trace: packets sent to learner 2 before it serves, and the leader's completed disk writes, in order. */
+  /**
+   * Events during startup, in order: packets sent to learner 2 before it serves, and the leader's finished disk writes.
+   */
   readonly beginning: string[] = [];
   /** Zxid counters of the transactions that the leader applied. */
   readonly applied: number[] = [];
@@ -37,7 +39,7 @@ export class Led {
    * Starts the leader and its two learners.
    *
    * @param lastLogged last zxid in the logs of all three members at the election
-   * @param slow whose disk finishes last when an epoch is stored
+   * @param slow the side that finishes writing a new epoch to disk last
    * @param version protocol version of the learners
    */
   constructor(lastLogged = 0 as Zxid, slow: 'learners' | 'leader' = 'learners', version = PROTOCOL_VERSION) {
@@ -98,7 +100,7 @@ export class Led {
     this.receive(sid, packet(PacketType.ack, makeZxid(epoch, counter)));
   }
 
-  /** Reports everything up to `counter` as durable on the leader's disk. */
+  /** Tells the leader that its log is durable up to the zxid with this counter. */
   flushed(counter: number): void {
     this.leader.flushed(makeZxid(epoch, counter), turn);
   }
@@ -107,19 +109,19 @@ export class Led {
     this.leader.linkClosed(sid, { code: 'quoted', text: 'reset' });
   }
 
-  /** Reconnects a learner in the same epoch and starts synchronizing it. Its log ends at the zxid counter `counter`. */
+  /** Reconnects a learner in the same epoch and starts its sync. `counter` is the counter of its last logged zxid. */
   comeBack(sid: number, counter: number): void {
     this.comeBackOn(sid, sid, counter);
   }
 
-  /** Like `comeBack`, but over another link while the old one is still open. */
+  /** Like `comeBack`, but uses a new connection (`link`) while the learner's old connection is still open. */
   comeBackOn(link: number, sid: number, counter: number): void {
     this.comeBackWith(link, sid, makeZxid(epoch, counter));
   }
 
   /**
-   * Reconnects a learner whose log ends at `lastZxid`. Returns the id (ticket) of the leader's latest disk request, so
-   * that a test can complete the log read if the leader started one.
+   * Reconnects a learner whose log ends at `lastZxid`. The leader may start reading its log to sync the learner.
+   * Returns the id of the leader's latest disk request, so that a test can complete that read.
    */
   comeBackWith(link: number, sid: number, lastZxid: Zxid): number {
     this.leader.linkAccepted(link, turn);

@@ -65,8 +65,8 @@ function isPrefix(shorter: readonly string[], longer: readonly string[]): boolea
 }
 
 /**
- * Mixes faults and writes, then repairs everything. All members must then have the same history with every committed
- * write.
+ * Runs random faults and writes, then ends all faults. Afterwards all members must have the same history, and it must
+ * contain every committed write.
  */
 function stormy(seed: number): void {
   const prng = new Prng(seed);

@@ -16,7 +16,7 @@ describe('ProbeDialogue', () => {
     const address = hex(Buffer.from('127.0.0.1:9'));
     expect(hex(greeting)).toBe(`ffffffffffff000000000100000000000000000b${address}`);
     const nothing = '8000000000000000';
-    // Length, state LOOKING, leader, zxid, round, epoch, version 1, filler.
+    // The fields of the vote, in order: length, state LOOKING, leader, zxid, round, epoch, version 1, filler.
     expect(hex(question)).toBe(`0000002c00000000${nothing}${nothing}${nothing}${nothing}0000000100000000`);
   });
 

@@ -20,7 +20,7 @@ const NOTHING: ReconfigRequest = {
   curConfigId: -1,
 };
 
-/** Creates a member in the given role. `left` records the next leader each time a reconfiguration ends the role. */
+/** Creates a member in `state`. Whenever a reconfiguration makes it leave its role, `left` records the next leader. */
 function member(sid: number, state: PeerState = 'leading', isInSync = true) {
   const left: (number | null)[] = [];
   const configuration = new Configuration(sid, current, null, () => undefined);

@@ -6,7 +6,10 @@ import { Cluster } from './cluster.ts';
 const LONG_INIT_LIMIT_TICKS = 300;
 /** Time allowed for rejoining: 2 s for the next election notification, plus 1 s to elect and synchronize. */
 const PROMPT_MS = 2000 + 1000;
-/** `PROMPT_MS` plus the time for a leader without a quorum to poll the others' votes (500 ms) and give up (1 s). */
+/**
+ * Time allowed for rejoining if a leader without a quorum must step down first. That leader needs 500 ms to poll the
+ * other members' votes and 1 s to give up.
+ */
 const PASSED_OVER_MS = PROMPT_MS + 500 + 1000;
 
 function cluster(voters: number, seed: number): Cluster {
@@ -15,7 +18,8 @@ function cluster(voters: number, seed: number): Cluster {
 }
 
 /**
- * Isolates the members of `away` one after the other, then reconnects those of `back`, with pauses of up to 4 seconds.
+ * Isolates the members in `away` one by one, then reconnects the members in `back`. Pauses for up to 4 seconds between
+ * steps.
  */
 function isolateAndRejoin(of: Cluster, away: readonly number[], back: readonly number[], prng: Prng): void {
   const pause = () => of.run(10 * prng.below([5, 30, 100, 400][prng.below(4)] as number));

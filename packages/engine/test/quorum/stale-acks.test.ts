@@ -10,8 +10,8 @@ function commitOne(led: Led): void {
 }
 
 /**
- * A follower may acknowledge a proposal, lose its link, and be told on its return to truncate that proposal. If its old
- * ack still counted, the proposal could be committed while only one disk has it.
+ * A follower may acknowledge a proposal and then lose its connection. When it reconnects, it may have to truncate that
+ * proposal. If its old ack still counted, the proposal could be committed while only one disk has it.
  */
 describe('an acknowledgement', () => {
   it('no longer counts once its learner is synchronized again', () => {

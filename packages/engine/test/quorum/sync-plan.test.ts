@@ -55,8 +55,8 @@ describe('the choice of a learner’s synchronization', () => {
   });
 
   it('SY6 a learner gets a SNAP if our log ends before our state, which was then received as a whole tree', () => {
-    // The leader's log ends with entries that were never committed. It then received a snapshot of a later epoch and
-    // has logged nothing since.
+    // The leader's log ends with entries that were never committed. After logging them, and before it became leader, it
+    // received a snapshot of a later epoch. It has logged nothing since.
     expect(planSync(z(1, 15), z(2, 9), none, { zxids: [z(1, 15)] })).toEqual({ type: 'snap' });
     expect(planSync(z(1, 15), z(2, 9), none, { zxids: [z(1, 15), ...history(2, 1, 9).zxids] })).toMatchObject(
       {

@@ -17,7 +17,7 @@ describe('SE1 session ids', () => {
     const second = lifeAfter(first, 1_000_007);
     expect(second > million).toBe(true);
     expect(second >> 56n).toBe(1n);
-    // The next restart again recovers only `first`, after 900 sessions have been opened and closed.
+    // Restart again after 900 more sessions were opened and closed. `first` is still the only recovered session.
     expect(lifeAfter(first, 1_000_907) >= second + 900n).toBe(true);
   });
 

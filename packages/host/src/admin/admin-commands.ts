@@ -17,7 +17,7 @@ import { configuration, lastSnapshot, serverStats } from './server-answers.ts';
 /** Server state that AdminServer commands need, in addition to the state that four-letter commands use. */
 export interface AdminContext extends WordContext {
   readonly member: MemberPort;
-  /** Handler of four-letter commands, which stores the trace mask. */
+  /** Handler of four-letter commands. It holds the trace mask, which AdminServer commands can also read and set. */
   readonly words: FourLetterWords;
   /** Returns the number of log writes that took longer than `fsync.warningthresholdms`. */
   readonly slowFsyncs: () => number;
@@ -39,7 +39,7 @@ interface Command {
   readonly answer: (context: AdminContext, parameters: URLSearchParams) => JsonObject;
 }
 
-/** Names and fields are those of Apache's org.apache.zookeeper.server.admin.Commands. */
+/** The AdminServer commands. Their names and response fields match org.apache.zookeeper.server.admin.Commands. */
 const COMMANDS: readonly Command[] = [
   { names: ['configuration', 'conf', 'config'], answer: configuration },
   { names: ['connection_stat_reset', 'crst'], answer: resetConnections },
@@ -90,7 +90,7 @@ export const PROTECTED: ReadonlyMap<string, 'snapshot' | 'restore'> = new Map([
   ['rest', 'restore'],
 ]);
 
-/** Names for the list of commands, in alphabetical order. */
+/** Command names without aliases, sorted, as the AdminServer lists them. */
 export const PRIMARY_NAMES: readonly string[] = [
   ...new Set([...COMMANDS.map(({ names }) => names[0]), ...PROTECTED.values()]),
 ].sort();
@@ -140,7 +140,7 @@ function monitor({ member, quorum, metrics }: AdminContext): JsonObject {
   return Object.fromEntries(monitorValues(member.view(), quorum(), metrics()));
 }
 
-/** Returns the entries of `envi`, because Node.js has no Java system properties. */
+/** Node.js has no Java system properties, so this returns the entries of the four-letter command `envi` instead. */
 function systemProperties(): JsonObject {
   return Object.fromEntries(environment().sort(([a], [b]) => (a < b ? -1 : 1)));
 }
@@ -160,7 +160,7 @@ function setTraceMask({ words }: AdminContext, parameters: URLSearchParams): Jso
   return { tracemask: words.traceMask };
 }
 
-/** Matches a zoo.cfg key at the start of a line if its value is a secret. Unlike Apache, we redact these values. */
+/** Matches the zoo.cfg keys whose values are secrets, at the start of a line. Unlike Apache, we redact these values. */
 const SECRET = /^\s*([^=:\s]*(?:password|passwd|superDigest|secret)[^=:\s]*)/im;
 
 function redacted(key: string, written: string): string {

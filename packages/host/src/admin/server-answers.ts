@@ -18,7 +18,7 @@ export function configuration({ config, clientPort }: AdminContext): JsonObject 
     max_client_cnxns: config.maxClientCnxns,
     min_session_timeout: member.minSessionTimeoutMs,
     max_session_timeout: member.maxSessionTimeoutMs,
-    // Apache prints 0 for a standalone server, as in `conf`.
+    // Apache reports id 0 for a standalone server, here and in the four-letter command `conf`.
     server_id: config.ensemble?.sid ?? 0,
     client_port_listen_backlog: config.listenBacklog,
   };
@@ -67,7 +67,7 @@ function bufferSizes({ last, min, max }: { last: number; min: number; max: numbe
   return { last_buffer_size: last, min_buffer_size: min, max_buffer_size: max };
 }
 
-/** Returns the zxid and the time, in seconds, of the newest snapshot on disk; -1 if there is none. */
+/** Returns the zxid of the newest snapshot on disk and its time in seconds. Both are -1 if there is no snapshot. */
 export function lastSnapshot(config: ZooConfig): JsonObject {
   const { snapshotDirectory } = storageFolders(config.dataDir, config.dataLogDir);
   const newest = snapshotFiles(readdirSync(snapshotDirectory)).at(-1);

@@ -3,7 +3,7 @@ import { adler32, ByteWriter, type Zxid } from '@vivarium/jute';
 
 const CHUNK_BYTES = 256 * 1024;
 const DIGEST_VERSION = 2;
-/** Size of the trailer that `snapshotBytes` appends: two 13-byte seals (checksums), the digest and the zxid. */
+/** Size of the trailer that `snapshotBytes` appends: two checksums of 13 bytes, a 20-byte digest and the zxid. */
 const TAIL_BYTES = 2 * 13 + 20 + 8;
 
 /** Returns the size of what `snapshotBytes` yields. */

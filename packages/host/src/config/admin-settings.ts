@@ -12,7 +12,7 @@ export interface AdminConfig {
   readonly idleTimeoutMs: number;
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
-  /** Shortest time between two snapshots, and between two restores. */
+  /** Minimum interval between two `snapshot` commands, and between two `restore` commands. */
   readonly limitIntervalMs: number;
   /** TLS settings for HTTPS; null if the AdminServer serves only HTTP. */
   readonly tls: AdminTls | null;
@@ -20,7 +20,7 @@ export interface AdminConfig {
 
 export interface AdminTls {
   readonly keys: TlsKeys;
-  /** Answer HTTP on the same port too. */
+  /** Whether the HTTPS port also accepts plain HTTP. */
   readonly acceptsPlain: boolean;
 }
 

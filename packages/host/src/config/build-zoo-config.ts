@@ -55,8 +55,8 @@ export function buildZooConfig(
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
     metrics: readMetrics(settings),
-    // If a program built the configuration, the AdminServer is off by default. Such programs often run several members
-    // and query them directly.
+    // If the configuration comes from code and not from a file, the AdminServer is off by default. Such programs often
+    // run several members and query them directly.
     admin: readAdminConfig(settings, file !== null),
     storage: readStorage(settings),
     member: { ...readMemberConfig(settings), ...(ensemble === null ? {} : { sid: ensemble.sid }) },
@@ -139,9 +139,7 @@ function specificAddress(address: string | null): string | null {
   return address === null || canonical(address) === '0.0.0.0' || canonical(address) === '::' ? null : address;
 }
 
-/**
- * Returns false if the hosts are two different IP addresses. Host names are not resolved, so a name may match any host.
- */
+/** Whether two hosts may be the same: false only for two different IP addresses. Host names are not resolved. */
 function mayBeSame(one: string, other: string): boolean {
   return isIP(one) === 0 || isIP(other) === 0 || canonical(one) === canonical(other);
 }

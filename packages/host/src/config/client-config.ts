@@ -11,14 +11,14 @@ import { readVersions, storePassword } from './tls-settings.ts';
 
 const STORES = ['ssl.keyStore', 'ssl.trustStore'] as const;
 type Store = (typeof STORES)[number];
-/** Reads a key or trust store; null if the settings name none. */
+/** Reads a key store or trust store. Returns null if that store is not configured. */
 type ReadStore = (settings: Settings, store: Store) => StoreContents | null;
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Client settings that a connect string cannot contain. */
 export interface ClientConfig {
-  /** Null for plain TCP. */
+  /** TLS options; null for plain TCP. */
   readonly tls: ConnectionOptions | null;
   /** zookeeper.request.timeout. Null if unset or 0, which means no limit in Apache's client. */
   readonly requestTimeoutMs: number | null;

@@ -23,6 +23,6 @@ export interface DeclaredRule {
 /** The `alerts:` section of a vivarium.yaml. */
 export interface DeclaredAlerts {
   readonly to: readonly DeclaredDestination[];
-  /** Null for the default rules. */
+  /** The alert rules; null means that the default rules apply. */
   readonly rules: readonly DeclaredRule[] | null;
 }

@@ -5,7 +5,7 @@ export type DeclaredLogin =
   | { readonly scheme: string; readonly secret: SecretSource }
   | { readonly scheme: 'sasl'; readonly username: string; readonly secret: SecretSource };
 
-/** Paths of PEM, PKCS#12 or JKS files. */
+/** TLS settings of an ensemble. Certificates and keys are given as paths of PEM, PKCS#12 or JKS files. */
 export interface DeclaredTls {
   /** Certificates of the CA that signs the servers' certificates; null for the CAs that Node.js trusts. */
   readonly ca: string | null;
@@ -40,13 +40,13 @@ export interface DeclaredEnsemble {
     readonly zookeeperAudit: readonly string[];
   };
   readonly writes: {
-    /** The least strict write mode that users may select in the dashboard. */
+    /** The least strict write protection mode that users may select in the dashboard. */
     readonly mode: 'open' | 'review' | 'locked' | null;
     readonly protect: readonly string[];
     readonly isReasonRequired: boolean;
-    /** `subtree`: a second person has to approve writes to whole subtrees. */
+    /** Whether writes need a second person's approval. With `subtree`, writes to a whole subtree do. */
     readonly approval: 'none' | 'subtree';
   };
-  /** Paths whose values are hidden. */
+  /** Paths of the znodes whose data the dashboard hides. */
   readonly mask: readonly string[];
 }

@@ -1,7 +1,7 @@
 import type { DeclaredAlerts } from './declared-alerts.ts';
 import type { DeclaredEnsemble, SecretSource } from './declared-ensemble.ts';
 
-/** The validated content of a configuration file for a team. Paths are absolute. */
+/** The validated content of vivarium.yaml, which configures a dashboard shared by a team. Paths are absolute. */
 export interface DeclaredTeam {
   readonly server: DeclaredServer;
   readonly signIn: DeclaredSignIn;
@@ -55,7 +55,9 @@ export type Role = 'viewer' | 'editor' | 'operator' | 'admin';
 /** One rule of the section `access:`. */
 export interface DeclaredAccess {
   readonly role: Role;
-  /** The user, group or token that gets the role, for example `user:ada@example.com`, `group:sre`, `local:ada` or `token:ci`. */
+  /**
+   * Users, groups or tokens that get the role, such as `user:ada@example.com`, `group:sre`, `local:ada`, `token:ci`.
+   */
   readonly to: readonly string[];
   /** Ensembles that the rule applies to: names, tags such as `tag:PROD`, or `*`. */
   readonly on: readonly string[];

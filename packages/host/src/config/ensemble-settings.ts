@@ -10,7 +10,7 @@ import type { QuorumSaslConfig } from './zoo-config.ts';
 /** Configuration of a member of an ensemble, in addition to that of a standalone server. */
 export interface EnsembleConfig {
   readonly sid: number;
-  /** Members ordered by id, as Apache prints them. */
+  /** The ensemble's members, sorted by id, which is the order in which Apache prints them. */
   readonly membership: Membership;
   readonly times: QuorumTimes;
   /**

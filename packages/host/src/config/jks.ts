@@ -10,7 +10,7 @@ const SEASONING = 'Mighty Aphrodite';
 
 export interface JksContents {
   readonly keys: readonly KeyObject[];
-  /** Certificates that belong to the keys. */
+  /** The certificate chains of the private keys. */
   readonly chains: readonly X509Certificate[];
   readonly trusted: readonly X509Certificate[];
 }

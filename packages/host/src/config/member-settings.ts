@@ -8,7 +8,7 @@ const STANDALONE_SID = 1;
 const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest';
 
 /**
- * Reads the keys that the engine uses. Units and defaults: Apache's ZooKeeperServer and PrepRequestProcessor.
+ * Reads the settings of a member's engine. Units and defaults follow Apache's ZooKeeperServer and PrepRequestProcessor.
  */
 export function readMemberConfig(settings: Settings): MemberConfig {
   const ms = { unit: 'ms' };

@@ -5,13 +5,13 @@ import type { TlsKeys } from './zoo-config.ts';
 /** How the members of an ensemble use TLS with each other. */
 export interface MemberTls {
   readonly keys: TlsKeys;
-  /** sslQuorum: connect to the others with TLS. */
+  /** sslQuorum: use TLS when connecting to other members. */
   readonly dials: boolean;
   /** portUnification: accept connections without TLS too. */
   readonly acceptsPlain: boolean;
-  /** ssl.quorum.hostnameVerification: members that we dial need a certificate for their host or address. */
+  /** ssl.quorum.hostnameVerification: when we connect to a member, its certificate must match its host or address. */
   readonly checksDialled: boolean;
-  /** ssl.quorum.clientHostnameVerification: members that connect to us need a certificate for their host or address. */
+  /** ssl.quorum.clientHostnameVerification: the certificate of a connecting member must match its host or address. */
   readonly checksAccepted: boolean;
 }
 

@@ -16,9 +16,9 @@ export interface PlainText {
 }
 
 /**
- * Reads a file in the way Apache's server does, byte by byte.
+ * Reads a file as Apache's server does: each byte becomes one character (ISO 8859-1).
  *
- * @throws ConfigError for UTF-16, or the system's error if the file is unreadable
+ * @throws ConfigError if the file is UTF-16, or the system's error if the file is unreadable
  */
 export function readPlainText(path: string): PlainText {
   const text = readFileSync(path, 'latin1');

@@ -2,7 +2,7 @@
 export interface Property {
   readonly key: string;
   readonly value: string;
-  /** Line on which it starts, counted from 1. */
+  /** Number of the line on which the property starts, counted from 1. */
   readonly line: number;
 }
 
@@ -91,7 +91,7 @@ function endOfKey(line: string): number {
   return line.length;
 }
 
-/** Returns the value, which follows blanks, at most one `=` or `:`, and more blanks. */
+/** Returns a property's value: the rest of the line after the key, blanks, an optional `=` or `:`, and more blanks. */
 function afterSeparator(line: string, keyEnd: number): string {
   const rest = line.slice(keyEnd).replace(BLANKS_BEFORE, '');
   if (!rest.startsWith('=') && !rest.startsWith(':')) return rest;

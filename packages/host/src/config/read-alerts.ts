@@ -17,8 +17,7 @@ const KINDS: readonly DestinationKind[] = ['webhook', 'slack', 'alertmanager'];
 
 /**
  * Reads the section `alerts:` of YAML text.
- *
- * @param known rules that exist, and whether they have a limit
+ * @param known maps each supported rule to whether it takes a `limit`
  * @throws ConfigError with line, column and how to fix it
  */
 export function readAlerts(path: string, text: string, known: KnownRules): DeclaredAlerts {

@@ -10,8 +10,8 @@ export type ParseConnect = (text: string) => { readonly chroot: string };
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 
 /**
- * Reads one ensemble from YAML text: a single entry of `ensembles:`, or a whole vivarium.yaml from which
- * `wanted` selects one.
+ * Reads one ensemble from YAML text. The text is either a single entry of `ensembles:` or a whole vivarium.yaml. If it
+ * declares several ensembles, `wanted` names the one to read.
  *
  * @throws ConfigError with line, column and how to fix it
  */

@@ -17,9 +17,10 @@ export interface Protection {
 }
 
 /**
- * Reads `server:`, which may be missing.
+ * Reads the optional `server:` section of the configuration file.
  *
- * @throws ConfigError for an invalid value, or if other machines could reach the server without protection
+ * @throws ConfigError for an invalid value, or if other machines could reach a server that lacks sign-in or access
+ * rules
  */
 export function serverIn(section: YamlFields | null, folder: string, protection: Protection): DeclaredServer {
   if (section === null) {

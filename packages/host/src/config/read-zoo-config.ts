@@ -66,8 +66,9 @@ export function zooConfigFrom(keys: Readonly<Record<string, string>>): ZooConfig
 }
 
 /**
- * Returns the settings of a properties file by key. If a key is repeated, its last value counts, as in Java. Java does
- * not recognise a key that directly follows a byte-order mark, so that key gets the prefix `HIDDEN`.
+ * Returns the settings of a properties file by key. If a key is repeated, its last value counts, as in Java. If the
+ * file starts with a byte-order mark, Java reads the mark as part of the first key. This function does the same: it
+ * prefixes the key on line 1 with the mark (`HIDDEN`).
  */
 export function readPropertiesFile(path: string, warnings: string[]): Map<string, Setting> {
   let file: PlainText;

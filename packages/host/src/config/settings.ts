@@ -11,7 +11,7 @@ export interface Setting {
 
 interface IntegerRange {
   readonly min?: number;
-  /** Alternative to `min`: smaller values are clamped to this one instead of being rejected. */
+  /** Lower bound, used instead of `min` if smaller values should be clamped rather than rejected. */
   readonly floor?: number;
   readonly max?: number;
   /** Unit for messages: "ms", "bytes", "a port". */
@@ -21,7 +21,7 @@ interface IntegerRange {
 const JAVA_INT_MAX = 2 ** 31 - 1;
 const JAVA_INT_MIN = -(2 ** 31);
 
-/** Prefix of a key that Java does not recognise because of a byte-order mark before it. */
+/** The byte-order mark. If a key follows it, Java reads it as part of the key and so does not recognise the key. */
 export const HIDDEN = '\ufeff';
 
 /** Keys whose values must never appear in a message. */
@@ -120,7 +120,7 @@ export class Settings {
     throw this.wrong(key, `${Object.keys(choices).join(' or ')} is allowed`);
   }
 
-  /** Splits a comma-separated list; removes blanks and empty items. */
+  /** Reads a comma-separated list. Trims each item and drops empty items. */
   list(key: string): string[] | null {
     return (
       this.text(key)
@@ -137,7 +137,9 @@ export class Settings {
     return found;
   }
 
-  /** Marks keys of Apache's server that have no effect here as known, without a warning. */
+  /**
+   * Suppresses the "unknown key" warning for these keys. Use it for keys of Apache's server that have no effect here.
+   */
   passOver(keys: Iterable<string>): void {
     for (const key of keys) this.asked.add(key);
   }

@@ -40,7 +40,7 @@ export function contentsOf({ keys, certificates, trusted }: StoreEntries): Store
   };
 }
 
-/** Returns the certificate, its issuer, the issuer of that one, and so on. */
+/** Returns the certificate chain that starts at `own`. Each certificate is followed by its issuer from `all`. */
 function chainOf(own: X509Certificate, all: readonly X509Certificate[]): X509Certificate[] {
   const chain = [own];
   for (;;) {

@@ -90,7 +90,7 @@ const ensemble = keys(
 
 const address = text('Address and port, as 127.0.0.1:8080.');
 
-/** JSON Schema of a vivarium.yaml, for editors. A test compares its keys with those that the reader knows. */
+/** JSON Schema of a vivarium.yaml, for editors. A test checks its keys against the keys that the parser accepts. */
 export const TEAM_SCHEMA: Schema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
   title: 'vivarium.yaml',

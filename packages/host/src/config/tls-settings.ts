@@ -7,12 +7,12 @@ import type { TlsConfig, TlsKeys } from './zoo-config.ts';
 type Version = TlsConfig['minVersion'];
 
 const VERSIONS: Readonly<Record<string, Version>> = { 'tlsv1.2': 'TLSv1.2', 'tlsv1.3': 'TLSv1.3' };
-/** Most simultaneous TLS handshakes. Apache has no such limit. */
+/** Maximum number of simultaneous TLS handshakes. Apache has no such limit. */
 const MAX_HANDSHAKES = 250;
 
 const STORE_TYPES = { jks: 'JKS', pem: 'PEM', pkcs12: 'PKCS12' };
 
-/** Reads the keys of the TLS client port. */
+/** Reads the zoo.cfg settings of the TLS client port. */
 export function readTlsConfig(settings: Settings): TlsConfig {
   const reload = settings.boolean('client.certReload', false);
   const tls = readTlsKeys(
@@ -75,7 +75,8 @@ export function readTlsKeys(
 }
 
 function storePath(settings: Settings, store: string): string | null {
-  // Validate the type but ignore it: the format is detected from the content, as Java does for JKS and PKCS#12.
+  // The `type` key is validated but not used. The store's format is detected from the file's content, as Java does for
+  // JKS and PKCS#12.
   settings.choice(`${store}.type`, STORE_TYPES, null);
   const location = settings.text(`${store}.location`);
   return location === null ? null : resolve(location);
@@ -87,7 +88,12 @@ export function storePassword(settings: Settings, store: string): string | null 
   return file === null ? direct : passwordIn(file, store);
 }
 
-/** Reads a password from the first line of `file`, the value of `<store>.passwordPath`. @throws ConfigError */
+/**
+ * Reads the password of a key or trust store from the first line of `file`. `store` is the prefix of the store's
+ * zoo.cfg keys, for the error message.
+ *
+ * @throws ConfigError if the file cannot be read
+ */
 export function passwordIn(file: string, store: string): string {
   try {
     return readFileSync(file, 'utf8').split(/\r?\n/)[0]!;

@@ -24,7 +24,7 @@ const SWITCH: Readonly<Record<string, boolean>> = {
   off: false,
 };
 
-/** A YAML file that reports errors with line and column. */
+/** A parsed YAML file. Errors about its content include the line and column. */
 export class YamlFile {
   readonly root: Node | null;
   private readonly name: string;
@@ -40,7 +40,7 @@ export class YamlFile {
     this.root = document.contents;
   }
 
-  /** Returns an error. `key` is the path of the value, such as `tls.ca`; "" for the whole file. */
+  /** Creates an error at the position of `node`. `key` is the value's path, such as `tls.ca`; "" for the whole file. */
   wrong(node: Node | null, key: string, message: string): ConfigError {
     return this.at(node?.range?.[0] ?? 0, key === '' ? message : `${key}: ${message}`);
   }

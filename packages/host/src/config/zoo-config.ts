@@ -3,7 +3,7 @@ import type { AdminConfig } from './admin-settings.ts';
 import type { EnsembleConfig } from './ensemble-settings.ts';
 import type { ServerList } from './server-list.ts';
 
-/** Address of a client port; `address` null = all interfaces. */
+/** Address of a client port. If `address` is null, the server listens on all interfaces. */
 export interface ListenAddress {
   readonly address: string | null;
   /** 0 = any free port. */
@@ -25,7 +25,7 @@ export interface TlsKeys {
   readonly clientAuth: 'none' | 'want' | 'need';
   readonly minVersion: 'TLSv1.2' | 'TLSv1.3';
   readonly maxVersion: 'TLSv1.2' | 'TLSv1.3';
-  /** OpenSSL or IANA names joined by ":"; null for Node's defaults. */
+  /** Cipher suites as OpenSSL or IANA names, joined by ":"; null to use the defaults of Node.js. */
   readonly ciphers: string | null;
   readonly handshakeTimeoutMs: number;
   /** Whether to reload changed key and trust stores for new connections. */
@@ -35,7 +35,7 @@ export interface TlsKeys {
 export interface TlsConfig extends TlsKeys {
   /** ssl.clientHostnameVerification: a client's certificate must be valid for the address that it connects from. */
   readonly checksAddresses: boolean;
-  /** Most simultaneous handshakes; more are rejected. */
+  /** Maximum number of simultaneous TLS handshakes; further handshakes are rejected. */
   readonly maxHandshakes: number;
 }
 
@@ -78,7 +78,7 @@ export interface QuorumSaslConfig {
 
 /** The validated content of a zoo.cfg. Paths are absolute. */
 export interface ZooConfig {
-  /** Path of the file as given; null if a program built the configuration. */
+  /** Path of the zoo.cfg file as it was specified; null if the configuration was built in code. */
   readonly file: string | null;
   readonly dataDir: string;
   readonly dataLogDir: string;
@@ -86,9 +86,9 @@ export interface ZooConfig {
   readonly secureClientPort: ListenAddress | null;
   /** -1 = the system's default. */
   readonly listenBacklog: number;
-  /** Most connections from one address; 0 = no limit. */
+  /** Maximum number of connections from one address; 0 = no limit. */
   readonly maxClientCnxns: number;
-  /** Most connections in total; 0 = no limit. */
+  /** Maximum total number of connections; 0 = no limit. */
   readonly maxCnxns: number;
   readonly tls: TlsConfig | null;
   /** client.portUnification: `clientPort` accepts TLS too. */

@@ -5,8 +5,8 @@ import { withoutPrefix } from '../config/read-zoo-config.ts';
 import { type Setting, Settings } from '../config/settings.ts';
 
 /**
- * zoo.cfg keys that users may not set, because Vivarium sets them itself. `remedy` is the hint in the error message,
- * for example the `vivarium up` flag to use instead.
+ * zoo.cfg keys that users may not set, because Vivarium sets them itself. `remedy` is a hint for the error message,
+ * such as which `vivarium up` flag to use instead.
  */
 const DECIDED: readonly (readonly [key: RegExp, remedy: string])[] = [
   [/^(dataDir|dataLogDir)$/, 'each member has its own folder; use --data'],
@@ -59,8 +59,10 @@ export function maxBufferBytesOf(chosen: Readonly<Record<string, string>>): numb
 }
 
 /**
- * Optional ports whose numbers must differ between members. `port` and `host` are the zoo.cfg keys for the number and
- * the address. The port is enabled if the key `needs` is set. `usual` is the default port number.
+ * Optional ports whose numbers must differ between members.
+ * - `port`, `host`: the zoo.cfg keys of the port number and of the listen address.
+ * - `needs`: the zoo.cfg key that enables the port.
+ * - `usual`: the default port number.
  */
 const OWN_PORTS = [
   { port: 'secureClientPort', host: 'secureClientPortAddress', needs: 'secureClientPort', usual: '' },
@@ -70,7 +72,7 @@ const OWN_PORTS = [
     needs: 'metricsProvider.className',
     usual: '7000',
   },
-  // 8081 because the dashboard uses 8080.
+  // The default is 8081, because the dashboard uses 8080.
   { port: 'admin.serverPort', host: 'admin.serverAddress', needs: 'admin.enableServer', usual: '8081' },
 ] as const;
 

@@ -18,7 +18,10 @@ type CutLink = LinksChanged['cuts'][number];
 
 export interface EmbeddedEnsembleOptions {
   readonly dataDir: string;
-  /** Number of voters and observers. Null uses the size stored in `dataDir`, or else 3 voters and 1 observer. */
+  /**
+   * Number of voters and observers. If null, the size stored in `dataDir` applies. If no size is stored, the default is
+   * 3 voters and 1 observer.
+   */
   readonly size: EnsembleSize | null;
   /** Use any free client ports instead of those from 2181 on. */
   readonly anyPorts: boolean;
@@ -36,7 +39,7 @@ export interface EmbeddedEnsembleOptions {
 /** Receives the message counts between a leader and its learners. */
 export type EnsembleTrafficListener = (leader: number, learners: readonly LearnerTraffic[]) => void;
 
-/** Thrown for a command to a member that does not run or does not exist. */
+/** Thrown when a command targets a member that does not exist, is not running, or cannot start. */
 export class ControlError extends Error {
   override readonly name = 'ControlError';
   readonly code: 'NO_SUCH_MEMBER' | 'MEMBER_NOT_RUNNING' | 'MEMBER_CANNOT_START';
@@ -94,7 +97,7 @@ export class EmbeddedEnsemble {
     const blocks = new PortBlocks();
     try {
       const members = await layOut(dataDir, size, anyPorts, options, await blocks.reserveAny());
-      // Ports stored by an earlier start may lie outside the block just reserved, so reserve their blocks too.
+      // Ports stored by an earlier run may lie outside the range that was just reserved, so reserve their ranges too.
       for (const { quorumPort } of members) await blocks.reserve(quorumPort);
       return new EmbeddedEnsemble(options, members, blocks);
     } catch (error) {
@@ -141,7 +144,7 @@ export class EmbeddedEnsemble {
     return () => this.listeners.delete(listener);
   }
 
-  /** Adds an event from the calling thread to the members' event feed, sorted by time. */
+  /** Adds an event from the calling thread to the members' event feed. The feed is sorted by time. */
   publish(event: MemberEvent): void {
     this.merge.add([event]);
   }
@@ -165,7 +168,7 @@ export class EmbeddedEnsemble {
     throw failed.reason;
   }
 
-  /** Ends a member's thread without warning. For its data directory this equals a crash of the process. */
+  /** Terminates a member's thread abruptly. The data directory is left as it would be after a process crash. */
   kill(sid: number): Promise<void> {
     return this.inTurn(sid, async (place) => {
       if (place.thread === null) throw notRunning(sid);
@@ -227,7 +230,7 @@ export class EmbeddedEnsemble {
     this.cutLinks = cuts;
     this.emit(about, { type: 'linksChanged', cuts, cause });
     for (const { member, thread } of this.places) {
-      // Ignore the error from a thread that has just ended: the cuts are applied again when the member restarts.
+      // Ignore the error if the thread has just ended. The partition is applied again when the member restarts.
       void thread?.cutFrom(this.cutsOf(member.sid)).catch(() => {});
     }
   }

@@ -39,12 +39,12 @@ export function memberFolder(dataDir: string, sid: number): string {
 }
 
 /**
- * Returns the members stored in a data directory, or creates the layout of a new ensemble if there are none. Replaces
- * ports that are in use, and stores the result.
+ * Returns the members and ports of the embedded ensemble in a data directory. If the directory has none, assigns them
+ * for a new ensemble. Replaces ports that are in use, and stores the result.
  *
- * @param asked size of the ensemble; null uses the stored size, or else 3 voters and 1 observer
- * @param anyPorts use any free client ports instead of those from 2181 on
- * @param innerFrom where the search for free quorum and election ports begins
+ * @param asked size of the ensemble; if null, the stored size, or 3 voters and 1 observer for a new ensemble
+ * @param anyPorts use any free client ports instead of 2181 and up
+ * @param innerFrom first port to try for quorum and election ports
  * @throws StartError if the directory contains an ensemble of another size, or a requested client port is in use
  */
 export async function layOut(
@@ -107,7 +107,10 @@ function blank({ voters, observers }: EnsembleSize): LaidOutMember[] {
   }));
 }
 
-/** Reads the stored layout. A legacy directory with a member folder but no layout file counts as standalone. */
+/**
+ * Reads the members and their ports from the layout file. A legacy directory that has a member folder but no layout
+ * file counts as a standalone server.
+ */
 function readLayout(dataDir: string): LaidOutMember[] | null {
   const file = join(dataDir, LAYOUT_FILE);
   if (!existsSync(file))
@@ -163,9 +166,9 @@ async function withPorts(
 }
 
 /**
- * Returns `count` ports from `first` on; none if `first` is undefined.
+ * Returns `count` consecutive ports starting at `first`; an empty list if `first` is undefined.
  *
- * @throws StartError if one of them is in use
+ * @throws StartError if one of the ports is in use
  */
 async function exactPorts(
   flag: string,

@@ -2,8 +2,9 @@ import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
 
 /**
- * Range for quorum and election ports, and with `anyPorts` for client ports too. It lies below the system's ephemeral
- * port range; otherwise a socket that dials a stopped member's port could connect to itself (TCP simultaneous open).
+ * Range from which quorum and election ports are chosen. If the option `anyPorts` is set, client ports are chosen from
+ * it too. The range lies below the system's ephemeral ports; otherwise a socket that dials a stopped member's port
+ * could connect to itself (TCP simultaneous open).
  */
 const PORTS = { from: 21_000, to: 31_000 };
 /** Ports per block: enough for five members with three ports each. Larger ensembles continue in the next block. */
@@ -26,7 +27,10 @@ export function anyBlock(): number {
 export class PortBlocks {
   readonly #held: Server[] = [];
 
-  /** Reserves a random block and returns its first port. If none can be reserved, returns an unreserved one. */
+  /**
+   * Reserves a random block of ports and returns its first port. If every attempt fails, returns the first port of a
+   * block that is not reserved.
+   */
   async reserveAny(): Promise<number> {
     for (let tries = 0; tries < TRIES; tries += 1) {
       const first = anyBlock();

@@ -54,7 +54,7 @@ const WORDS: Readonly<Record<string, Word>> = {
   },
 };
 
-/** Exceptions to the usual answer of a member that is not serving, which is `NOT_SERVING` plus a line break. */
+/** A member that is not serving answers with `NOT_SERVING` and a line break, except for the commands listed here. */
 const NOT_SERVING_ANSWERS: Readonly<Record<string, string>> = { isro: 'null', hash: NOT_SERVING };
 
 /** Apache's default trace mask. It includes client requests, but not pings. */
@@ -88,8 +88,8 @@ export class FourLetterWords {
     if (word === 'gtmk') return String(this.traceMask);
     if (word === 'stmk') return this.setTraceMask(asker.chunk);
     const { member } = context;
-    // Unlike Apache, append fault lines to two answers, even if the member is not serving. `srvr`, which zkServer.sh
-    // uses, reports all faults. `mntr` reports only a full disk, for monitoring.
+    // Unlike Apache, append this member's faults to the answer, even if it is not serving. `srvr`, which zkServer.sh
+    // uses, lists all faults. `mntr` lists only a full disk, for monitoring.
     const full = word === 'mntr' ? diskLine(context.diskFull()) : '';
     const faults = word === 'srvr' ? faultLines(context.diskFull(), context.quorum()?.faults ?? []) : full;
     if (member === null || !member.view().serving)
@@ -97,7 +97,7 @@ export class FourLetterWords {
     return `${WORDS[word]?.(member, context, asker) ?? ''}${faults}`;
   }
 
-  /** Sets the mask to the eight bytes after the command. */
+  /** Handles `stmk`: sets the trace mask to the eight bytes that follow the command. */
   private setTraceMask(chunk: Uint8Array): string {
     if (chunk.length < 12) return '';
     this.traceMask = new DataView(chunk.buffer, chunk.byteOffset).getBigInt64(4);

@@ -5,12 +5,12 @@ import type { MemberPort } from '../server/member-port.ts';
 
 /** Server state needed to answer four-letter commands. */
 export interface WordContext {
-  /** Null until the member serves. */
+  /** The running member; null until it serves clients. */
   readonly member: MemberPort | null;
-  /** Null for a standalone server. */
+  /** Returns this member's view of the quorum; null for a standalone server. */
   readonly quorum: () => QuorumView | null;
   readonly config: ZooConfig;
-  /** The bound plaintext client port, or -1 if there is none; likewise `secureClientPort` for TLS. */
+  /** The client ports that are bound, for plaintext and for TLS; -1 if there is no such port. */
   readonly clientPort: number;
   readonly secureClientPort: number;
   /** Returns the total size of the snapshot files (`data`) and of the log files (`log`). */

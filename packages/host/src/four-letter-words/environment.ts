@@ -5,7 +5,7 @@ import { FULL_VERSION } from '../version.ts';
 const MIB = 1024 * 1024;
 const ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'aarch64' };
 
-/** Returns the entries of `envi`, with Apache's names. Those about Java describe Node.js instead. */
+/** Returns the entries of `envi` under Apache's key names. The `java.*` entries describe Node.js or are `<NA>`. */
 export function environment(): [key: string, value: string][] {
   const memory = process.memoryUsage();
   const limit = Math.min(getHeapStatistics().heap_size_limit, totalmem());
@@ -31,7 +31,7 @@ export function environment(): [key: string, value: string][] {
   });
 }
 
-/** Returns "?" if the user has no name, for example without a passwd entry in a container. */
+/** Returns the name of the OS user, or "?" if there is none, as in a container without a passwd entry. */
 function userName(): string {
   try {
     return userInfo().username;

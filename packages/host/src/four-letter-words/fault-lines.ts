@@ -15,12 +15,12 @@ export function faultLines(diskFull: Reason | null, faults: QuorumView['faults']
   ].join('');
 }
 
-/** Formats the sentence about a full disk; empty if the disk is not full. */
+/** Returns the `Fault:` line that reports a full disk, or "" if the disk is not full. */
 export function diskLine(diskFull: Reason | null): string {
   return diskFull === null ? '' : sentenceLine(`the disk is full: ${englishReason(diskFull)}`);
 }
 
-/** Escapes control characters, because a fault may quote a peer's certificate. */
+/** Formats a `Fault:` line. Escapes control characters, because the sentence may quote a peer's certificate. */
 function sentenceLine(sentence: string): string {
   return `Fault: ${printable(sentence)}\n`;
 }

@@ -19,9 +19,8 @@ export interface HostCounts {
 const NOT_COUNTED = { min: 0, max: 0, avg: 0, count: 0, sum: 0 } as const;
 
 /**
- * Collects the values that have the same meaning in Apache's server, under Apache's names. Latencies are in
- * ms.
- * Source: Apache's ZooKeeperServer.registerMetrics and ServerMetrics.
+ * Collects the metrics that Apache's server also has, under Apache's names. Latencies are in ms. Source: Apache's
+ * ZooKeeperServer.registerMetrics and ServerMetrics.
  */
 export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
   const { connections } = host;
@@ -59,8 +58,8 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     counter('tls_handshake_exceeded', connections.handshakesExceeded),
     counter('digest_mismatches_count', 0),
     counter('unrecoverable_error_count', 0),
-    // Apache has no `disk_full` metric. `mntr` reports a full disk in a text line instead, because it lists no metrics
-    // while the member is not serving.
+    // Apache has no `disk_full` metric. It is left out of `mntr`, which lists no metrics while the member is not
+    // serving. `mntr` reports a full disk in a line of text instead.
     { ...gauge('disk_full', host.isDiskFull ? 1 : 0), forMonitor: false },
     summary('readlatency', view.readLatency),
     summary('updatelatency', view.updateLatency),

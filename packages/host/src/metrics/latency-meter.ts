@@ -1,6 +1,6 @@
 import type { LatencySummary } from '@vivarium/engine';
 
-/** Summarises durations, ms. */
+/** Tracks the count, sum, minimum, maximum and average of durations, in ms. */
 export class LatencyMeter {
   /** Number of durations longer than `limitMs`. */
   exceeded = 0;

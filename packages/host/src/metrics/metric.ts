@@ -4,9 +4,9 @@ export interface GaugeOrCounter {
   readonly type: 'gauge' | 'counter';
   readonly name: string;
   readonly value: number;
-  /** Print with decimals. */
+  /** Whether the value is printed with decimals. */
   readonly fraction?: boolean;
-  /** Include in `mntr`. */
+  /** Whether `mntr` reports this metric. */
   readonly forMonitor: boolean;
 }
 

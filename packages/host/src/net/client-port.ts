@@ -44,8 +44,8 @@ export interface ClientPort {
 
 /**
  * Opens the plaintext client port. If `tls` is given, the same port also accepts TLS clients.
- *
- * @throws ConfigError for an unusable key or trust store, or the system's error, with `code` EADDRINUSE, EACCES, …
+ * @throws ConfigError for an unusable key or trust store
+ * @throws the system's error if the port cannot be opened, with a `code` such as EADDRINUSE or EACCES
  */
 export async function openPlainPort(
   options: ClientPortOptions,
@@ -112,7 +112,7 @@ function listen(server: Server, options: ClientPortOptions): Promise<ClientPort>
     server.once('error', reject);
     server.listen({ port, ...(host === null ? {} : { host }), ...(backlog > 0 ? { backlog } : {}) }, () => {
       server.off('error', reject);
-      // Accepting can fail temporarily (no free file descriptor); the port stays open.
+      // Accepting can fail temporarily, for example if no file descriptor is free. Log the error and keep listening.
       server.on('error', (error) => logger.error(`accepting a connection failed: ${error.message}`));
       const address = server.address();
       if (address === null || typeof address === 'string') throw new Error('a TCP port has a number');

@@ -27,7 +27,7 @@ export class TlsHandshakes {
     });
   }
 
-  /** @throws ConfigError for an unusable store */
+  /** @throws ConfigError if the key store or trust store is unusable */
   static async open(options: ClientPortOptions, tls: TlsConfig): Promise<TlsHandshakes> {
     return new TlsHandshakes(options, tls, await TlsFiles.open(tls));
   }

@@ -22,7 +22,11 @@ export class TlsFiles {
     return new TlsFiles(tls, await KeyStores.open(paths));
   }
 
-  /** @throws ConfigError with the file if it is unreadable or has no usable key and certificate */
+  /**
+   * Reads the key store and the trust store.
+   *
+   * @throws ConfigError that names the file, if a store is unreadable or lacks a usable key or certificate
+   */
   read(): SecureContextOptions {
     const { keyStorePath, trustStorePath, prefix } = this.tls;
     const keyStorePassword = this.passwordOf('keyStore');

@@ -1,8 +1,6 @@
 import type { AcceptedClient } from './client-port.ts';
 
-/**
- * Holds clients that connect while the server is still recovering. Nothing is read from them until it serves.
- */
+/** Queues clients that connect while the server is still recovering. Their sockets are not read until it is ready. */
 export class WaitingRoom {
   private readonly waiting: AcceptedClient[] = [];
   private admit: ((client: AcceptedClient) => void) | null = null;
@@ -12,7 +10,7 @@ export class WaitingRoom {
       this.admit(client);
       return;
     }
-    // A client that disconnects meanwhile is skipped later because its socket is destroyed.
+    // Ignore socket errors. If a client disconnects while it waits, its socket is destroyed and `open` skips it.
     client.socket.on('error', () => {});
     this.waiting.push(client);
   };

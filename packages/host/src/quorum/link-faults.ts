@@ -3,7 +3,7 @@ import type { Logger } from '../server/logger.ts';
 import { reasonOfError } from '../server/reasoned-error.ts';
 import type { MemberEnd } from './member-socket.ts';
 
-/** Clear the set of logged faults at this size, because any host that connects can add entries. */
+/** The set of logged faults is cleared when it reaches this size, because any host that connects can add entries. */
 const FAULTS_MAX = 1000;
 
 /** Called with the reason when a connection with a member fails. Called with null when a later connection succeeds. */
@@ -17,7 +17,7 @@ export class LinkFaults {
   private readonly logger: Logger;
   private readonly checked: MemberChecked;
   private readonly logged = new Set<string>();
-  /** Addresses of members that this one has dialled. */
+  /** Addresses of the other members to which this member has tried to connect. */
   private readonly members = new Set<string>();
 
   constructor(logger: Logger, checked: MemberChecked) {
@@ -25,7 +25,7 @@ export class LinkFaults {
     this.checked = checked;
   }
 
-  /** Records that this address belongs to a member, so that its failures are passed to `checked`. */
+  /** Records that this address belongs to a member, so that its connection failures reach the `checked` callback. */
   dialled(address: string): void {
     this.members.add(address);
   }

@@ -180,7 +180,8 @@ export class MemberLinks {
   private dial({ link: id, to, host, port, timeoutMs }: Extract<LinkOrder, { type: 'dial' }>): void {
     const remote = `${host}:${port}`;
     if (this.cut.has(remote)) {
-      // Report a cut link like a refused connection: asynchronously, after the member's current step.
+      // The link is cut (see `cutFrom`). Report it like a refused connection: asynchronously, once the member's state
+      // machine has finished its current input.
       setImmediate(() => {
         const caused = because({ code: 'linkCut', at: remote });
         if (!this.closed)
@@ -235,7 +236,7 @@ export class MemberLinks {
     return link;
   }
 
-  /** Reports `linkClosed` when `stream` closes, unless a wrapper has replaced it as the link's stream. */
+  /** Reports `linkClosed` when `stream` closes, unless the link has since switched to a TLS or SASL wrapper stream. */
   private watch(link: Link, stream: Duplex): void {
     const { id } = link;
     let failure: NodeJS.ErrnoException | null = null;
@@ -267,7 +268,7 @@ export class MemberLinks {
 
   private tellWhenDrained(link: Link): void {
     link.drainWanted = true;
-    // Defer `linkDrained`, because the member's step that sent the bytes is still running.
+    // Defer `linkDrained`, because the member's state machine is still inside the call that sent the bytes.
     if (link.stream.writableLength === 0) setImmediate(() => this.drained(link));
   }
 

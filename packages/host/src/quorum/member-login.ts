@@ -23,13 +23,14 @@ const TOKEN_BYTES_MAX = 4096;
 const GREETING_HEAD_BYTES = 20;
 const SID_BYTES = 8;
 const ADDRESS_BYTES_MAX = 2048;
-/** On the election port, how long to wait after a member's greeting for that member to begin its login. */
+/** How long to wait for a member to begin its SASL login, counted from its first message on the election port. */
 const LOGIN_BEGINS_MS = 1000;
 const NOTHING = new Uint8Array();
 
 /**
- * Authenticates members to each other with SASL DIGEST-MD5. The member that dialled logs in: on the quorum port at
- * once, on the election port after its greeting. Source: Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer.
+ * Authenticates members to each other with SASL DIGEST-MD5. The member that opened the connection logs in. On the
+ * quorum port it logs in first; on the election port it logs in after its first message (the greeting). Source:
+ * Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer.
  */
 export function memberLogin(config: QuorumSaslConfig | null | undefined): SocketStep | null {
   if (config === null || config === undefined) return null;
@@ -111,7 +112,7 @@ async function hear(stream: LoginStream): Promise<{ readonly status: number; rea
   return { status, token: token ?? NOTHING };
 }
 
-/** Removes the greeting of the election port from the stream. */
+/** Reads and consumes the greeting, which is the first message that a member sends on the election port. */
 async function readGreeting(stream: LoginStream): Promise<Uint8Array> {
   const first = await stream.peek(SID_BYTES);
   const head = first === null || isSid(first) ? first : await stream.peek(GREETING_HEAD_BYTES);
@@ -129,7 +130,10 @@ function greetingLength(bytes: Buffer): number {
   return GREETING_HEAD_BYTES + address;
 }
 
-/** Whether a greeting is a bare sid, as very old members send. Newer ones start with a negative protocol version. */
+/**
+ * Whether the first message on the election port is just a server id, as very old members send it. Newer members start
+ * the message with a negative protocol version.
+ */
 function isSid(bytes: Buffer): boolean {
   return bytes.readBigInt64BE() >= 0n;
 }

@@ -38,7 +38,7 @@ export function socketSteps(...steps: readonly (SocketStep | null)[]): SocketSte
   return configured.length === 0 ? null : { steps: configured, limitMs: READY_LIMIT_MS };
 }
 
-/** Runs the steps. Rejects if one fails, if the connection ends, or after the time limit. */
+/** Runs a connection's setup steps (TLS, SASL). Rejects if a step fails, the connection closes, or `limitMs` passes. */
 export function ready(socket: Socket, end: MemberEnd, { steps, limitMs }: SocketSteps): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const late = setTimeout(

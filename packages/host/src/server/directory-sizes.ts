@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import { storageFolders } from '../storage/data-directory.ts';
 
-/** Returns the total size of the snapshot files and of the log files, for `dirs` and `conf`. */
+/** Returns the total bytes of the snapshot files and of the log files, for the commands `dirs` and `conf`. */
 export function directorySizes(config: ZooConfig): { data: number; log: number } {
   const { snapshotDirectory, logDirectory } = storageFolders(config.dataDir, config.dataLogDir);
   return { data: sizeOf(snapshotDirectory), log: sizeOf(logDirectory) };

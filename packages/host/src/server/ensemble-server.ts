@@ -119,7 +119,8 @@ export class EnsembleServer extends MemberServer {
   private logChanges(): void {
     const { state, serving, epoch, leader, reason, faults } = this.quorum();
     for (const fault of faults) {
-      // Skip faults logged elsewhere: `evenVoters` on reading the configuration, `memberRefused` on connecting.
+      // Skip faults that are logged elsewhere: `evenVoters` is logged when the configuration is read, and
+      // `memberRefused` when the connection is refused.
       const isLogged = fault.kind === 'evenVoters' || fault.kind === 'memberRefused';
       if (!isLogged && !this.shownFaults.includes(fault)) this.parts.logger.warn(faultSentence(fault));
     }

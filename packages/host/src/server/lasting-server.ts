@@ -141,7 +141,7 @@ export class LastingServer implements RunningServer {
     });
   }
 
-  /** Serializes member replacements: runs `change` after all earlier ones have finished. */
+  /** Runs `change` after all earlier changes have finished, so that two restarts of the member never overlap. */
   private inTurn(change: () => Promise<void>): Promise<void> {
     const done = this.returning.then(change);
     this.returning = done.catch(() => {});
@@ -166,11 +166,11 @@ export class LastingServer implements RunningServer {
   }
 
   /**
-   * Waits for free disk space, then starts a new member instance. Until that serves, the old instance (`left`) still
-   * answers four-letter commands.
+   * Waits for free disk space, then starts a new member instance. The old instance (`left`) keeps answering four-letter
+   * commands until the new instance serves.
    */
   private async returnWithSpace(left: MemberServer): Promise<void> {
-    // Another change has already replaced this member.
+    // Do nothing if this instance has been replaced in the meantime, for example by a snapshot restore.
     if (this.server !== left) return;
     const lasted = now().monotonicMs - this.sinceMs > LASTED_MS;
     this.lookMs = lasted ? LOOK_MS : Math.min(this.lookMs * 2, LOOK_MS_MAX);
@@ -192,7 +192,7 @@ export class LastingServer implements RunningServer {
     await left.stop();
   }
 
-  /** Starts a new member instance once the disk has free space; null if the server was stopped meanwhile. */
+  /** Starts a new member instance once the disk has free space. Returns null if the server is stopped first. */
   private async nextMember(delayMs: number): Promise<MemberServer | null> {
     const { signal } = this.leaving;
     for (let waitMs = delayMs; ; waitMs = this.lookMs) {

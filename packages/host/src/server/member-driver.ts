@@ -4,8 +4,8 @@ import { now } from './clock.ts';
 import type { MemberPort } from './member-port.ts';
 
 /**
- * Tick interval during an election, ms. Also the longest allowed gap between the last tick and an input: after a longer
- * gap, the member gets an extra tick before the input.
+ * Tick interval during an election, ms. Also, if an input arrives more than this long after the last tick, the member
+ * gets an extra tick before the input.
  */
 const TICK_MS = 10;
 /**

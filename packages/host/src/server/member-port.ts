@@ -4,7 +4,8 @@ import type { Member, MemberInput } from '@vivarium/engine';
 export type MemberStep = (input: MemberInput) => void;
 
 /**
- * The part of a member that the host uses: the state machine, and views for four-letter commands and metrics.
+ * The methods of `Member` that the server process uses: `step` drives the state machine, and the others supply data for
+ * four-letter commands and metrics.
  */
 export type MemberPort = Pick<
   Member,

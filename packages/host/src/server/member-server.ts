@@ -42,7 +42,7 @@ const NOBODY = { address: '', port: 0, chunk: new Uint8Array(0) };
 
 export interface ServerParts {
   readonly config: ZooConfig;
-  /** Null for a standalone server. */
+  /** Files that store the ensemble's membership configuration; null for a standalone server. */
   readonly configuration: ConfigurationFiles | null;
   /** Setup steps (TLS, SASL) for connections between members; null if there are none or the server is standalone. */
   readonly memberSockets: SocketSteps | null;
@@ -57,13 +57,13 @@ export interface ServerParts {
 }
 
 /**
- * Base class of standalone and ensemble servers: connects one member to its clients and its storage. The ports outlive
- * it, so that a restarted member can reuse them.
+ * Base class of standalone and ensemble servers: connects one member to its clients and its storage. The listening
+ * ports stay open when the server stops, so that a restarted member can reuse them.
  */
 export abstract class MemberServer {
   /**
-   * Resolves with the error if the member stops by itself. After a DiskFullError, a new member instance may use the
-   * data directory, while this one still answers four-letter commands until `stop` is called.
+   * Resolves with the error if the member stops because of a failure. After a DiskFullError, a new member instance may
+   * use the data directory. This instance still answers four-letter commands until `stop` is called.
    */
   readonly failed: Promise<Error>;
   protected readonly parts: ServerParts;
@@ -152,8 +152,8 @@ export abstract class MemberServer {
   /** Passes the result of a disk operation to the member. */
   readonly report = (done: DiskReport): void => {
     const { logger } = this.parts;
-    // If the member is not serving yet, a snapshot that could not be stored is the one that the leader sent. Treat this
-    // as a disk failure, because the member has no usable data without that snapshot.
+    // A member that is not serving yet only stores snapshots that it received from the leader. If storing one fails,
+    // treat it as a disk failure, because the member has no usable data without that snapshot.
     const isLost = done.type === 'snapshotFailed' && !this.member.view().serving;
     const report: DiskReport = isLost ? { ...done, type: 'diskFailed' } : done;
     if (report.type === 'snapshotStored') {
@@ -168,7 +168,7 @@ export abstract class MemberServer {
     else this.fail(new ReasonedError(report.reason), report.cause);
   };
 
-  /** First half of the "now serving" log line; the recovered zxid is appended. */
+  /** Returns the first part of the line that is logged at startup. The recovered zxid is appended to it. */
   protected abstract opening(): string;
 
   /** Returns the member's role in its ensemble; null for a standalone server. */

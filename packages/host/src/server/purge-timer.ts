@@ -4,10 +4,10 @@ import { purgeDirectory } from '../storage/purge-directory.ts';
 import type { Logger } from './logger.ts';
 
 /**
- * Purges now and at every configured interval. A failed purge is logged and retried at the next interval.
- * Source: Apache's DatadirCleanupManager.
+ * Purges old snapshots and logs, now and at every configured interval. A failed purge is logged and retried at the next
+ * interval. Source: Apache's DatadirCleanupManager.
  *
- * @returns a function that stops it
+ * @returns a function that stops the purging
  */
 export function startPurging(folders: StorageFolders, config: StorageConfig, logger: Logger): () => void {
   if (config.purgeIntervalMs === 0) return () => {};

@@ -1,7 +1,7 @@
 import type { Logger } from './logger.ts';
 
 const WINDOW_MS = 1000;
-/** Most lines to log per second. */
+/** Maximum number of lines logged per second. */
 const LINES_PER_WINDOW = 50;
 
 /**

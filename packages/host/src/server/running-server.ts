@@ -25,7 +25,10 @@ export interface RunningServer {
   fourLetterWord(word: string): string;
   /** Returns the number of messages exchanged with each connected learner; empty unless this member leads. */
   traffic(): readonly LearnerTraffic[];
-  /** Replaces the set of members that this one must not connect to. No effect on a standalone server. */
+  /**
+   * Simulates a network partition: this member must not connect to the members in `sids`. Each call replaces the
+   * previous list. Has no effect on a standalone server.
+   */
   cutFrom(sids: readonly number[]): void;
   /** If this member leads, asks it to hand leadership to voter `to`, or to any synced voter if `to` is null. */
   handOver(to: number | null): void;

@@ -15,7 +15,10 @@ import { portError } from './start-error.ts';
  */
 export type ReplaceMember = (change: (lastZxid: Zxid) => Promise<void>) => Promise<void>;
 
-/** The listening ports of a server, which stay open while its member restarts. Clients wait until the member serves. */
+/**
+ * The listening ports of a server. They stay open while the server's member restarts; clients that connect meanwhile
+ * wait until it serves again.
+ */
 export class ServerPorts {
   readonly counters: ConnectionCounters = {
     rejected: 0,
@@ -30,9 +33,9 @@ export class ServerPorts {
   secure: ClientPort | null = null;
   metrics: MetricsServer | null = null;
   admin: AdminServer | null = null;
-  /** The source of the AdminServer's answers; null before the server serves. */
+  /** State from which the AdminServer answers requests; null until the server has started serving. */
   adminContext: AdminContext | null = null;
-  /** Returns the content of the metrics page; empty before the server serves. */
+  /** Returns the content of the metrics page; empty until the server has started serving. */
   renderMetrics: () => string = () => '';
   /**
    * Restarts the member with a modified data directory, for `restore`. The server assigns the real function; until
@@ -79,7 +82,7 @@ export class ServerPorts {
     await this.openAdmin();
   }
 
-  /** Opens the AdminServer. A failure is only a warning, because proxies often occupy its default port, 8080. */
+  /** Opens the AdminServer. If that fails, only logs a warning, because proxies often occupy its default port, 8080. */
   private async openAdmin(): Promise<void> {
     const { admin } = this.config;
     if (admin === null) return;

@@ -26,7 +26,7 @@ export class SnapshotRequests {
   /**
    * Resolves with the zxid of a snapshot that was started after this call.
    *
-   * @param signal ends the wait
+   * @param signal aborts the wait for an earlier snapshot to finish
    */
   async take(signal: AbortSignal): Promise<Zxid> {
     for (;;) {

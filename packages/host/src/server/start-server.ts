@@ -17,7 +17,7 @@ import type { RunningServer } from './running-server.ts';
 import { ServerPorts } from './server-ports.ts';
 import { StandaloneServer } from './standalone-server.ts';
 
-/** Options besides the configuration. */
+/** Options for starting a server that do not come from zoo.cfg. */
 export interface ServerOptions {
   readonly logger: Logger;
   /** Listener for the member's timeline events, subscribed before the first one is emitted. */

@@ -27,13 +27,13 @@ const CLIENT_ADDRESS = /^clientPort(?:Address)?$/;
  * keeps the comments and the order of the lines in zoo.cfg.
  */
 export class ConfigurationFiles {
-  /** The latest committed and proposed configuration. Updated even if writing the files fails. */
+  /** The latest committed configuration and the latest proposed one. Updated even if writing the files fails. */
   known: KnownConfiguration;
   private readonly file: string | null;
   private readonly sid: number;
   private readonly logger: Logger;
 
-  /** `file` is zoo.cfg; null if nothing is to be written. */
+  /** `file` is the path of zoo.cfg. If it is null, configurations are not written to disk. */
   private constructor(file: string | null, sid: number, known: KnownConfiguration, logger: Logger) {
     this.file = file;
     this.sid = sid;
@@ -41,7 +41,10 @@ export class ConfigurationFiles {
     this.logger = logger;
   }
 
-  /** Loads the configuration of an earlier run. As in Apache, changes are written only with `reconfigEnabled`. */
+  /**
+   * Loads the configuration that an earlier run stored. As in Apache, later changes are written to disk only if
+   * `reconfigEnabled` is set.
+   */
   static async open(
     config: ZooConfig,
     ensemble: EnsembleConfig,

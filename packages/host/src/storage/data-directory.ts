@@ -93,7 +93,7 @@ function notOurs(directory: string, names: readonly string[]): StorageError {
   );
 }
 
-/** Whether a file name is expected in a data directory beside the `version-2` folder, such as `myid`. */
+/** Whether a data directory typically holds a file of this name, such as `myid`, next to its `version-2` folder. */
 function isBesideData(name: string): boolean {
   if (name.startsWith('.') || name.startsWith('vivarium')) return true;
   if (['myid', 'initialize', 'lost+found', 'logs', 'log', 'conf', 'data'].includes(name)) return true;

@@ -33,7 +33,7 @@ function listen(address: string): Promise<Server> {
   });
 }
 
-/** True if a process listens on the socket; false for a socket that a finished process left. */
+/** Returns whether a process listens on the socket. A socket file can remain after its process has exited. */
 function isAlive(address: string): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const socket = connect(address);

@@ -33,8 +33,8 @@ export class EpochFiles {
   }
 
   /**
-   * Records a new epoch in currentEpoch's temporary file (step 3 above). Resolves when transactions of this epoch may
-   * be written.
+   * Writes a new epoch to currentEpoch's temporary file, so that recovery can recognise a crash during the sync with
+   * the leader. Resolves when transactions of this epoch may be logged.
    */
   claim(epoch: number): Promise<void> {
     if (epoch <= this.vouched) return this.tail;
@@ -71,7 +71,10 @@ export class EpochFiles {
   }
 }
 
-/** Returns the epochs of a member at startup, by the rules of `settledEpochs`. Throws StorageError. */
+/**
+ * Reads the accepted and the current epoch at startup. Rewrites their files where `settledEpochs` requires it, and
+ * deletes the temporary files. Throws StorageError.
+ */
 export async function settleEpochs(directory: string, lastZxid: Zxid | null): Promise<Epochs> {
   const fileOf = (name: EpochName): string => path.join(directory, EPOCH_FILES[name]);
   const texts = {

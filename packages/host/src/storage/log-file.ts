@@ -20,7 +20,7 @@ export type Done = (error: Error | null) => void;
 
 /** Options for writing log files. */
 export interface LogFileOptions {
-  /** 0 = no preallocation. */
+  /** Maximum number of bytes to preallocate; 0 disables preallocation. */
   readonly preAllocBytes: number;
   /**
    * If false, the operating system decides when to write, and a crash of the machine can lose acknowledged
@@ -92,7 +92,7 @@ export class LogFile {
   append(bytes: Uint8Array, done: Done): void {
     const failure = this.zeroFailure;
     if (failure !== null) {
-      // Always call back asynchronously, to keep reports in order.
+      // Always call back asynchronously, so that results are reported in order.
       queueMicrotask(() => done(failure));
       return;
     }
@@ -162,7 +162,10 @@ export class LogFile {
     });
   }
 
-  /** Once less than half of the preallocated window is left, doubles the window (up to `windowMax`) and refills it. */
+  /**
+   * Preallocates more zeros once fewer than half of `window` bytes are left after the last record. Each refill doubles
+   * `window`, up to `windowMax`.
+   */
   private zeroAhead(): void {
     if (this.zeroing || this.isZeroingOver) return;
     if (this.zeroEnd - this.end >= this.window / 2) return;

@@ -26,14 +26,14 @@ import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;
 
-/** Result of a disk operation. `isFull` marks failures due to a full disk, which may have space again later. */
+/** Result of a disk operation. `isFull` is true if it failed because the disk is full, which may be temporary. */
 export type DiskReport = Exclude<MemberReport, Failure> | (Failure & Caused & { readonly isFull: boolean });
 
 export interface LogStoreOptions extends LogFileOptions {
   /** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */
   readonly snapshotDirectory: string;
   readonly logDirectory: string;
-  /** The epochs at startup; null for a standalone member. */
+  /** The accepted and the current epoch at startup; null for a standalone server. */
   readonly epochs: Epochs | null;
   /** Last zxid in the files. */
   readonly lastZxid: Zxid;
@@ -58,7 +58,7 @@ interface Group {
   firstZxid: Zxid;
   /** Zxid to acknowledge when the group is durable; null if the last record continues in a later group. */
   lastZxid: Zxid | null;
-  /** True if the records belong in a new file. */
+  /** True if these records start a new log file. */
   readonly rolls: boolean;
 }
 
@@ -72,7 +72,7 @@ const FIRST_BUFFER_BYTES = 64 * 1024;
 /** Reuse an enlarged write buffer only while batches of records fill at least this fraction of it. */
 const FILLED_SHARE_MIN = 1 / 8;
 const SPARES_MAX = 8;
-/** Start a new group at this size, so earlier writes are acknowledged while the next group is written. */
+/** Start a new group commit at this size, so that earlier writes are acknowledged while later ones are written. */
 const FULL_GROUP_BYTES = 896 * 1024;
 
 /**
@@ -95,10 +95,10 @@ export class LogStore {
   private next: Promise<LogFile>;
   private writing = false;
   private rollWanted = false;
-  /** True if the last written group ended inside a record. */
+  /** True if the last group commit wrote only part of its last record. */
   private isMidRecord = false;
   private hasFailed = false;
-  /** True if the failure was caused by a full disk. */
+  /** True if a disk operation failed because the disk is full. */
   private isFull = false;
   private isClosed = false;
   private whenIdle: (() => void)[] = [];
@@ -136,7 +136,7 @@ export class LogStore {
     } else if (order.type === 'truncate') {
       this.queue.push({ what: 'cutLog', run: () => this.truncate(ticket, order.zxid) });
     } else {
-      // The log read starts after all earlier disk operations, but later ones do not wait for it.
+      // Queue the read, so that it starts after all earlier disk operations. Later operations do not wait for it.
       this.queue.push({
         what: 'readLog',
         run: async () => {
@@ -214,7 +214,7 @@ export class LogStore {
     }
   }
 
-  /** Delays the first transactions of a later epoch until that epoch is on disk; see EpochFiles. */
+  /** Stores a new epoch on disk before any transaction of that epoch is written; see `EpochFiles`. */
   private claimEpoch(epoch: number): void {
     if (epoch <= this.epoch) return;
     this.epoch = epoch;
@@ -222,8 +222,8 @@ export class LogStore {
   }
 
   /**
-   * Returns the group to add records to: the last one in the queue, or a new one. The group that is being written has
-   * already left the queue, so it is never returned.
+   * Returns the group commit to add records to: the last one in the queue, or a new one. It is never the group that is
+   * being written, because that group has already left the queue.
    */
   private groupToFill(firstZxid: Zxid): Group {
     const last = this.queue.at(-1);
@@ -288,7 +288,7 @@ export class LogStore {
     });
   }
 
-  /** Renames the prepared file durably before any record in it is acknowledged. */
+  /** Starts a new log file with `group`. The prepared file is durably renamed before any record is acknowledged. */
   private startFile(group: Group): void {
     const { logDirectory } = this.options;
     const name = path.join(logDirectory, logName(group.firstZxid));

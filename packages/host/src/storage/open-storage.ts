@@ -16,7 +16,7 @@ export interface StorageOptions {
   /** 0 = no limit. */
   readonly txnLogSizeLimitBytes: number;
   readonly trustEmptySnapshot: boolean;
-  /** Default true. */
+  /** zoo.cfg's `forceSync`. Default: true. */
   readonly forceSync?: boolean;
   /** Seed of the tree's name hashes; see DataTree. Default: random for each start. */
   readonly hashSeed?: number;

@@ -20,8 +20,8 @@ export async function purgeDirectory(folders: StorageFolders, retain: number): P
     if (isSound) verified.add(name);
   }
   const plan = planPurge(snapshots, await readdir(logDirectory), verified, wanted);
-  // Delete logs before snapshots, in case of a crash in between. A SNAP sync leaves a gap in the log, and its snapshot
-  // may be the only evidence of that gap.
+  // Delete logs before snapshots, in case of a crash in between. A SNAP sync leaves a gap in the logs, and its snapshot
+  // is the evidence of that gap. If the snapshot were deleted first, the remaining logs could look complete.
   for (const name of plan.logs) await rm(path.join(logDirectory, name), { force: true });
   if (plan.logs.length > 0) await syncDirectory(logDirectory);
   for (const name of plan.snapshots) await rm(path.join(snapshotDirectory, name), { force: true });

@@ -22,9 +22,7 @@ export async function readChunks(file: string, visit: (chunk: Uint8Array) => unk
 
 type Visit = (chunk: Uint8Array) => void;
 
-/**
- * Reads a snapshot file, decompressed as its name indicates. Throws SnapshotError for damaged compression.
- */
+/** Reads a snapshot file, and decompresses it if its file extension says so. Throws SnapshotError if that fails. */
 export async function readUnpacked(file: string, visit: Visit): Promise<void> {
   switch (packingOf(path.basename(file))) {
     case 'gzip':

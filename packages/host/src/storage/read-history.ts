@@ -4,7 +4,10 @@ import { type HistoryEntry, type HistoryRange, HistoryStretch, TxnLogReader } fr
 import type { StorageFolders } from './data-directory.ts';
 import { readChunks } from './read-file.ts';
 
-/** Reads a range of the log; see HistoryStretch. Throws LogError and errors of the file system. */
+/**
+ * Reads a range of the transaction log, to send to a learner that is behind. The result is empty if the range is too
+ * large or incomplete (see `HistoryStretch`). Throws LogError and file system errors.
+ */
 export async function readHistory(folders: StorageFolders, range: HistoryRange): Promise<HistoryEntry[]> {
   const stretch = new HistoryStretch(range);
   for (const name of stretch.logsIn(await readdir(folders.logDirectory))) {

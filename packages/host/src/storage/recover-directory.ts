@@ -25,7 +25,7 @@ export interface RecoverOptions {
   readonly trustEmptySnapshot: boolean;
   /** Seed of the tree's name hashes; see DataTree. */
   readonly hashSeed?: number;
-  /** Stop replaying after this zxid, to preview a truncation. `Recovered.logs` is not usable then. */
+  /** Stop replaying after this zxid, to preview a truncation. If this is set, do not use `logs` in the result. */
   readonly until?: Zxid;
 }
 
@@ -40,13 +40,16 @@ export interface Recovered {
   /** Timeout of each open session, in ms. */
   readonly sessions: Map<SessionId, number>;
   readonly lastZxid: Zxid;
-  /** The first transaction that was skipped because of `until`. */
+  /** Zxid of the first transaction that was not replayed because it is after `RecoverOptions.until`. */
   readonly beyond: Zxid | null;
-  /** Transactions applied after the snapshot. */
+  /** Number of transactions applied after the snapshot. */
   readonly replayed: number;
   /** File name of the snapshot; null if there was none. */
   readonly snapshot: string | null;
-  /** Zxid to truncate to before the first write, if a SNAP sync was interrupted (see Replacement); usually null. */
+  /**
+   * Zxid to which the data directory must be truncated before the first write. Null unless a SNAP sync was interrupted
+   * while it replaced this member's history (see the engine's `Replacement` type).
+   */
   readonly cutAt: Zxid | null;
   /** The log files that were read, oldest first. */
   readonly logs: readonly RecoveredLog[];
@@ -87,8 +90,8 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
   const from = start.file?.zxid ?? ZERO_ZXID;
   tree.lastProcessedZxid = from;
   const replay = new Replay(tree, sessions, start.file === null ? null : from);
-  // Replay must reach the zxid of each unreadable snapshot, or the log has a gap (see `Replay.missed`). A snapshot at
-  // zxid 0 is exempt, because its tree is known to be empty.
+  // The logs must contain the zxid of each unreadable snapshot; otherwise they have a gap (see `Replay.missed`). A
+  // snapshot at zxid 0 is exempt, because its tree is known to be empty.
   for (const { file } of unread) if (file.zxid > ZERO_ZXID) replay.missed.add(file.zxid);
   const mayBeginEmpty = options.trustEmptySnapshot || unread.some(({ file }) => file.zxid === ZERO_ZXID);
   const mayReplay = start.file !== null || mayBeginEmpty;
@@ -140,7 +143,7 @@ async function readNewest(
   return { file: null, tree: new DataTree(hashSeed), sessions: new Map(), unread };
 }
 
-/** Explains why the logs cannot be replayed. Suggests snapshot.trust.empty only if it would help. */
+/** Returns the error message for logs without a usable snapshot. Suggests snapshot.trust.empty if it would help. */
 function withoutSnapshot(unread: readonly Unread[], first: Zxid): string {
   const [newest] = unread;
   const cause =

@@ -8,15 +8,18 @@ import { syncDirectory } from './sync-directory.ts';
 import { writeSynced } from './write-synced.ts';
 
 /**
- * Writes the marker file which records that a leader's snapshot is replacing our history (see `Replacement`), and syncs
- * the directory.
+ * Writes a marker file that says that a leader's snapshot is replacing this server's history (see `Replacement`). Then
+ * syncs the directory.
  */
 export async function noteReplacement(directory: string, replacement: Replacement): Promise<void> {
   await writeSynced(path.join(directory, REPLACEMENT_NAME), replacementText(replacement));
   await syncDirectory(directory);
 }
 
-/** Reads the marker file and returns the zxid of an unfinished truncation, or null. Throws file system errors. */
+/**
+ * If a SNAP sync was interrupted while it replaced this server's history, returns the zxid to which the data must still
+ * be truncated; otherwise null. The zxid comes from the marker file of `noteReplacement`. Throws file system errors.
+ */
 export async function readUnfinishedCut(folders: StorageFolders): Promise<Zxid | null> {
   const { snapshotDirectory, logDirectory } = folders;
   const text = await readNote(path.join(snapshotDirectory, REPLACEMENT_NAME));

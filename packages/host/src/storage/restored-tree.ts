@@ -26,10 +26,10 @@ import { writeTree } from './write-tree.ts';
 
 const TREE_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}restored`;
 const NOTE_NAME = `${SNAPSHOT_TEMPORARY_PREFIX}restored-zxid`;
-/** Prefix of the folder that keeps the data files from before a restore. The restored snapshot's zxid follows it. */
+/** Name prefix of the backup folder for the data files from before a restore. The suffix is the restored zxid. */
 const ASIDE_PREFIX = 'before-restore-';
 
-/** Writes a restored tree under a temporary name (step 1 above). The server may keep serving meanwhile. */
+/** Writes a restored tree under a temporary name. The server may keep serving meanwhile. */
 export async function storeRestored(
   { snapshotDirectory }: StorageFolders,
   state: RecoveredState,
@@ -42,7 +42,10 @@ export async function discardRestored({ snapshotDirectory }: StorageFolders): Pr
   await rm(path.join(snapshotDirectory, TREE_NAME), { force: true });
 }
 
-/** Makes the file of `storeRestored` the newest snapshot. `zxid` must be later than everything on disk. */
+/**
+ * Turns the temporary file written by `storeRestored` into the newest snapshot. `zxid` must be higher than every zxid
+ * on disk.
+ */
 export async function adoptRestored({ snapshotDirectory }: StorageFolders, zxid: Zxid): Promise<void> {
   await writeSynced(path.join(snapshotDirectory, NOTE_NAME), zxid.toString(16));
   await syncDirectory(snapshotDirectory);

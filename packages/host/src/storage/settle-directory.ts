@@ -23,9 +23,9 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
   const { snapshotDirectory, logDirectory } = folders;
   const { cutAt } = recovered;
   try {
-    // Delete the `Replacement` marker file before the temporary files. A temporary snapshot file is the only proof that
-    // the leader's snapshot was never renamed. A marker that outlived this file could make the next start truncate the
-    // log.
+    // Delete the `Replacement` marker file before the temporary files. The marker announces that a snapshot from the
+    // leader replaces the local history. A leftover temporary snapshot is the only proof that the replacement did not
+    // take place. If only the marker remained, the next start could wrongly truncate the log.
     if (cutAt === null) await forgetReplacement(snapshotDirectory);
     for (const directory of new Set([snapshotDirectory, logDirectory])) {
       for (const name of await readdir(directory)) {

@@ -10,8 +10,8 @@ import { syncDirectory } from './sync-directory.ts';
 export type Rebuild = (until: Zxid) => Promise<Rebuilt>;
 
 /**
- * Durably removes all transactions after `zxid`; see Truncation. Nothing else may write to the directory
- * meanwhile. Changes nothing if the state at `zxid` could not be recovered afterwards.
+ * Durably removes all transactions after `zxid`; `Truncation` describes the steps. Nothing else may write to the
+ * directory meanwhile. If the remaining files would not be enough to recover the state at `zxid`, nothing is changed.
  */
 export async function truncateDirectory(
   folders: StorageFolders,

@@ -12,7 +12,7 @@ const SEAL_BYTES = 13;
  */
 export async function isSealed(file: string): Promise<boolean> {
   let sum = 1;
-  // The last `SEAL_BYTES` bytes read so far. They are not added to the sum yet, because they may be the seal itself.
+  // The last `SEAL_BYTES` bytes read so far. They are not summed yet, because they may be the final checksum record.
   let end = new Uint8Array(0);
   await readUnpacked(file, (chunk) => {
     const bytes = new Uint8Array(end.length + chunk.length);

@@ -3,7 +3,7 @@ import { type RecoveredState, SnapshotWriter } from '@vivarium/engine';
 
 const CHUNK_BYTES = 1024 * 1024;
 
-/** Writes a tree that no client uses to a snapshot file, and makes its content durable. */
+/** Writes a tree to a snapshot file and makes the file's content durable. The tree must not be in use by clients. */
 export async function writeTree(file: string, { tree, sessions, lastZxid }: RecoveredState): Promise<void> {
   const list = [...sessions].map(([sessionId, timeoutMs]) => ({ sessionId, timeoutMs }));
   const writer = new SnapshotWriter(tree, list, lastZxid);

@@ -7,8 +7,8 @@ import type { MemberEvent } from '../server/event-feed.ts';
 const COMMITS_MAX = 20;
 
 /**
- * Collects events for a few milliseconds, to send them to another thread in one message. Only commit events beyond
- * `COMMITS_MAX` are dropped.
+ * Collects events for a few milliseconds, to send them to another thread in one message. Commit events beyond
+ * `COMMITS_MAX` per batch may be dropped. Other events are never dropped.
  */
 export class EventBatch {
   private events: MemberEvent[] = [];

@@ -12,7 +12,7 @@ interface Pending {
   readonly reject: (cause: Error) => void;
 }
 
-/** Receives the message counts between a leader and its learners since the last call. */
+/** Receives the numbers of messages that a leader has exchanged with each learner since the previous call. */
 export type TrafficListener = (learners: readonly LearnerTraffic[]) => void;
 
 /** A server in its own thread. Calls reject once the thread has ended. */
@@ -36,7 +36,7 @@ export class MemberThread {
   private ending = false;
   private isGone = false;
 
-  /** `worker` must have sent `started`. */
+  /** `worker` must already have sent its `started` message. */
   constructor(
     worker: Worker,
     ports: ThreadPorts,
@@ -85,7 +85,9 @@ export class MemberThread {
   }
 
   /**
-   * Subscribes to events, with times of this thread's clock. @returns a function that ends the subscription
+   * Subscribes to the member's events. Their times are converted to this thread's clock.
+   *
+   * @returns a function that ends the subscription
    */
   subscribe(listener: EventListener): () => void {
     this.listeners.add(listener);
@@ -106,7 +108,7 @@ export class MemberThread {
     };
   }
 
-  /** Replaces the set of members that this one must not connect to. */
+  /** Sets the members that this member must not connect to. The list replaces the previous one. */
   async cutFrom(sids: readonly number[]): Promise<void> {
     await this.call('cutFrom', sids);
   }
@@ -143,7 +145,7 @@ export class MemberThread {
     await this.kill();
   }
 
-  /** Ends the thread without warning. For its data directory this equals a crash of the process. */
+  /** Ends the thread abruptly. The data directory is left as it would be after a crash of the process. */
   async kill(): Promise<void> {
     this.ending = true;
     const terminated = this.worker.terminate();

@@ -15,7 +15,7 @@ import { TrafficMeter } from './traffic-meter.ts';
 const EVENTS_MS = 10;
 const TRAFFIC_MS = 50;
 
-/** Main code of a member thread: runs a server and handles its owner's calls. */
+/** Entry point of a member's worker thread: runs a server and handles calls from the parent thread. */
 if (parentPort === null) throw new Error('this file runs as a worker thread only');
 const port = parentPort;
 const { config, gate, watched } = workerData as ThreadStart;

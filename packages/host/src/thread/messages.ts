@@ -12,9 +12,9 @@ import type { MemberEvent } from '../server/event-feed.ts';
 /** Initial data of a thread. */
 export interface ThreadStart {
   readonly config: ZooConfig;
-  /** One 32-bit word: 1 while the thread should be suspended. */
+  /** Shared memory for one Int32, which is 1 while the thread should be suspended. */
   readonly gate: SharedArrayBuffer;
-  /** Send every event from the first one on, even before `wantEvents`. */
+  /** If true, the thread sends events from its start, without waiting for a `wantEvents` call. */
   readonly watched: boolean;
 }
 
@@ -29,7 +29,7 @@ export interface Calls {
   wantEvents: { argument: boolean; answer: null };
   /** Switches sending of message counts on or off. */
   wantTraffic: { argument: boolean; answer: null };
-  /** Sets the members that this one must not reach. */
+  /** Simulates a network partition: sets the ids of the members that this member cannot reach. */
   cutFrom: { argument: readonly number[]; answer: null };
   /** If this member leads, asks it to hand leadership to the given voter, or to any voter if null. */
   handOver: { argument: number | null; answer: null };
@@ -43,7 +43,7 @@ export interface Calls {
 
 export type CallName = keyof Calls;
 
-/** Message to the thread. */
+/** A call from the main thread to a member's worker thread. */
 export interface CallMessage {
   readonly id: number;
   readonly name: CallName;
@@ -56,7 +56,7 @@ export interface ThreadPorts {
   readonly metricsPort: number | null;
 }
 
-/** Message from the thread. */
+/** Message from a member's worker thread to the main thread. */
 export type ThreadMessage =
   | { readonly type: 'started'; readonly ports: ThreadPorts }
   /** The server could not start. `isOperators` is true if `message` is meant to be shown to the operator. */
@@ -69,7 +69,7 @@ export type ThreadMessage =
   | { readonly type: 'answer'; readonly id: number; readonly value: Calls[CallName]['answer'] }
   /** A batch of timeline events. Their `atMs` uses the monotonic clock that all threads share. */
   | { readonly type: 'events'; readonly events: readonly MemberEvent[] }
-  /** Message counts between a leader and its learners since the last message. */
+  /** Numbers of packets between a leader and each of its learners since the previous `traffic` message. */
   | { readonly type: 'traffic'; readonly learners: readonly LearnerTraffic[] }
   /** The thread has continued after a pause. */
   | { readonly type: 'resumed' }

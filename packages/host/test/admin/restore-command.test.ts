@@ -48,7 +48,7 @@ async function snapshot(): Promise<Uint8Array<ArrayBuffer>> {
 const restore = (body: Uint8Array<ArrayBuffer> | string): Promise<Response> =>
   fetch(`${fixture.url}/restore`, { ...login, method: 'POST', body });
 
-/** Takes a snapshot with /kept, and creates /later after it. */
+/** Creates /kept, takes a snapshot, then creates /later. Returns the snapshot. */
 async function prepare(): Promise<Uint8Array<ArrayBuffer>> {
   const writer = await client();
   expect(await writer.create('/kept', 'a')).toBe(0);
@@ -77,7 +77,7 @@ describe('restore of the AdminServer', () => {
   it('moves the files of the replaced tree to a folder, from which a server starts', async () => {
     await restore(await prepare());
     const folder = join(dataDir, 'version-2');
-    // The replaced tree ended at zxid 3, so the restored snapshot gets zxid 4, which names the backup folder.
+    // The old tree ended at zxid 3, so the restored snapshot gets zxid 4. The backup folder is named after this zxid.
     const aside = join(folder, 'before-restore-4');
     expect(readdirSync(aside).sort()).toEqual(['log.1', 'snapshot.0', 'snapshot.2']);
     expect(readdirSync(folder).filter((name) => /^(log|snapshot)/.test(name))).toEqual(['snapshot.4']);

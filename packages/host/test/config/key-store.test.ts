@@ -11,7 +11,10 @@ import { KeyStores } from '../../src/config/key-store.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'key-store-'));
 const at = (name: string) => join(folder, name);
-/** Path of a store made by keytool, with an expired certificate, a CA-signed one, and that CA as a trusted entry. */
+/**
+ * Returns the path of a key store that was made with keytool. The store holds an expired certificate, a CA-signed
+ * certificate, and that CA as a trusted entry.
+ */
 const made = (name: string) => fileURLToPath(new URL(`key-stores/${name}`, import.meta.url));
 
 beforeAll(() => {

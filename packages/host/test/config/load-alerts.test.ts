@@ -18,7 +18,7 @@ function load(text: string): Promise<DeclaredAlerts> {
   return loadAlerts(path, KNOWN);
 }
 
-/** Returns line, column and message of the error. */
+/** Loads `text` and returns the line, column and message of the resulting error. */
 const mistakeIn = (text: string): Promise<string> =>
   load(text).then(
     () => 'nothing',

@@ -7,7 +7,7 @@ import { ConfigError, connectionOf, type DeclaredEnsemble, loadEnsemble } from '
 const folder = mkdtempSync(join(tmpdir(), 'load-ensemble-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Replaces `parseConnectString`, which this package may not import. */
+/** Stub for `parseConnectString`, which this package may not import. */
 function parseConnect(text: string): { chroot: string } {
   if (text.includes('!')) throw new TypeError(`"${text}" is not host:port`);
   const slash = text.indexOf('/');
@@ -22,7 +22,7 @@ function load(text: string | Buffer, wanted: string | null = null): Promise<Decl
   return loadEnsemble(path, wanted, parseConnect);
 }
 
-/** Returns line, column and message of the error; "nothing" if there is none. */
+/** Loads `text` and returns the line, column and message of the error. Returns "nothing" if loading succeeds. */
 const mistakeIn = (text: string, wanted: string | null = null): Promise<string> =>
   load(text, wanted).then(
     () => 'nothing',

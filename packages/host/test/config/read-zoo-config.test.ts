@@ -19,7 +19,7 @@ function read(text: string, env: Record<string, string> = {}) {
 
 const minimal = `dataDir=${folder}\nclientPort=2181\n`;
 
-/** Returns the error message, with the numbered file name replaced by a fixed one. */
+/** Returns the error message for an invalid configuration. Generated names such as `zoo7.cfg` become `zoo.cfg`. */
 function refusal(text: string, env: Record<string, string> = {}): string {
   try {
     read(text, env);

@@ -46,7 +46,7 @@ export class WatchedEnsemble {
     }
   }
 
-  /** Skips all events so far. */
+  /** Makes later waits ignore all events that have occurred so far. */
   forget(): void {
     this.seen = this.events.length;
   }

@@ -7,20 +7,23 @@ import { storageFolders } from '../../src/storage/data-directory.ts';
 import { purgeDirectory } from '../../src/storage/purge-directory.ts';
 import { endEnsembles, newFolder, startEnsemble } from './ensemble-fixture.ts';
 
-/** `npm run release-check` simulates 24 hours. Shorter runs scale down the number of writes and snapCount. */
+/** Simulated duration. `npm run release-check` sets it to 24. The number of writes and snapCount scale with it. */
 const HOURS = Number(process.env.VIVARIUM_DAY_HOURS ?? 0.1);
 const PART_OF_DAY = HOURS / 24;
 const SNAP_COUNT = Math.round(100_000 * PART_OF_DAY);
-/** Assumes 18 writes per second, the combined rate of the demo clients and the dashboard's canary writer. */
+/** Assumes 18 writes per second, the combined rate of the demo clients and the dashboard's periodic test writes. */
 const WRITES_BETWEEN_PURGES = 18 * 3_600 * PART_OF_DAY;
 const KEPT = 3;
 const WINDOW = 250;
 const DATA_BYTES = 550;
 /** Upper bound for the size of a log entry: its data plus 100 bytes of overhead. */
 const ENTRY_BYTES = DATA_BYTES + 100;
-/** The snapshots that a purge keeps, and one that the member may be writing meanwhile. */
+/** Maximum number of snapshots on disk: those that a purge keeps, plus one that the member may be writing. */
 const SNAPSHOTS_MAX = KEPT + 1;
-/** Upper bound for the logs needed by these snapshots, including the log that starts before the oldest one. */
+/**
+ * Upper bound for the total size of the logs that are kept: one log per snapshot, plus the log that starts before the
+ * oldest snapshot.
+ */
 const LOGS_MAX_BYTES = (SNAPSHOTS_MAX + 1) * SNAP_COUNT * ENTRY_BYTES;
 const ZNODES = 200;
 const SNAPSHOTS_MAX_BYTES = SNAPSHOTS_MAX * ZNODES * ENTRY_BYTES;

@@ -87,8 +87,8 @@ describe('the plain client port', () => {
     const { connection } = await member.next('clientBytes');
     quiet.write('x');
     other.write('y');
-    // The byte on the other connection was sent later and has arrived, so the paused connection's byte would have
-    // arrived too if that connection were being read.
+    // `y` was sent after `x`. So once `y` has arrived, `x` would have arrived too if the paused connection were being
+    // read.
     await member.next('clientBytes', ({ bytes }) => bytes[0] === 0x79);
     expect(member.inputs.filter(({ type }) => type === 'clientBytes')).toHaveLength(2);
     other.write(`resume ${connection}`);

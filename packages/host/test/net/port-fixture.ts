@@ -16,7 +16,7 @@ export interface PortFixture {
   readonly connections: ClientConnections;
   readonly counters: ReturnType<typeof newCounters>;
   readonly log: string[];
-  /** Resolves if the member fails with an exception. */
+  /** Resolves with the exception if the member throws one. */
   readonly failed: Promise<Error>;
   stop(): Promise<void>;
 }

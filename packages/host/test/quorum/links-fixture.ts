@@ -6,7 +6,7 @@ import { lineLogger } from '../../src/server/logger.ts';
 
 export type LinkInput = Extract<MemberInput, { type: `link${string}` }>;
 
-/** The links of one member, with the inputs that the member got and the lines that were logged. */
+/** Test fixture for one member's connections to other members. Records the events and log lines that they produce. */
 export class LinksFixture {
   readonly inputs: LinkInput[] = [];
   readonly log: string[] = [];

@@ -16,7 +16,7 @@ const optional: QuorumSaslConfig = { ...required, isRequired: false };
 const silent: QuorumSaslConfig = { passwords, isRequired: false, user: null };
 const wrong: QuorumSaslConfig = { ...required, user: { name: 'zk', password: 'guess' } };
 
-/** The greeting of the member with sid 2 on the election port. */
+/** The handshake that the member with sid 2 sends first on the election port. */
 const greeting = ((writer: ByteWriter) => {
   writer.i64(-65536);
   writer.i64(2);
@@ -37,7 +37,7 @@ afterEach(() => {
   for (const { links } of opened.splice(0)) links.close();
 });
 
-/** Connects, sends the greeting and then a message without waiting, as a member does during an election. */
+/** Connects and sends the handshake, then sends a message at once, as a member does during an election. */
 async function meet(
   dialler: QuorumSaslConfig | null,
   acceptor: QuorumSaslConfig | null,

@@ -110,7 +110,7 @@ describe('TLS between members', () => {
         `cannot connect to 127.0.0.1:${two.port} (election port of a member): no authority in ${ours.trustStore} has signed`,
       ),
     ]);
-    // `three` trusts the CA of `one`, but not vice versa, so only `one` refuses the connection.
+    // Member `three` trusts the CA of member `one`, but `one` does not trust the CA of `three`. So only `one` refuses.
     const three = await openLinks({}, { keyStorePath: stranger.store });
     three.dial(-1, one);
     const refusal = 'refusing a connection from 127.0.0.1 (election port of a member): no authority in';

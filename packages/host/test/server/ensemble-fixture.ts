@@ -8,7 +8,10 @@ import type { RunningServer } from '../../src/server/running-server.ts';
 import { startServer } from '../../src/server/start-server.ts';
 import { RawClient } from './raw-client.ts';
 
-/** Wait timeout. Long enough for a busy machine, but below the test timeout, whose error would not show the log. */
+/**
+ * Timeout of `until`. It is long enough for a busy machine. It is shorter than the test timeout, because only the error
+ * from `until` includes the members' log.
+ */
 const PATIENCE_MS = 120_000;
 
 /** Members of one ensemble in this process, each with its own sockets and files. */
@@ -69,7 +72,7 @@ export class EnsembleFixture {
     await server?.stop();
   }
 
-  /** Resolves with the member's mode when it serves. */
+  /** Waits until the member serves clients, then resolves with its mode. */
   async serving(sid: number): Promise<string> {
     return this.until(() => {
       const view = this.running.get(sid)?.view();
@@ -77,7 +80,7 @@ export class EnsembleFixture {
     });
   }
 
-  /** Resolves with the leader among the running members. */
+  /** Resolves with the server id of the leader, once a running member is leading and serving clients. */
   async leader(): Promise<number> {
     return this.until(() => {
       for (const [sid, server] of this.running)

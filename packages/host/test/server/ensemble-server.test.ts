@@ -78,7 +78,7 @@ describe('three members and an observer', () => {
     await write(2, '/d');
     for (const sid of [1, 2, 3]) await ensemble.stop(sid);
     rmSync(ensemble.dataDir(3), { recursive: true });
-    // Members 1 and 2 must have everything on their disks, because 3 has lost its data.
+    // Member 3 has lost its data. Members 1 and 2 must recover all writes from their own disks.
     await ensemble.startAll(1, 2);
     expect(await read(2, '/a')).toBe('/a');
     await ensemble.startAll(3);

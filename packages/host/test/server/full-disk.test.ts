@@ -84,7 +84,8 @@ describe('an ensemble whose leader has a full disk', () => {
     const events: string[] = [];
     fixture.running.get(full)!.subscribe((some) => events.push(...some.map(({ type }) => type)));
     const disk = fillDisk(fixture.dataDir(full));
-    // Both outcomes are valid: if the followers commit the write before the leader's disk fails, it is acknowledged.
+    // The write may be acknowledged (0) or get no reply (null). It is acknowledged if the followers commit it before
+    // the leader's disk fails.
     const outcome = await client.create('/unknown', '');
     expect([null, 0]).toContain(outcome);
     // `diskFailed` must be the last event: a later `modeChanged` would hide the reason on the dashboard.

@@ -16,7 +16,7 @@ export function fillDisk(directory: string): { readonly space: () => void } {
   };
   vi.spyOn(fs, 'write').mockImplementation(((fd: number, ...rest: unknown[]) => {
     if (!isFull || !isHere(fd)) return Reflect.apply(write, fs, [fd, ...rest]);
-    // Write the data before reporting the error. With a real full disk, it stays in the page cache and can be read.
+    // Write the data before reporting the error. On a real full disk, the data also stays readable in the page cache.
     const done = rest.pop() as (error: Error) => void;
     const fail = () => done(Object.assign(new Error('no space'), { code: 'ENOSPC' }));
     Reflect.apply(write, fs, [fd, ...rest, fail]);

@@ -95,7 +95,7 @@ describe('a standalone server', () => {
       [1, 2, 3].map(() => RawClient.dial(server.clientPort!)),
     );
     for (const client of [neighbour!, largest!, larger!]) await client.open();
-    // A create of "/x" needs 49 bytes in addition to its data.
+    // A request to create "/x" takes 49 bytes in addition to the node's data.
     const beside = 49;
     expect(await largest!.create('/x', Buffer.alloc(2048 - beside))).toBe(0);
     expect(await larger!.create('/y', Buffer.alloc(2049 - beside))).toBeNull();

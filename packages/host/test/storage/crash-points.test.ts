@@ -126,7 +126,7 @@ describe('after a power failure at any moment', () => {
       'snapshot.100000004',
       'snapshot.200000001',
     ]);
-    // New entries must survive, although they have the same zxids as the deleted ones.
+    // New transactions reuse the zxids of the deleted ones. Recovery must not delete them too.
     await more(interrupted, makeZxid(3, 0), 3);
     expect(await found(interrupted)).toBe(`300000003: sent ${zxids([3, 1], [3, 2], [3, 3])}`);
   });

@@ -7,14 +7,14 @@ import { temporaryDirectory } from './storage-fixture.ts';
 type Call = (...args: unknown[]) => Promise<unknown>;
 
 /**
- * Operations that create, rename or delete files. The directory is copied before and after each of them, so a write to
- * an open file first shows up in the copy for the next such operation.
+ * File operations that create, rename or delete a file. The directory is copied before and after each of them. Writes
+ * to an open file do not trigger a copy; they appear in the next one.
  */
 const CHANGES = ['open', 'rename', 'rm'] as const;
 
 /**
- * Runs `work` and returns copies of the directory from between its file operations, in order. Each copy is a state that
- * a server may find after a power failure.
+ * Runs `work` and copies the directory between its file operations. Returns the copies in order. Each copy is a state
+ * that a server may find after a power failure.
  */
 export async function crashPoints(directory: string, work: () => Promise<unknown>): Promise<string[]> {
   const copies: string[] = [];

@@ -8,8 +8,8 @@ import { DirectoryLock, LOCK_NAME } from '../../src/storage/directory-lock.ts';
 import { temporaryDirectory } from './storage-fixture.ts';
 
 /**
- * Returns a script that holds the lock and then runs `announce`. Plain JavaScript, so that another process or thread
- * can run it.
+ * Returns a script that acquires the directory lock and then runs the code in `announce`. The script is plain
+ * JavaScript, so that another process or thread can run it.
  */
 function holder(directory: string, announce: string): string {
   const file = JSON.stringify(path.join(directory, LOCK_NAME));

@@ -127,7 +127,7 @@ export function folderOf(directory: string): string {
   return path.join(directory, 'version-2');
 }
 
-/** Returns the names of the files in version-2 that recovery reads. */
+/** Returns the names of the logs and snapshots in the `version-2` folder of a data directory. */
 export function dataFiles(directory: string): string[] {
   return fs
     .readdirSync(folderOf(directory))
@@ -144,7 +144,7 @@ export function zxidsIn(file: string): number[] {
   return zxids;
 }
 
-/** Returns the content of all files below a directory by name, to check that nothing was written. */
+/** Maps the name of each file below a directory to its content. Tests use this to check that nothing was written. */
 export function contentOf(directory: string): Map<string, string> {
   const found = new Map<string, string>();
   for (const name of fs.readdirSync(directory, { recursive: true }) as string[]) {

@@ -98,7 +98,7 @@ export async function timeOfTxn(directory: string, zxid: Zxid): Promise<TxnTime 
 /** Predicate that selects transactions by the raw bytes of their log entry. */
 export type EntryFilter = (entry: Uint8Array) => boolean;
 
-/** Returns the first kept transaction after `zxid` that matches the filter; null if there is none. */
+/** Returns the first transaction in the logs after `zxid` that matches the filter; null if there is none. */
 export async function txnAfter(
   directory: string,
   zxid: Zxid,
@@ -115,7 +115,7 @@ export async function txnAfter(
   return null;
 }
 
-/** Returns the last kept transaction before `zxid` that matches the filter; null if there is none. */
+/** Returns the last transaction in the logs before `zxid` that matches the filter; null if there is none. */
 export async function txnBefore(
   directory: string,
   zxid: Zxid,

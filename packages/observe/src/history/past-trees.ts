@@ -8,7 +8,9 @@ import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';
 import type { TreeHistory } from './tree-history.ts';
 import { operationsOf } from './txn-facts.ts';
 
-/** Cache limits: number of trees and their total size. The most recent tree stays whatever its size. */
+/**
+ * Limits on the number and total size of the cached trees. The most recently used tree is exempt from the size limit.
+ */
 const TREES_MAX = 4;
 const BYTES_MAX = 256 * 1024 * 1024;
 /** Estimated memory overhead of a znode, excluding its name and data. */
@@ -27,14 +29,14 @@ export interface PastTree {
   readonly timeMs: number | null;
   readonly reader: ReplicaReader;
   readonly counts: SubtreeCounts;
-  /** The tree without access checks. */
+  /** The underlying tree. Reading it directly bypasses the ACL checks. */
   readonly tree: DataTree;
 }
 
 export interface PastTreesPorts {
-  /** Returns the recorded transaction history; null if no QuorumTap replicates the ensemble. */
+  /** Returns the recorded transaction history; null if the dashboard keeps no replica of the ensemble's tree. */
   readonly history: () => TreeHistory | null;
-  /** Returns the current tree; null if no QuorumTap replicates the ensemble. */
+  /** Returns the current tree; null if the dashboard keeps no replica of the ensemble's tree. */
   readonly now: () => DataTree | null;
   readonly identities: () => readonly AuthId[];
   /** Seed of the trees' name hashes; see DataTree. */
@@ -56,7 +58,7 @@ export class PastTrees implements TxnListener {
   /** LRU cache by zxid, most recently used last. */
   readonly #kept = new Map<number, Kept>();
   readonly #cleaning: ReturnType<typeof setInterval>;
-  /** Trees are opened one after the other, to limit memory. */
+  /** Queue that rebuilds past trees one at a time, to limit memory use. */
   #opening: Promise<unknown> = Promise.resolve();
 
   constructor(ports: PastTreesPorts) {

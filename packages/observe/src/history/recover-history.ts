@@ -13,7 +13,7 @@ import {
 import { type SessionId, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { readChunks } from './read-chunks.ts';
 
-/** State of a snapshot; `zxid` is null for the empty tree before the first transaction. */
+/** Tree and sessions loaded from a snapshot. `zxid` is null for the empty tree before the first transaction. */
 export interface Base {
   readonly tree: DataTree;
   readonly sessions: Map<SessionId, number>;
@@ -45,8 +45,8 @@ export async function recoverHistory(directory: string, hashSeed: number): Promi
 }
 
 /**
- * Loads the first readable of `snapshots`, which are sorted newest first. If the list is empty, returns an empty tree:
- * the logs then begin with the ensemble's first transaction.
+ * Loads the newest readable snapshot. `snapshots` must be sorted newest first. If the list is empty, returns an empty
+ * tree, because the logs then begin with the ensemble's first transaction.
  */
 export async function newestSnapshot(
   directory: string,

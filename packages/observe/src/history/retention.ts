@@ -1,6 +1,6 @@
 import { logFiles, snapshotFiles } from '@vivarium/engine';
 
-/** A file of the history on disk. */
+/** A snapshot or log file of the recorded tree history. */
 export interface HistoryFile {
   readonly name: string;
   readonly bytes: number;
@@ -52,14 +52,14 @@ export function planRetention(
   const logs = logFiles(names);
   for (const [at, log] of logs.entries()) {
     const next = logs[at + 1];
-    // Stop at the first log that may hold transactions newer than the oldest needed snapshot. A log ends before the
-    // next log's first zxid.
+    // Keep this log and all later ones if it may hold transactions after the oldest snapshot that recovery needs. A log
+    // ends before the next log's first zxid.
     if (next === undefined || next.zxid > oldest.zxid + 1) break;
     const file = sizes.get(log.name);
     if (file === undefined || (bytes <= bytesMax && nowMs - file.writtenMs <= ageMaxMs)) break;
     gone.push(log.name);
     bytes -= file.bytes;
-    // Also delete the snapshots that needed this log, because nothing can be replayed from them any more.
+    // Also delete the snapshots that needed this log: without it, no later state can be rebuilt from them.
     while (optional[0] !== undefined && optional[0].zxid + 1 < next.zxid) dropSnapshot();
   }
   return gone;

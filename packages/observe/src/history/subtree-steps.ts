@@ -6,13 +6,13 @@ import type { TxnTime } from './past-state.ts';
 import type { TreeHistory } from './tree-history.ts';
 import { factsOf, mentions } from './txn-facts.ts';
 
-/** The last change to a subtree before a given transaction, and the first after it; null if the history has none. */
+/** The changes to a subtree just before and just after a transaction. Each is null if no such change is recorded. */
 export interface SubtreeSteps {
   readonly before: TxnTime | null;
   readonly after: TxnTime | null;
 }
 
-/** Finds the last change at or below `path` before a transaction, and the first one after it. */
+/** Finds the last change at or below `path` before `zxid`, and the first such change after `zxid`. */
 export async function subtreeSteps(history: TreeHistory, path: string, zxid: Zxid): Promise<SubtreeSteps> {
   const concerns = subtreeFilter(path);
   const [before, after] = await Promise.all([

@@ -72,15 +72,16 @@ const UNREADABLE = 'unreadable';
 type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
 
 /**
- * Stores the transactions that QuorumTap receives, in ZooKeeper's own file formats in `version-2`, limited by size and
- * age. A snapshot precedes each log, so any past state can be rebuilt from one snapshot and one log. Nothing is
- * acknowledged to the leader, so writes do not wait for fsync; transactions lost in a machine crash are requested from
- * the leader again.
+ * Stores the transactions that the dashboard receives as an observer (`QuorumTap`). The files are in `version-2` and
+ * use ZooKeeper's own formats. The history is limited by size and age.
+ *
+ * A snapshot precedes each log, so any past state can be rebuilt from one snapshot and one log. Writes do not wait for
+ * fsync, because an observer acknowledges nothing. Transactions lost in a crash are requested from the leader again.
  */
 export class TreeHistory {
   /** The tree and sessions recovered from disk at startup. */
   readonly recovered: RecoveredState;
-  /** The error message if the history on disk was unreadable at startup and was moved aside; otherwise null. */
+  /** If the history on disk was unreadable at startup, it was renamed and this is the error message. Otherwise null. */
   readonly setAside: string | null;
   private readonly options: TreeHistoryOptions;
   private readonly directory: string;
@@ -141,7 +142,7 @@ export class TreeHistory {
     this.later(() => writeFile(join(this.options.directory, LAST_COPY), String(wallMs)));
   }
 
-  /** Appends a committed transaction; `live` is the state that it was applied to. */
+  /** Appends a committed transaction. `live` is the tree and sessions that the transaction was applied to. */
   append(zxid: Zxid, entry: Uint8Array, live: Live): void {
     if (this.fault !== null) return;
     this.batchFrom ??= zxid;
@@ -154,8 +155,8 @@ export class TreeHistory {
   }
 
   /**
-   * Continues the history from the snapshot of a full sync. If that snapshot is not newer than the history (`isOlder`),
-   * deletes the history first.
+   * Continues the history from the snapshot of a SNAP sync. Set `isOlder` if the snapshot is not newer than the last
+   * recorded transaction; the existing history is then deleted first.
    */
   replace(state: RecoveredState, isOlder: boolean): void {
     this.later(async () => {
@@ -176,7 +177,7 @@ export class TreeHistory {
     });
   }
 
-  /** Zxid of the oldest kept transaction; null if there is none. */
+  /** Zxid of the oldest stored transaction; null if there is none. */
   async oldestZxid(): Promise<Zxid | null> {
     return logFiles(await readdir(this.directory))[0]?.zxid ?? null;
   }
@@ -207,13 +208,13 @@ export class TreeHistory {
     return timeOfTxn(this.directory, zxid);
   }
 
-  /** Returns the first kept transaction after `zxid` that matches `isWanted`; null if there is none. */
+  /** Returns the first stored transaction after `zxid` that matches `isWanted`; null if there is none. */
   async firstAfter(zxid: Zxid, isWanted: EntryFilter = () => true): Promise<TxnTime | null> {
     await this.tail;
     return txnAfter(this.directory, zxid, isWanted);
   }
 
-  /** Returns the last kept transaction before `zxid` that matches `isWanted`; null if there is none. */
+  /** Returns the last stored transaction before `zxid` that matches `isWanted`; null if there is none. */
   async lastBefore(zxid: Zxid, isWanted: EntryFilter): Promise<TxnTime | null> {
     await this.tail;
     return txnBefore(this.directory, zxid, isWanted);
@@ -225,8 +226,8 @@ export class TreeHistory {
   }
 
   /**
-   * Reads the transactions after `after`, oldest first, until `visit` returns false. The bytes (header, txn,
-   * optional digest) are valid until `visit` returns.
+   * Reads the transactions after the zxid `after`, oldest first, until `visit` returns false. An entry's bytes (header,
+   * txn, optional digest) are valid only during its `visit` call.
    */
   async scan(after: Zxid, visit: (entry: Uint8Array) => boolean): Promise<void> {
     await this.tail;
@@ -306,7 +307,7 @@ export class TreeHistory {
     await this.writeSnapshot({ tree: new DataTree(this.options.hashSeed), sessions: new Map() }, ZERO_ZXID);
   }
 
-  /** Writes a snapshot of the live state. It may include transactions that are not in any log file yet. */
+  /** Writes a snapshot of the current tree and sessions. It may include transactions that are in no log file yet. */
   private async writeSnapshot({ tree, sessions }: Live, zxid = tree.lastProcessedZxid): Promise<void> {
     const listed = [...sessions].map(([sessionId, timeoutMs]: [SessionId, number]) => ({
       sessionId,

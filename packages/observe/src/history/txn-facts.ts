@@ -4,11 +4,11 @@ import { OpCode, type SessionId } from '@vivarium/jute';
 /** A committed transaction: who did what, and when. */
 export interface TxnFacts {
   readonly zxid: number;
-  /** By the leader's wall clock. */
+  /** Time of the transaction, by the leader's wall clock. */
   readonly timeMs: number;
   readonly session: SessionId;
   readonly cxid: number;
-  /** create, setData, multi, …; `error` for one that failed. */
+  /** Name of the operation, such as `create` or `multi`; `error` if the transaction failed. */
   readonly op: string;
   readonly paths: readonly string[];
   readonly bytes: number;

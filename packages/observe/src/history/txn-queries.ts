@@ -47,14 +47,15 @@ export interface NodeChange {
   readonly change: 'created' | 'data' | 'acl' | 'deleted';
   /** Data version after the change, or the ACL version for `acl`; -1 for `deleted`. */
   readonly version: number;
-  /** The node's data. Null if the node has none, if the ACL denies reading, and for `deleted` and `acl` changes. */
+  /** The node's data. Null if the node has no data, if its ACL denies reading, or if `change` is `deleted` or `acl`. */
   readonly data: Uint8Array | null;
   readonly isHidden: boolean;
 }
 
 /**
  * Returns the last `most` changes of one path, oldest first. A change includes its data only if the node's ACL at that
- * time allowed `ids` to read. If that ACL is older than the history and so unknown, `isReadableNow` is used instead.
+ * time allowed `ids` to read. If that ACL is unknown because it predates the history, the data is included if
+ * `isReadableNow` is true.
  */
 export async function nodeChanges(
   history: TreeHistory,
@@ -74,7 +75,7 @@ export async function nodeChanges(
     for (const change of changesIn(txn, entry.length, path)) {
       if (change.acl !== undefined) acl = change.acl;
       const isHidden = !(acl === null ? isReadableNow : allows(acl, Perms.read, ids));
-      // Copy the data, because they are a view of a buffer that the next read overwrites.
+      // Copy the data, because `change.data` is a view of a buffer that the next read overwrites.
       const data = isHidden || change.data === null ? null : change.data.slice();
       changes.push({ ...change.facts, data, isHidden });
       if (changes.length > most) {

@@ -15,14 +15,14 @@ import { isSameState } from '../is-same-state.ts';
 import { between, type Since } from '../since.ts';
 import { addressOf } from '../status-poller.ts';
 
-/** Poll intervals: during an election, and otherwise. */
+/** Poll intervals: `PROBE_BUSY_MS` during an election, `PROBE_IDLE_MS` at other times. */
 export const PROBE_BUSY_MS = 20;
 export const PROBE_IDLE_MS = 500;
-/** Reconnect after this long without an answer. */
+/** Reconnect to a member that has not answered for this long. */
 const PATIENCE_MS = 2_000;
-/** Minimum time between connection attempts to a member that refuses connections. */
+/** Minimum delay before connecting again to a member that refused the connection. */
 const REDIAL_MS = 100;
-/** How long fast polling continues after all members have found a leader. */
+/** Time for which the probe keeps polling at the fast rate after all members have found a leader. */
 const AFTERWARDS_MS = 2_000;
 
 export interface ProbedMember {
@@ -50,7 +50,7 @@ interface Probed {
   dialogue: ProbeDialogue | null;
   isOpen: boolean;
   askedAtMs: number;
-  /** When the last answered request was sent; null before the first. */
+  /** Send time of the last request that the member answered; null until the first answer. */
   heardAtMs: number | null;
   isAnswered: boolean;
   dialledAtMs: number;
@@ -120,8 +120,8 @@ export class ElectionProbe {
   }
 
   /**
-   * Polls all members. Schedules the next round first, because an answer may call `hurry` or `stop` during this one,
-   * and a second timer could not be cancelled.
+   * Polls all members once. Schedules the next round first, because an answer may call `hurry` or `stop` immediately,
+   * and those calls must be able to cancel the next round's timer.
    */
   private turn(): void {
     this.cancel?.();
@@ -236,7 +236,7 @@ export class ElectionProbe {
     this.judge();
   }
 
-  /** Updates the state of this data source: `on` if any member answers, `failed` if probing fails for all. */
+  /** Updates the probe's overall state: `on` if any member answers, `failed` if probing fails for every member. */
   private judge(): void {
     const failed = this.probed.filter(({ means }) => means.name === 'failed');
     const [first] = failed;

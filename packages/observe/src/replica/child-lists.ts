@@ -39,9 +39,8 @@ export class ChildLists {
     const kept = this.lists.get(key);
     const pzxid = tree.pzxid(node);
     if (kept !== undefined && kept.tree === tree) {
-      // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable.
-      // Sorting by name does not need this, because the position of the cursor `after` can be found in a fresh list
-      // too.
+      // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable. When
+      // sorting by name, a fresh list is safe, because a page can always continue after the last name (`after`).
       const isGoneThrough = after !== null && order !== 'name';
       if (isGoneThrough || (kept.pzxid === pzxid && order !== 'mtime')) return kept.names;
     }
@@ -67,8 +66,8 @@ function sorted(tree: DataTree, node: NodeId, order: ChildrenAsked['order']): st
 }
 
 /**
- * Returns the index of the first name after the cursor `after`; 0 if the list is sorted by time and no longer contains
- * that name.
+ * Returns the index at which the next page starts, which is just after the name `after`. Returns 0 if the list is
+ * sorted by time and no longer contains that name.
  */
 function startAfter(names: readonly string[], after: string, { order, isDescending }: ChildrenAsked): number {
   if (order !== 'name') return names.indexOf(after) + 1;

@@ -20,7 +20,7 @@ const EXCERPT_BEFORE_BYTES = 32;
 const EXCERPT_BYTES = 160;
 /** Subtrees of up to this many znodes are counted without yielding to the event loop, so the count is exact. */
 const COUNTED_AT_ONCE = 20_000;
-/** The root, which has no name. */
+/** Node id of the root znode, which has no name. */
 const ROOT: NodeId = 0;
 
 export interface TextSearch {
@@ -252,7 +252,8 @@ export class ReplicaReader {
   maySee(path: string): boolean {
     const { tree } = this;
     const ids = this.ids();
-    // Find the deepest existing ancestor by path, then follow parent links: a path may have thousands of segments.
+    // A path may have thousands of segments, so avoid a lookup for each ancestor. Look up the deepest existing
+    // ancestor, then follow parent links.
     let above = NO_NODE;
     for (
       let end = path.lastIndexOf('/');

@@ -6,9 +6,9 @@ import type { TreeReplica } from './tree-replica.ts';
 /** A session, as known from transactions. */
 export interface ReplicaSession {
   readonly timeoutMs: number;
-  /** Paths of the session's ephemerals, except those below a node that the reader may not list. */
+  /** Paths of the session's ephemerals, except those below a node whose ACL denies reading. */
   readonly ephemerals: readonly string[];
-  /** Number of the session's ephemerals that are hidden because the reader may not list one of their ancestors. */
+  /** Number of the session's ephemerals that are left out of `ephemerals`, because an ancestor's ACL denies reading. */
   readonly hidden: number;
 }
 

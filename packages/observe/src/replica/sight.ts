@@ -5,7 +5,7 @@ const UNKNOWN = 0;
 const SEEN = 1;
 const UNSEEN = 2;
 
-/** Whether `ids` may list the children of a node and read its data. */
+/** Whether a client with the auth ids `ids` may list a node's children and read its data. */
 export function isReadable(tree: DataTree, node: NodeId, ids: readonly AuthId[]): boolean {
   return tree.aclIsOpen(node) || allows(tree.acl(node), Perms.read, ids);
 }
@@ -26,7 +26,7 @@ export class Sight {
     this.ids = ids;
   }
 
-  /** Whether the node is in the subtree of `top` and all its ancestors, up to the root, can be listed. */
+  /** Whether the node is in the subtree of `top`, and a client with the auth ids `ids` may read all its ancestors. */
   sees(node: NodeId): boolean {
     if (node === NO_NODE) return false;
     if (node >= this.known.length) this.grow(node);
@@ -60,7 +60,7 @@ export class Sight {
   }
 }
 
-/** Whether the ACLs of all ancestors of the node allow `ids` to list their children. */
+/** Whether a client with the auth ids `ids` may list the children of every ancestor of the node. */
 export function isOnOpenWay(tree: DataTree, node: NodeId, ids: readonly AuthId[]): boolean {
   for (let at = tree.parent(node); at !== NO_NODE; at = tree.parent(at)) {
     if (!isReadable(tree, at, ids)) return false;

@@ -1,6 +1,6 @@
 /** Longest time without yielding to the event loop, ms. */
 const SLICE_MS = 8;
-/** Number of steps between clock checks. */
+/** The clock is read once per this many loop iterations. */
 const STEPS = 512;
 
 /**

@@ -57,13 +57,14 @@ function larger<A extends Uint8Array | Uint32Array | Float64Array>(from: A, to: 
 }
 
 /**
- * Tracks the size of every subtree of a replica, counting only znodes that the given auth ids may list. The tree is
- * counted once; after that, each transaction updates only the counts of the changed znodes and their ancestors.
+ * Tracks the size of every subtree in the local copy of the tree. A znode is counted only if the given auth ids may
+ * read all its ancestors. The tree is counted once; after that, each transaction updates only the counts of the changed
+ * znodes and their ancestors.
  */
 export class SubtreeCounts implements TxnListener {
   readonly #replica: TreeReplica;
   readonly #ids: () => readonly AuthId[];
-  /** Threshold for `large()`: bytes of a znode's data or of its child list. */
+  /** A znode counts as large if its data or its child list reaches this size, in bytes. */
   readonly #largeBytes: number;
   #columns = new Columns();
   /** The tree and auth ids that the last full count used, and the time of that count. */

@@ -33,8 +33,9 @@ export interface ComparedNode {
 const NOTHING: DifferenceCounts = { removed: 0, changed: 0, added: 0 };
 
 /**
- * Compares a past tree with a later one, limited to znodes that the given auth ids may list in both. It walks the later
- * tree once, but looks up a znode in the past tree only if its mzxid, pzxid or aversion shows a possible change.
+ * Compares a past tree with a later one. Only znodes that the given auth ids may list in both trees are compared. The
+ * later tree is walked once. A znode is looked up in the past tree only if its mzxid, pzxid or aversion shows that it
+ * may have changed.
  */
 export class TreeDifference {
   readonly list: Difference[] = [];
@@ -43,7 +44,7 @@ export class TreeDifference {
   readonly #then: DataTree;
   readonly #now: DataTree;
   readonly #ids: readonly AuthId[];
-  /** Transactions up to this one are in both trees. */
+  /** Zxid of the past tree. Both trees contain all transactions up to this zxid. */
   readonly #zxid: number;
   /** Number of differences in each path's subtree. Paths without differences have no entry. */
   readonly #counts = new Map<string, DifferenceCounts>();
@@ -121,8 +122,8 @@ export class TreeDifference {
 }
 
 /**
- * Returns the sorted union of a znode's child names in both trees. If `ids` may not list the znode in one tree, that
- * tree contributes no names.
+ * Returns the sorted union of a znode's child names in both trees. A tree contributes no names if the znode's ACL in
+ * that tree denies reading to `ids`.
  */
 export function childNames(then: DataTree, now: DataTree, path: string, ids: readonly AuthId[]): string[] {
   return [...new Set([...listed(then, path, ids), ...listed(now, path, ids)])].sort();

@@ -76,8 +76,8 @@ export class TreeReplica {
     const { header, body } = txn;
     if (body.type === OpCode.createSession) this.sessions.set(header.sessionId, body.timeoutMs);
     else if (body.type === OpCode.closeSession) this.sessions.delete(header.sessionId);
-    // A snapshot may already contain later transactions, so replaying them can fail with NodeExists or
-    // NoNode. Ignore that.
+    // A snapshot may already contain the effects of later transactions. Replaying such a transaction can fail with
+    // NodeExists or NoNode, so those errors are ignored.
     applyTxn(this.tree, header, body, NO_LISTENER);
     this.last = zxid;
     for (const listener of this.listeners) listener.after(txn, entry.length);

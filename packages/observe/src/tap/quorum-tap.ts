@@ -23,17 +23,17 @@ const CONNECT_TIMEOUT_MS = 1_000;
 const BUSY_MS = 20;
 const IDLE_MS = 1_000;
 const TICK_MS = 500;
-/** How long to retry at the fast rate after losing the leader. */
+/** How long to keep retrying every `BUSY_MS` after losing the leader, ms. */
 const BUSY_FOR_MS = 30_000;
 /**
- * Minimum time between two commit events of the same epoch. The events only feed the timeline, so it is enough to emit
- * a sample.
+ * Minimum time between two commit events of the same epoch, ms. Commits in between produce no event, because the
+ * timeline needs only a sample.
  */
 const TELL_MS = 50;
 /** Maximum size of a packet from the leader. Far above the limit that members apply themselves. */
 const PACKET_BYTES_MAX = 64 * 1024 * 1024;
 
-/** A member that may lead, with its quorum port. */
+/** A member that may be the leader, and the address of its quorum port. */
 export interface TapTarget {
   readonly id: number;
   readonly host: string;
@@ -41,15 +41,15 @@ export interface TapTarget {
 }
 
 export interface QuorumTapOptions {
-  /** Server id that the tap uses as an observer. It is above 2^32 and appears in no configuration. */
+  /** Server id with which this connection joins as an observer. It is above 2^32 and appears in no configuration. */
   readonly sid: number;
-  /** Returns the voters, the most likely leader first. Called before each round. */
+  /** Returns the voters, the most likely leader first. Called before each round of connection attempts. */
   readonly targets: () => readonly TapTarget[];
   readonly replica: TreeReplica;
   readonly history: TreeHistory;
   readonly hashSeed: number;
   readonly onEvent: (event: TimelineEvent) => void;
-  /** Called when the replica starts or stops following the leader. */
+  /** Called when the leader starts or stops streaming transactions to the local copy of the tree. */
   readonly onStreaming: (isStreaming: boolean) => void;
   readonly clock?: Clock;
 }
@@ -119,7 +119,7 @@ export class QuorumTap {
   }
 
   /**
-   * Reconnects to the new leader. The tap closes the old connection itself, because a partitioned old leader may never
+   * Reconnects to the new leader. Closes the old connection from this side, because a partitioned old leader may never
    * close it.
    */
   leaderChanged(id: number): void {
@@ -159,8 +159,8 @@ export class QuorumTap {
       if (!this.running) break;
       const attempt = await this.converse(target);
       if (attempt.outcome === 'streamed') return attempt;
-      // Once a connection was lost, keep that result for the report: only a leader accepts connections. A refused
-      // connection is normal for a follower.
+      // Report a lost connection rather than a refused one. Only the leader accepts connections, so a refusal from a
+      // follower is normal.
       if (said.outcome !== 'lost') said = attempt;
     }
     return said;
@@ -195,8 +195,8 @@ export class QuorumTap {
         } catch (error) {
           const code = error instanceof JuteError ? 'malformedPacket' : 'tapFailed';
           why = { code, error: error instanceof Error ? error.message : String(error) };
-          // An invalid packet (JuteError) must not end this process. After any other error the tree may be
-          // inconsistent, so clear the replica and the history.
+          // An invalid packet (JuteError) only ends the connection. After any other error the tree may be inconsistent,
+          // so also clear the replica and the history.
           if (!(error instanceof JuteError)) this.begin();
         }
         if (tap.endReason !== null || why !== null) socket.destroy();

@@ -1,6 +1,6 @@
 /** Longest gap between deletions that count as one recursive delete, ms. */
 const TOGETHER_MS = 60_000;
-/** Number of deletions that are remembered for each session. */
+/** Maximum number of znode deletions that are remembered per session in order to detect a recursive delete. */
 const REMEMBERED_MAX = 100_000;
 const SESSIONS_MAX = 1_000;
 

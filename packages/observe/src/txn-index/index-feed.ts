@@ -5,11 +5,11 @@ import type { TxnListener } from '../replica/tree-replica.ts';
 import { type IndexedOp, indexedOps, RowFlag, type TreeBefore } from './indexed-op.ts';
 import type { TxnIndex } from './txn-index.ts';
 
-/** Most live transactions to buffer during `catchUp`. Any beyond that are read from the history instead. */
+/** Maximum number of live transactions buffered during `catchUp`. Further ones are read from the history on disk. */
 const WAITING_MAX = 200_000;
 
 export interface IndexFeedPorts {
-  /** The tree of the replica; null if there is none. */
+  /** Returns the dashboard's local copy of the znode tree; null if there is no copy. */
   readonly tree: () => DataTree | null;
   /** Whether ACLs allow the dashboard's ZooKeeper identity to see a path that a transaction changed. */
   readonly maySee: (path: string) => boolean;
@@ -51,8 +51,8 @@ export class IndexFeed implements TxnListener {
   }
 
   /**
-   * Indexes a transaction. A transaction may change ACLs, so a path is marked as hidden if ACLs hide it either before
-   * or after the transaction.
+   * Adds a transaction to the index. A changed path is marked as hidden if ACLs deny the dashboard access to it. ACLs
+   * are checked both before and after the transaction, because the transaction may change them.
    */
   after({ header }: TxnEntry): void {
     if (this.#isStopped) return;

@@ -19,9 +19,9 @@ export type IndexedOpName = (typeof INDEXED_OPS)[number];
 export const RowFlag = {
   /** The znode is ephemeral. */
   ephemeral: 1,
-  /** Initiated by the servers: a session expired, or an ephemeral, container or TTL znode was cleaned up. */
+  /** No client requested this change: a session expired, or an ephemeral, container or TTL znode was cleaned up. */
   unasked: 2,
-  /** ACLs hid this path from the dashboard's ZooKeeper identity. */
+  /** ACLs prevented the dashboard's ZooKeeper client from seeing this path. */
   hidden: 4,
   /** Belongs to the same transaction as the row before. */
   continues: 8,
@@ -50,13 +50,13 @@ export interface IndexedOp {
   readonly note: number;
 }
 
-/** Facts from the tree before a transaction was applied. */
+/** Queries about the tree as it was before a transaction was applied. */
 export interface TreeBefore {
   isEphemeral(path: string): boolean;
   ephemeralsOf(session: SessionId): readonly string[];
 }
 
-/** The cxid of a `closeSession` that the server issued itself, on expiry. */
+/** When a session expires, the server issues a `closeSession` itself. That transaction has this cxid. */
 const NOBODY_ASKED = 0;
 
 /** Returns the changes that a transaction made. The list is empty for a failed transaction. */

@@ -1,8 +1,8 @@
 /** Id of the root path `/`, which every table contains. */
 const ROOT = 0;
 /**
- * Maximum depth of the trie, which limits the number of entries that one path can add. The segments from this depth on
- * are stored together as one name.
+ * Maximum depth of the trie, which limits the number of entries that one path can add. If a path is deeper, its last
+ * entry holds all remaining segments as one name.
  */
 const LEVELS_MAX = 32;
 const SLASH = 0x2f;
@@ -63,8 +63,8 @@ export class PathTable {
   }
 
   /**
-   * Returns the id of a path's top-level ancestor. It builds `#ids` if necessary, so use it only on tables to which
-   * paths are being added.
+   * Returns the id of a path's top-level ancestor. Avoid this on a table that was restored only for reading: the first
+   * call would have to build the `#ids` map of all paths.
    */
   topOf(id: number): number {
     this.#known();
@@ -74,7 +74,7 @@ export class PathTable {
   /** Returns a mask indexed by path id: 1 for `path` and its descendants, otherwise 0. */
   below(path: string): Uint8Array {
     const wanted = levelsOf(path).map(({ name }) => Buffer.from(name));
-    /** For each path, the number of leading segments that match `path`; -1 after a mismatch. */
+    /** For each path id, the number of its leading segments that match `path`; -1 if a segment does not match. */
     const reached = new Int8Array(this.#count);
     const found = new Uint8Array(this.#count);
     found[ROOT] = wanted.length === 0 ? 1 : 0;
@@ -91,7 +91,10 @@ export class PathTable {
     return found;
   }
 
-  /** Whether an entry's name equals `wanted`. At the last level, a name that starts with `wanted/` matches too. */
+  /**
+   * Whether the name of entry `id` matches the path segment `wanted`. At the trie's maximum depth, a name can hold
+   * several segments; only the first of them is compared.
+   */
   #startsWith(id: number, wanted: Buffer, level: number): boolean {
     const name = this.#nameOf(id);
     if (name.length < wanted.length || (name.length > wanted.length && level !== LEVELS_MAX - 1))

@@ -35,7 +35,7 @@ const HEAD_BYTES = 65_536;
  */
 export class TxnIndex {
   readonly #options: TxnIndexOptions;
-  /** Whole segments, oldest first. */
+  /** Full segments, oldest first. */
   #parts: Part[];
   #current: TxnSegment;
   #base: number;
@@ -85,8 +85,8 @@ export class TxnIndex {
   }
 
   /**
-   * If a segment file is missing, drops all later segments so that they are rebuilt from the history. Does nothing if
-   * the history, which starts at `oldestZxid`, does not reach back to the gap.
+   * If a segment file is missing, drops all later segments so that they are rebuilt from the stored transaction
+   * history. Does nothing if that history, which starts at `oldestZxid`, is too short to rebuild the missing segment.
    */
   async cut(oldestZxid: number): Promise<void> {
     const hole = this.#parts.findIndex(({ base }, at) => {
@@ -104,7 +104,7 @@ export class TxnIndex {
     for (const base of rest) await rm(join(this.#options.directory, nameOf(base)), { force: true });
   }
 
-  /** Newest transaction that the index knows; 0 before the first. */
+  /** Zxid of the newest indexed transaction; 0 if none has been indexed yet. */
   get lastZxid(): number {
     return this.#lastZxid;
   }
@@ -116,8 +116,8 @@ export class TxnIndex {
   }
 
   /**
-   * Lists the sessions and the top-level subtrees that they wrote to, ordered by first write. The list covers whole
-   * segments, so it may include writes outside the time range.
+   * Lists which sessions wrote to which top-level subtrees, ordered by first write. The index is read in whole
+   * segments, so the list may include writes outside the time range.
    */
   writers(fromMs: number, toMs: number): (Writer & { readonly position: number })[] {
     const lists = [...this.#parts, { base: this.#base, head: this.#current }];
@@ -131,7 +131,7 @@ export class TxnIndex {
    * counted as missed.
    */
   add(zxid: number, timeMs: number, session: bigint, ops: readonly IndexedOp[]): void {
-    // Compare the time too, because zxids are reused after a rollback.
+    // Skip duplicates. Compare the time as well as the zxid, because zxids are reused if the ensemble is rolled back.
     if (zxid <= this.#lastZxid && timeMs <= this.#lastMs) return;
     const missed = missedBetween(this.#lastZxid, zxid);
     if (missed > 0)
@@ -175,8 +175,8 @@ export class TxnIndex {
     const position = this.#base + this.#current.rows;
     const { joined, below } = this.#deleted.add(session, op.path, position, timeMs);
     for (const each of joined) {
-      // Flag only rows of the current segment. Earlier segments may already be on disk, so deletes in them remain
-      // separate rows without the `joined` flag.
+      // Flag the deletes of descendants as part of this recursive delete. Only rows of the current segment can be
+      // flagged, because earlier segments may already be on disk. Deletes in those segments remain separate rows.
       const row = each - this.#base;
       if (row >= 0) this.#current.flags[row] = (this.#current.flags[row] as number) | RowFlag.joined;
     }
@@ -221,7 +221,7 @@ export class TxnIndex {
   async #read(base: number): Promise<TxnSegment | null> {
     const rows = await readRows(this.#options.directory, nameOf(base), false);
     if (rows !== null) return rows;
-    // Delete the damaged segment. The next start rebuilds it if the history reaches back far enough.
+    // Delete the damaged segment. The next start rebuilds it if the stored history still has its transactions.
     this.#parts = this.#parts.filter((part) => part.base !== base);
     await rm(join(this.#options.directory, nameOf(base)), { force: true });
     this.#options.onFault(`${nameOf(base)} is damaged`);

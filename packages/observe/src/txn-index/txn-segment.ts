@@ -2,9 +2,12 @@ import { adler32 } from '@vivarium/jute';
 import { INDEXED_OPS, type IndexedOp, RowFlag } from './indexed-op.ts';
 import { PathTable } from './path-table.ts';
 
-/** Rows per full segment. Row positions are global across segments, so changing this breaks stored indexes. */
+/**
+ * Number of rows in a full segment of the transaction index. Rows are numbered consecutively across segments, so
+ * changing this value breaks stored indexes.
+ */
 export const SEGMENT_ROWS = 65_536;
-/** Path id of session rows, which have no path. */
+/** Path id of rows that have no path: the start or end of a session, or a gap in the recording. */
 export const NO_PATH = 0xffffffff;
 const VERSION = 1;
 /** Maximum number of `Writer` entries, one per session and top-level subtree, in a segment. */
@@ -14,7 +17,7 @@ const WRITERS_MAX = 5_000;
 export interface Writer {
   readonly session: bigint;
   readonly top: string;
-  /** Row of the session's first write to the subtree in this segment. */
+  /** Row of the first write that `session` made to the subtree `top` within this segment. */
   readonly row: number;
   readonly firstMs: number;
   readonly lastMs: number;
@@ -24,10 +27,13 @@ export interface Writer {
 export interface SegmentHead {
   readonly version: number;
   readonly rows: number;
-  /** Earliest and latest time of its rows. */
+  /** Earliest and latest transaction time in the segment. */
   readonly fromMs: number;
   readonly toMs: number;
-  /** Last indexed zxid when the segment was written. If that transaction changed nothing, no row has this zxid. */
+  /**
+   * Zxid of the last transaction that was indexed before the segment was written. A transaction that changed nothing
+   * gets no row, so this zxid may be missing from the rows.
+   */
   readonly lastZxid: number;
   readonly sessions: number;
   readonly paths: number;
@@ -134,7 +140,7 @@ export class TxnSegment {
       writers: this.writers.map(({ session, ...rest }) => ({ ...rest, session: session.toString(16) })),
     };
     const line = Buffer.from(JSON.stringify(head));
-    // The columns start at a multiple of 8 bytes.
+    // Pad the header line, so that the columns start at a multiple of 8 bytes.
     const padding = Buffer.alloc(7 - (line.length % 8), ' ');
     return Buffer.concat([line, padding, Buffer.from('\n'), body]);
   }

@@ -52,7 +52,7 @@ async function kept(logged: readonly Logged[], segmentBytes = 400, identities: r
   return { history, past, replica, take, close };
 }
 
-/** Creates, changes and deletes random znodes, as a leader would log it. */
+/** Returns log entries that create, change and delete random znodes, as a leader would write them. */
 function randomEntries(steps: readonly (readonly [what: number, at: number])[]): Logged[] {
   const entries = new Entries();
   const versions = new Map<string, number>();

@@ -15,7 +15,7 @@ import { Entries } from '../entries.ts';
 const { VIVARIUM_DAY_HOURS: hours = '1', VIVARIUM_DAY_SEED: seed = '1' } = process.env;
 const HOURS = Number(hours);
 const HOUR_MS = 3_600_000;
-/** Interval between writes. The demo clients and the canary together write 18 times per second. */
+/** Interval between writes. It matches the demo, where the clients and the dashboard make 18 writes per second. */
 const WRITE_MS = 55;
 const MIB = 1024 * 1024;
 /** Size limit of the history. The test writes more than this, so old files must be deleted. */
@@ -42,7 +42,7 @@ function randomFrom(start: number): (below: number) => number {
   };
 }
 
-/** Yields writes like those of the demo: queue, locks, group membership, configurations and canary. */
+/** Yields writes like the demo's: a queue, locks, group membership, configurations and a periodic test write. */
 function* demoWrites(entries: Entries): Generator<ReturnType<Entries['create']>, never> {
   const random = randomFrom(Number(seed));
   const versions = new Map<string, number>();

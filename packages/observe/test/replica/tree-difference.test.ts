@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { childNames, comparedNode, TreeDifference, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries } from '../entries.ts';
 
-/** Builds two trees to compare: both get the `first` transactions, and only the second gets the `later` ones. */
+/** Builds two trees to compare. The transactions in `first` are applied to both trees, those in `later` to one. */
 function trees(
   first: (entries: Entries) => ReturnType<Entries['create']>[],
   later: (entries: Entries) => ReturnType<Entries['create']>[],

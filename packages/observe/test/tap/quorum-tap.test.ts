@@ -20,7 +20,7 @@ function packetBytes(type: number, zxid: Zxid, data: Uint8Array | null = null): 
   return writer.copy();
 }
 
-/** Acts as a leader that answers the tap's handshake, starts a full sync (SNAP) and then closes the connection. */
+/** Mock leader: answers the observer's handshake, starts a full sync (SNAP) and then closes the connection. */
 function cutOff(socket: Socket): void {
   socket.on('error', () => undefined);
   socket.once('data', () => {

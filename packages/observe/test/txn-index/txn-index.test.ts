@@ -131,7 +131,7 @@ describe('TxnIndex', () => {
   it('says how many transactions nobody saw', async () => {
     const index = await open();
     index.add(1, 1, 1n, [written('create', '/a')]);
-    // A failed transaction changes nothing, but it is not missing.
+    // Transaction 2 failed and changed no znode. It must not be counted as a missed transaction.
     index.add(2, 2, 1n, []);
     index.add(10, 3, 1n, [written('create', '/b')]);
     index.add(2 ** 32 + 1, 4, 1n, [written('create', '/c')]);
@@ -154,7 +154,7 @@ describe('TxnIndex', () => {
 });
 
 describe('the index of a history', () => {
-  /** Opens history, replica and index together, and lets the index catch up. */
+  /** Opens the tree history, the replica and the transaction index, and waits until the index has caught up. */
   async function begun() {
     const history = await TreeHistory.open({
       directory: join(directory, 'history'),
@@ -184,7 +184,7 @@ describe('the index of a history', () => {
     await first.feed.catchUp(first.history);
     first.take(entries.set('/a', 'x', 1));
     first.take(entries.create('/secret'));
-    // Simulate a crash: close the history but not the index.
+    // Simulate a crash: close the tree history, but leave the transaction index unclosed.
     await first.history.close();
     const second = await begun();
     second.take(entries.delete('/a'));

@@ -57,8 +57,8 @@ export function broker(root: string, id: number): Actor {
 }
 
 /**
- * Returns a function that re-elects the partition leaders if this broker is the controller. If it is called during a
- * re-election, the next one starts after the current one has finished.
+ * Returns a function that re-elects the partition leaders if this broker is the controller. Re-elections never overlap:
+ * a call during a re-election starts another one after it has finished.
  */
 function settling(part: Part, root: string, ids: Group, fail: (error: unknown) => void) {
   let epoch: number | null = null;

@@ -13,8 +13,8 @@ const LARGE_WRITES_PER_SECOND = 15;
 export interface DemoOptions {
   readonly stage: Stage;
   /**
-   * Environment of the client that removes demo data. That client writes even while the demo is paused, because the
-   * user asked for the removal.
+   * Sessions and clock for the client that removes demo data. That client writes even while the demo is paused, because
+   * the user asked for the removal.
    */
   readonly sweeping: Stage;
   /** Write rate limiter that all demo clients share. */
@@ -39,7 +39,10 @@ export interface DemoActorState {
   readonly isSimulated: boolean;
   readonly clients: readonly DemoClientState[];
   readonly trouble: string | null;
-  /** Path that the actor needs but somebody else has created, or null. The actor waits until it is deleted. */
+  /**
+   * Path that this part of the demo needs, but that another client has already created. The demo clients that need the
+   * path wait until it is deleted. Null if there is no such conflict.
+   */
   readonly takenRoot: string | null;
 }
 
@@ -119,8 +122,8 @@ export class Demo {
   }
 
   /**
-   * Switches an actor or one of its clients on or off. Returns false if it does not exist. After switching off,
-   * resolves once the sessions have ended.
+   * Switches an actor, or one of its clients, on or off. Returns false if there is no such actor or client. When
+   * switching off, resolves once the sessions have ended.
    */
   async switch(name: DemoActorName, client: string | null, isOn: boolean): Promise<boolean> {
     const troupe = this.troupes.get(name);
@@ -146,7 +149,7 @@ export class Demo {
     try {
       await Promise.all(troupes.map(({ members }) => this.off(members)));
       const roots = troupes.flatMap(({ actor }) => actor.roots);
-      // When removing all actors, also delete the demo root, with any leftovers of scenarios.
+      // When removing the whole demo, also delete `DEMO_ROOT`, including any znodes that scenarios left below it.
       await this.sweep(name === null ? [DEMO_ROOT, ...roots.filter((root) => !isInDemo(root))] : roots);
     } finally {
       for (const troupe of troupes) troupe.isRemoving = false;

@@ -6,7 +6,7 @@ import { lockWorker } from '../actors/lock-worker.ts';
 import type { Actor } from '../actors/part.ts';
 import { consumer, producer } from '../actors/queue-worker.ts';
 
-/** The demo writes only below this node and below the `LargeTree` roots that it created itself. */
+/** Root of the demo's znodes. The large demo also writes to other subtrees, but only to ones that it created. */
 export const DEMO_ROOT = '/demo';
 
 export type DemoActorName =
@@ -21,7 +21,7 @@ export type DemoActorName =
   | 'solr'
   | 'hbase';
 
-/** A client of a demo actor and the lifetime of its sessions. */
+/** One ZooKeeper client in a demo scenario: the code that it runs (`actor`) and the lifetime of its sessions. */
 export interface Role {
   readonly id: string;
   readonly actor: Actor;
@@ -37,11 +37,11 @@ export interface Role {
 
 export interface DemoActor {
   readonly name: DemoActorName;
-  /** The actor's data are at and below these nodes. */
+  /** Roots of the subtrees that hold this demo actor's data. */
   readonly roots: readonly string[];
   /** True if the actor imitates the znodes of a product, such as Kafka, without running it. */
   readonly isSimulated: boolean;
-  /** True if the actor has thousands of znodes. The demo's write rate limit is raised while it runs. */
+  /** True if the actor has thousands of znodes. While such an actor runs, the demo's write rate limit is higher. */
   readonly isLarge?: boolean;
   readonly roles: readonly Role[];
 }
@@ -56,7 +56,10 @@ function locks(): DemoActor {
   return { name: 'locks', roots: [`${DEMO_ROOT}/locks`], isSimulated: false, roles };
 }
 
-/** Two candidates that each crash every two minutes, so that about one crash a minute is visible. */
+/**
+ * Demo of a leader election. Each of the two candidates crashes about every two minutes, so that about one crash a
+ * minute is visible.
+ */
 function masters(): DemoActor {
   const path = `${DEMO_ROOT}/masters`;
   const life = { livesMs: 2 * MINUTE_MS, awayMs: 10_000, end: 'die' } as const;

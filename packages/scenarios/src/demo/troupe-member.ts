@@ -4,14 +4,14 @@ import { RootTakenError } from '../large/large-tree.ts';
 import type { Performer, Stage } from '../stage/stage.ts';
 import type { Role } from './program.ts';
 
-/** Time that a client has to stop by itself; after that its session is closed. */
+/** Time that a demo client gets to stop by itself, ms. After that, its session is closed. */
 const WITHDRAW_MS = 3_000;
-/** Delay after a failed session before the next attempt. */
+/** Delay before a demo client opens a new session after a failure. */
 const AGAIN_MS = 1_000;
 /** Retry delay if somebody else has created a path that the demo needs. */
 const TAKEN_AGAIN_MS = 60_000;
 
-/** A demo client that runs its role in one session after the other until it is switched off. */
+/** A demo client that runs its behaviour (`role`) until it is switched off. If its session ends, it opens a new one. */
 export class TroupeMember {
   readonly role: Role;
   private readonly stage: Stage;
@@ -93,7 +93,7 @@ export class TroupeMember {
     }
   }
 
-  /** Runs the role in one session, from its start to its end. */
+  /** Opens a session and runs the demo client's behaviour (`role`) in it. Resolves when the session has ended. */
   private async perform(off: AbortSignal): Promise<void> {
     const { role, stage } = this;
     const performer = await stage.enter(role.id, off);

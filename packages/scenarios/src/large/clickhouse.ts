@@ -5,9 +5,9 @@ import { serviceClient } from './service-client.ts';
 
 const ROOT = '/clickhouse';
 const SHARDS = ['01', '02', '03', '04'];
-/** Servers of each shard. */
+/** Number of servers in each shard. */
 const REPLICAS = 3;
-/** Replicated tables, with the number of recent blocks and of parts in each shard. */
+/** Replicated tables. `blocks` and `parts` are the numbers of recent blocks and of data parts in each shard. */
 const TABLES = {
   events: { blocks: 1_000, parts: 190 },
   sessions: { blocks: 200, parts: 85 },

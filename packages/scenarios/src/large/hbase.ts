@@ -7,7 +7,7 @@ const ROOT = '/hbase';
 const MASTERS = ['hb-1', 'hb-2'];
 const SERVERS = numbers(7, 1).map((n) => `rs-${n}`);
 const TABLES = 204;
-/** Log files of each region server that wait to be replicated to the peer. */
+/** Number of write-ahead logs (WALs) per region server that are waiting to be replicated to the peer cluster. */
 const WALS = 143;
 const PEER = 'backup';
 

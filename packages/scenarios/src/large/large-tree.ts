@@ -1,7 +1,7 @@
 import { type NodeData, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { removeTree } from '../remove-tree.ts';
 
-/** Maximum number of creates per request. With short data, the ensemble needs a few ms for such a request. */
+/** Maximum number of creates in one multi. If their data is short, such a multi takes the ensemble a few ms. */
 const CREATES_MAX = 1_000;
 /** Maximum bytes per request, below ZooKeeper's limit of 1 MiB. A larger node is sent in a request of its own. */
 const BYTES_MAX = 400_000;
@@ -9,8 +9,8 @@ const BYTES_MAX = 400_000;
 const CREATE_BYTES = 60;
 
 /**
- * Prefix of the data of each root that the demo creates outside `/demo`. The demo never changes or deletes a root that
- * lacks this prefix.
+ * Marks the subtrees that the demo creates outside `/demo`: the data of their root znode starts with this text. The
+ * demo never changes or deletes a root that lacks it.
  */
 const MARK = 'Created by the demo of Vivarium. "Remove demo data" deletes it.';
 const INCOMPLETE = `${MARK} Not complete yet.`;
@@ -61,7 +61,8 @@ export class LargeTree {
     let transaction = client.multi();
     let count = 0;
     let bytes = 0;
-    // Wait for each request. On a busy machine, a backlog of them would delay heartbeats until connections time out.
+    // Wait for each reply before sending the next request. On a busy machine, queued requests would delay heartbeats
+    // until connections time out.
     const send = async (): Promise<void> => {
       await transaction.commit();
       transaction = client.multi();

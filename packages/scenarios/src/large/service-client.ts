@@ -5,7 +5,7 @@ import type { LargeTree, TreeNode } from './large-tree.ts';
 /** Delay until a client tries again to create nodes that its previous session still owns, ms. */
 const AGAIN_MS = 1_000;
 
-/** Behaviour of a simulated product's client. Paths are relative to the root of its tree. */
+/** Behaviour of a client of a simulated product, such as Kafka. Paths are relative to the product's root znode. */
 export interface ServiceDuties {
   /** Ephemeral nodes that the client creates in each session. */
   readonly owns: readonly TreeNode[];

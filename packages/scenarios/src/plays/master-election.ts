@@ -2,9 +2,9 @@ import { candidate } from '../actors/candidate.ts';
 import type { Play } from '../play.ts';
 
 /**
- * A registers as `master-0000000000` and leads. B registers as `master-0000000001`, watches A's node and stands by. A
- * crashes; when its session expires, its node is deleted and B takes over. A returns as `master-0000000002` and stands
- * by behind B.
+ * Plays a master election between two clients, A and B. A registers as `master-0000000000` and leads. B registers as
+ * `master-0000000001`, watches A's node and waits. A crashes; when its session expires, its node is deleted and B takes
+ * over. A returns as `master-0000000002` and waits behind B.
  */
 export async function masterElection(play: Play, root: string): Promise<void> {
   const path = `${root}/masters`;

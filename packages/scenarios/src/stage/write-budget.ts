@@ -28,8 +28,8 @@ export class WriteBudget {
   }
 
   /**
-   * Resolves when a write may start. With `evenPaused`, the write may start while the limiter is paused. If the signal
-   * aborts, rejects with its reason.
+   * Resolves when the rate limit allows another write. With `evenPaused`, the write is allowed even while the limiter
+   * is paused. If `signal` aborts, rejects with the signal's reason.
    */
   take(signal?: AbortSignal, evenPaused = false): Promise<void> {
     return new Promise((resolve, reject) => {

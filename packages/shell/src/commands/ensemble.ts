@@ -110,8 +110,8 @@ async function membersIn({ world }: CommandCall, path: string): Promise<string> 
 
 const SERVER_ID = /^\d{1,15}$/;
 /**
- * Errors that mean that the server does not support a leadership handover. Apache's leaders do not support one, and
- * neither does a standalone server.
+ * Error codes with which a server refuses a leadership handover that it does not support. Neither Apache's leaders nor
+ * standalone servers support handovers.
  */
 const NOT_ASKABLE: ReadonlySet<number> = new Set([
   ErrorCode.badArguments,

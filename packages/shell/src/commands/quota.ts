@@ -123,7 +123,7 @@ async function refuseQuotaAbove(zk: ZooKeeper, path: string): Promise<void> {
   }
 }
 
-/** Sets a limit and returns the new text of all limits. Creates the quota's nodes if they are missing. */
+/** Sets one limit of a quota and returns the new content of its limits znode. Creates missing quota znodes. */
 async function writeLimit(call: CommandCall, path: string, field: QuotaField, limit: number) {
   const { zk } = call;
   let node = '';

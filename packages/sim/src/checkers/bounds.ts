@@ -14,13 +14,13 @@ export interface Limits {
 export interface Guests {
   readonly connections: number;
   readonly watches: number;
-  /** Sessions of the whole ensemble. */
+  /** Number of sessions in the whole ensemble, not only on this member. */
   readonly sessions: number;
 }
 
 type Views = { readonly view: MemberView; readonly quorum: QuorumView | null; readonly backlog: number };
 
-/** Checks during a run that a member's queues and memory stay within their limits (I32). */
+/** Checks during a run that a member's queues and memory stay within their limits (invariant I32). */
 export function checkLimits(
   sid: number,
   { view, quorum, backlog }: Views,
@@ -38,8 +38,8 @@ export function checkLimits(
 }
 
 /**
- * Checks for leaks (I32). Call it when all requests are answered and no client is active: anything that a member still
- * holds beyond the counts in `guests` would never be released.
+ * Checks for leaks (invariant I32). Call it when all requests are answered and no client is active: anything that a
+ * member still holds beyond the counts in `guests` would never be released.
  */
 export function checkQuiet(
   sid: number,

@@ -23,7 +23,9 @@ const sessions = checker('history', 'sessions/session-order.ts');
 const online: Place = { when: 'each step', file: 'packages/sim/src/run/online-checks.ts' };
 const liveness: Place = { when: 'end', file: 'packages/sim/src/run/liveness.ts' };
 
-/** Source file that checks each invariant. For each invariant the tests contain a run that violates it. */
+/**
+ * Maps each invariant to the source files that check it. For each invariant, a test contains a run that violates it.
+ */
 export const PLACES: Readonly<Record<InvariantId, readonly [Place, ...Place[]]>> = {
   I1: [ensemble],
   I2: [ensemble],
@@ -66,7 +68,7 @@ export const PLACES: Readonly<Record<InvariantId, readonly [Place, ...Place[]]>>
   I27: [witness, liveness],
   I28: [checker('each step', 'recovery.ts'), checker('each step', 'sent-trees.ts')],
   I29: [checker('each step', 'recovery.ts')],
-  // A simulated run uses only one kind of ACL; unit tests cover the others.
+  // A simulated run uses only one kind of ACL. Unit tests cover the other kinds.
   I30: [
     witness,
     unit('packages/engine/test/tree/acl.test.ts'),

@@ -4,7 +4,10 @@ import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { Judge } from './judge.ts';
 import { hashOf } from './reference/engine-hash.ts';
 
-/** Checks I28: recovery must reach at least the zxid `durable`, and a second recovery must yield the same state. */
+/**
+ * Checks invariant I28: recovery must reach at least the zxid `durable`, and a second recovery must yield the same
+ * state.
+ */
 export function checkRecovery(
   sid: number,
   recovered: Recovered,
@@ -24,8 +27,8 @@ export function checkRecovery(
 }
 
 /**
- * Checks I29: recovery from damaged files must either fail (`after` is null) or yield the same state as `before`. As an
- * exception, it may lose transactions after the zxid `durable`, as it would after an interrupted write.
+ * Checks invariant I29: recovery from damaged files must either fail (`after` is null) or yield the same state as
+ * `before`. As an exception, it may lose transactions after the zxid `durable`, as it would after an interrupted write.
  */
 export function checkDamaged(
   before: Recovered,

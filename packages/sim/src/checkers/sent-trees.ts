@@ -12,9 +12,9 @@ interface SentTree {
 }
 
 /**
- * Checks recovery (I28) of a member that received a snapshot older than the end of its log. Whenever the member
- * crashes, it must recover either that snapshot or the state that it had before. It must never replay its own log on
- * top of the snapshot.
+ * Checks crash recovery (invariant I28) for a member that received a snapshot older than the end of its log. Whenever
+ * the member crashes, it must recover either that snapshot or the state that it had before. It must never replay its
+ * own log on top of the snapshot.
  */
 export class SentTrees {
   private readonly judge: Judge;
@@ -29,7 +29,7 @@ export class SentTrees {
     if (held > zxid) this.trees.set(sid, { zxid, earlier: directory.find(snapshotName(zxid)) });
   }
 
-  /** Call when the member has deleted its log entries after the received snapshot. */
+  /** Call when the member has truncated its log to the zxid of the received snapshot. */
   cut(sid: number): void {
     this.trees.delete(sid);
   }

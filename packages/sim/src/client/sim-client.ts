@@ -96,7 +96,7 @@ export class SimClient {
     return this.session?.id ?? null;
   }
 
-  /** True if this wire is the client's current connection and has a session. */
+  /** Whether `wire` is the client's current connection, and a session is established on it. */
   speaksOn(wire: Wire): boolean {
     return this.wire === wire && this.state === 'attached';
   }
@@ -120,7 +120,7 @@ export class SimClient {
     this.isClosing = true;
   }
 
-  /** Sends a request. Only allowed while attached. */
+  /** Sends a request. Throws unless the client is connected and has a session. */
   send(call: Call): Operation {
     const { session, wire, writer } = this;
     if (session === null || wire === null || !this.isAttached) throw new Error('not attached');

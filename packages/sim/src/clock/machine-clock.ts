@@ -23,7 +23,7 @@ export class MachineClock {
     };
   }
 
-  /** Changes the wall clock. */
+  /** Moves the wall clock forward by `ms`, or backward if `ms` is negative. */
   jump(ms: number): void {
     this.wallOffsetMs += ms;
   }

@@ -12,8 +12,8 @@ export function writeConfiguration(directory: SimDirectory, { name, text }: Stor
 }
 
 /**
- * Returns `peer` with the committed and proposed configurations from disk. If this server was removed from the
- * ensemble, adds it as an observer, as if its administrator had added a `server.N` line.
+ * Returns a copy of `peer` with the committed and proposed configurations from disk. If the committed one no longer
+ * lists this server, the server is added as an observer, as if its administrator had added a `server.N` line.
  */
 export function withStoredConfiguration(peer: PeerConfig, directory: SimDirectory): PeerConfig {
   const stored = configurationIn(directory, 'committed') ?? peer.membership;

@@ -3,7 +3,7 @@ import type { Prng } from '../prng/prng.ts';
 export interface DiskOptions {
   /** Unit that the disk writes completely or not at all: 512 or 4096. */
   readonly sectorBytes: number;
-  /** Number of zeros to preallocate after the records; 0 = the file grows with them. */
+  /** Number of zero bytes to preallocate after the last log record. With 0, the file grows as records are appended. */
   readonly preAllocBytes: number;
   /** Minimum duration of a sync. The maximum is twice as long. */
   readonly syncUs: number;
@@ -51,14 +51,16 @@ export class DiskFaults {
   }
 
   /**
-   * Schedules a power loss just before the Nth sync from now finishes, where N is `syncs`. This interrupts an operation
-   * with several syncs between two of its steps.
+   * Schedules a power loss just before the Nth sync from now finishes, where N is `syncs`. Use it to interrupt an
+   * operation that needs several syncs.
    */
   losePowerAt(syncs: number, lose: () => void): void {
     this.powerLoss = { syncsLeft: syncs, lose };
   }
 
-  /** Counts one sync. If the scheduled power loss is due, triggers it and returns true: this sync does not finish. */
+  /**
+   * Counts one sync. If the scheduled power loss is due, triggers it and returns true, and the sync must not finish.
+   */
   takePowerLoss(): boolean {
     const { powerLoss } = this;
     if (powerLoss === null || --powerLoss.syncsLeft > 0) return false;

@@ -9,7 +9,7 @@ import {
 import type { Zxid } from '@vivarium/jute';
 import type { SimDirectory } from './sim-directory.ts';
 
-/** Writes an epoch to its temporary file. Durable at once, because the caller waits for the sync. */
+/** Writes an epoch to its temporary file and syncs it immediately, because the caller waits for that sync. */
 export function writeTemporary(directory: SimDirectory, name: keyof Epochs, epoch: number): void {
   const file = directory.create(EPOCH_FILES[name] + EPOCH_TEMPORARY);
   file.append(new TextEncoder().encode(String(epoch)));

@@ -41,14 +41,17 @@ export function mayCutAfter(directory: SimDirectory, zxid: Zxid): boolean {
   }
 }
 
-/** Durably deletes snapshots after `zxid`. Call this before `cutLogsAfter`; see Truncation. */
+/**
+ * Durably deletes the snapshots after `zxid`. Call this before `cutLogsAfter`; otherwise a crash in between could leave
+ * a snapshot that restores the removed transactions.
+ */
 export function removeSnapshotsAfter(directory: SimDirectory, zxid: Zxid): void {
   const names = directory.names();
   for (const name of planTruncation(names, names, zxid)?.snapshots ?? []) directory.remove(name);
   directory.sync();
 }
 
-/** Deletes logs after `zxid` and cuts the one that contains it. */
+/** Deletes the log files after `zxid` and truncates the log file that contains `zxid`. */
 export function cutLogsAfter(directory: SimDirectory, zxid: Zxid): void {
   const names = directory.names();
   const plan = planTruncation(names, names, zxid);

@@ -65,7 +65,8 @@ export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGE
   const from = snapshot?.zxid ?? ZERO_ZXID;
   tree.lastProcessedZxid = from;
   const replay = new Replay(tree, sessions, snapshot === null ? null : from);
-  // Record the zxids of unreadable snapshots in `missed`. Skip zxid 0, because the tree at zxid 0 is empty.
+  // The logs must contain the zxid of each unreadable snapshot; otherwise they have a gap (see `Replay.missed`). A
+  // snapshot at zxid 0 is exempt, because its tree is known to be empty.
   for (const file of skipped) if (file.zxid > ZERO_ZXID) replay.missed.add(file.zxid);
   const mayReplay = snapshot !== null || skipped.some((file) => file.zxid === ZERO_ZXID);
   const logs: (LogFileEnd & { name: string })[] = [];

@@ -1,7 +1,7 @@
 import type { Prng } from '../prng/prng.ts';
 import { SimFile } from './sim-file.ts';
 
-/** A simulated directory. Creates, renames and deletes become durable with `sync`, in their order. */
+/** A simulated directory. File creations, renames and deletions become durable, in order, when `sync` is called. */
 export class SimDirectory {
   private readonly files = new Map<string, SimFile>();
   private durable: ReadonlyMap<string, SimFile> = new Map();

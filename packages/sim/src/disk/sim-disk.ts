@@ -45,7 +45,10 @@ type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 /** A disk operation that is queued between groups of log records. It calls `done` when the queue may continue. */
 type Errand = (done: () => void) => void;
 
-/** Largest group of records, far below the engine's limit for unsynced data. */
+/**
+ * Log records are written in groups, with one sync per group. At this size a group accepts no more records. The size is
+ * far below the engine's limit for unsynced data.
+ */
 const GROUP_BYTES_MAX = 1024 * 1024;
 
 /**
@@ -193,7 +196,8 @@ export class SimDisk {
   }
 
   /**
-   * Writes a new epoch to the temporary file of `currentEpoch`. Call it before logging that epoch's first transaction.
+   * Writes a new epoch to the temporary copy of the `currentEpoch` file. Call it before logging that epoch's first
+   * transaction.
    */
   private vouchFor(epoch: number): void {
     if (epoch <= this.epoch) return;
@@ -208,7 +212,7 @@ export class SimDisk {
         this.vouchFor(epoch);
         this.afterSync(done);
       });
-      // The new epoch's records are queued behind this write of the epoch file.
+      // The records are queued below, so they reach the disk only after the new epoch has been stored.
     }
     const bytes = records.copy();
     const last = this.queue.at(-1);
@@ -241,7 +245,7 @@ export class SimDisk {
     }
     if (group.rolls || this.file === null) this.roll(group.firstZxid);
     const file = this.file as unknown as SimFile;
-    // Write the group as one piece, so that a sector never contains a later record without the earlier ones.
+    // Write all records of the group in one call, so that a sector never has a later record without the earlier ones.
     const bytes = new Uint8Array(sizeOf(group));
     let at = 0;
     for (const piece of group.pieces) {
@@ -267,8 +271,8 @@ export class SimDisk {
   }
 
   /**
-   * Starts a new log file. Its header and preallocated zeros are durable before it gets its name; the name becomes
-   * durable with the first group of records.
+   * Starts a new log file. The file's contents (header and preallocated zeros) become durable before its directory
+   * entry does. The directory is synced together with the first group of records.
    */
   private roll(firstZxid: Zxid): void {
     if (this.file !== null) this.file.truncate(this.end);

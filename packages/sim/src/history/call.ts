@@ -21,8 +21,8 @@ export interface SetAclCall {
   readonly version: number;
 }
 /**
- * Adds a persistent watch. A recursive one also reports changes of all nodes below, but no changes of child
- * lists.
+ * Adds a persistent watch. A recursive watch also reports changes of all descendants, but it does not report changes of
+ * child lists.
  */
 export interface AddWatchCall {
   readonly type: 'addWatch';

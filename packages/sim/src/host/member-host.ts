@@ -29,8 +29,8 @@ import type { TraceHash } from '../run/trace-hash.ts';
 import { MemberLinks } from './member-links.ts';
 
 /**
- * Tick interval, twice as long as in production. Ticks make up most steps of a run, and the member's code must not
- * depend on their rate.
+ * Tick interval in µs, twice as long as in production. This shortens a run, because most of its steps are ticks. The
+ * member's code must work at any tick rate.
  */
 const TICK_US = 20_000;
 
@@ -110,8 +110,8 @@ export class MemberHost {
   /** Incremented at each start, so that I/O results meant for an earlier process are ignored. */
   private life = 0;
   /**
-   * True from a simulated write to the wrong disk sector until the member serves again. In that time the member may
-   * lack durable data that the other members have.
+   * True if the member may have lost durable data through a simulated write to the wrong disk sector. Reset when the
+   * member serves again.
    */
   isRobbed = false;
   private disk: SimDisk | null = null;
@@ -190,8 +190,8 @@ export class MemberHost {
     // A signal leaves the page cache intact. After a failed sync the content of the disk is unknown.
     if (cause !== 'signal') {
       this.directory.losePower(faults.crashPrng, faults.sectorBytes);
-      // Skip an empty directory. `losePower` draws random numbers, which would change the course of every seeded run
-      // that has reconfiguration turned off.
+      // Skip an empty directory, because `losePower` would draw random numbers even for it. That would change what
+      // every seed does in runs without reconfiguration.
       if (this.configuration.names().length > 0)
         this.configuration.losePower(faults.crashPrng, faults.sectorBytes);
     }
@@ -204,12 +204,12 @@ export class MemberHost {
     this.flushedZxid = 0;
   }
 
-  /** Requests a snapshot, like an administrator. */
+  /** Requests a snapshot, as an administrator would. */
   wantSnapshot(): void {
     this.step({ type: 'snapshotWanted' });
   }
 
-  /** Requests a hand-over of leadership, like an administrator. */
+  /** Requests a hand-over of leadership, as an administrator would. */
   wantHandOver(to: number | null): void {
     this.step({ type: 'handOverWanted', to });
   }
@@ -300,7 +300,7 @@ export class MemberHost {
     }
     observer.stepped(this);
     this.carryOut();
-    // The host ends a process whose disk has failed.
+    // After a disk failure, end the simulated process.
     if (input.type === 'diskFailed') schedule.after(0, () => life === this.life && this.crash('disk'));
   }
 

@@ -37,7 +37,8 @@ export class MemberLinks {
   }
 
   /**
-   * Executes the member's commands for its peer connections and sends its output. `seen` receives all sent bytes too.
+   * Executes the member's commands for its peer connections and sends its pending bytes. Also passes those bytes to the
+   * callback `seen`.
    */
   carryOut(outbox: Outbox, seen: (bytes: Uint8Array) => void): void {
     for (const order of outbox.linkOrders.splice(0)) this.order(order, outbox, seen);

@@ -102,7 +102,7 @@ export class Network implements Medium {
     this.pumpAll();
   }
 
-  /** Resets all connections between two nodes. */
+  /** Resets all TCP connections between two machines and returns their number. */
   resetBetween(a: string, b: string): number {
     let count = 0;
     for (const wire of [...this.wires]) {
@@ -114,8 +114,8 @@ export class Network implements Medium {
   }
 
   /**
-   * Ends the process on a node. Its kernel closes the connections; after a power loss, the other ends learn
-   * nothing.
+   * Ends the process on a machine. Normally the kernel then closes the process's connections. After a power loss, the
+   * peers are not notified.
    */
   processEnds(node: string, isPowerLost: boolean): void {
     const { ports } = this.nodeOf(node);

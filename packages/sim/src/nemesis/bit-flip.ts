@@ -10,7 +10,7 @@ const FLIPS = 4;
 
 /**
  * Flips one bit at a time in a stopped member's files, runs recovery, and restores the bit. Recovery must either fail
- * or give the same state as before; it may only drop transactions that were not durable yet.
+ * or produce the same state as without the flip. As an exception, it may lose transactions that were not durable yet.
  */
 export function flipAndLook(host: MemberHost, prng: Prng, report: (message: string) => void): void {
   const { directory } = host;

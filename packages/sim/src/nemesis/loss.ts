@@ -20,7 +20,7 @@ export function mayForget(world: World, host: MemberHost): boolean {
   const own = host.member?.quorumView?.();
   if (members === 1 || own === undefined) return false;
   if (host.sid > members) return true;
-  // Reconfiguration can leave only two voters. Neither may then lose data, because one of two is not a minority.
+  // A reconfig can leave only two voters. Neither may then lose data: only a minority of the voters may do so.
   if ([...own.configuration.matchAll(/:participant/g)].length < VOTERS_MIN) return false;
   const others = world.hosts.slice(0, members).filter((each) => each !== host);
   return others.every((each) => {

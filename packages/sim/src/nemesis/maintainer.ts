@@ -3,7 +3,7 @@ import type { World } from '../run/world.ts';
 
 const EVERY_MS_MAX = 6000;
 
-/** An administrator who asks the leader to hand over, again and again, while other faults occur. */
+/** Simulates an administrator who repeatedly asks the leader to hand over leadership while other faults occur. */
 export class Maintainer {
   private readonly world: World;
   private readonly prng: Prng;

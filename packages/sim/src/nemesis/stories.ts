@@ -14,9 +14,9 @@ export interface Stage {
 }
 
 /**
- * Isolated leader: the leader's packets reach no other member, but it keeps logging its clients' requests. It crashes,
- * and returns when the others have a new leader but no new transactions. The new leader must then make it truncate its
- * uncommitted entries.
+ * Fault scenario with an isolated leader. The leader's packets reach no other member, but it keeps logging its clients'
+ * requests. It then crashes, and restarts when the others have a new leader but no new transactions. The new leader
+ * must make the old one truncate its uncommitted entries.
  */
 export function lastWords({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
   const { network, actors, hosts } = world;
@@ -33,9 +33,9 @@ export function lastWords({ world, prng, blockades, later }: Stage, leader: Memb
 }
 
 /**
- * Stale acknowledgement: the leader's disk hangs, and only one follower hears the leader. That follower
- * acknowledges proposals, loses its link and is synchronized again. Its earlier acknowledgements must not
- * count when the leader's disk works again.
+ * Fault scenario with a stale acknowledgement. The leader's disk hangs, and only one follower receives the leader's
+ * packets. That follower acknowledges proposals, loses its connection and is synchronized again. Its earlier
+ * acknowledgements must not count when the leader's disk recovers.
  */
 export function staleAck({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
   const voters = world.hosts.slice(0, world.settings.members).filter((each) => each !== leader);
@@ -53,7 +53,8 @@ export function staleAck({ world, prng, blockades, later }: Stage, leader: Membe
 }
 
 /**
- * Maximum number of disk syncs for joining a new epoch: two per epoch file, plus the syncs for the received history.
+ * Maximum number of fsyncs that a member does when it joins a new epoch: two each for acceptedEpoch and currentEpoch,
+ * plus those for the data received from the leader.
  */
 const SYNCS_OF_AN_EPOCH = 7;
 
@@ -62,9 +63,9 @@ function losePowerAtAStep(prng: Prng, host: MemberHost): void {
 }
 
 /**
- * Interrupted synchronization: a follower is isolated while the others commit. When it reconnects, a new election is
- * forced, so that it gets the missing transactions together with a new epoch. The follower then loses power between two
- * steps of that synchronization.
+ * Fault scenario with an interrupted synchronization. A follower is isolated while the others commit. When it
+ * reconnects, an election is forced, so that it receives the missing transactions together with a new epoch. The
+ * follower then loses power in the middle of that synchronization.
  */
 export function leftBehind(
   { world, prng, blockades, later }: Stage,

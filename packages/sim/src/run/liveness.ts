@@ -5,8 +5,8 @@ import type { World } from './world.ts';
 /** After all faults are healed, every client must complete a write within this time. */
 const SERVED_US = 60_000_000;
 /**
- * Time allowed for an election at the end of a run. Members must be in sync and have expired abandoned sessions within
- * this time, plus a session timeout, plus `SETTLED_TICKS` ticks.
+ * Time allowed for an election at the end of a run, µs. The members must be in sync and must have expired all abandoned
+ * sessions by a deadline: this time plus one session timeout plus `SETTLED_TICKS` ticks.
  */
 const SETTLED_US = 15_000_000;
 const SETTLED_TICKS = 4;
@@ -18,9 +18,9 @@ interface Missing {
 }
 
 /**
- * Checks that the ensemble recovers after all repairs, each step within its time limit:
+ * Checks that the ensemble recovers once all injected faults are healed. Each step has a time limit:
  *
- * 1. Every client completes a write that it sent after the repairs.
+ * 1. Every client completes a write that it sent after the faults were healed.
  * 2. When no client sends anything more, all members serve and have the same tree at the same zxid.
  * 3. Sessions without a client have expired, and their ephemerals are deleted.
  */
@@ -42,7 +42,7 @@ export function demandLiveness(world: World): void {
   for (const { invariant, message } of missing) world.protest(invariant, message);
 }
 
-/** Sends writes until every client was served. Returns the clients that were not. */
+/** Sends writes until every client has completed one, or time runs out. Returns the clients that completed none. */
 function untilServed({ schedule, actors, history }: World): number[] {
   const endUs = schedule.nowUs + SERVED_US;
   const waiting = new Set(actors.map(({ client }) => client.id));

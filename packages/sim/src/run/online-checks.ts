@@ -15,15 +15,18 @@ import type { Tap, Wire } from '../links/wire.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
 import type { World } from './world.ts';
 
-/** Largest clock error, with some margin; parts per million. */
+/** Maximum drift of a member's clock, in parts per million. Includes a safety margin. */
 const DRIFT_PPM_MAX = 1000;
 /** Tolerance when comparing times, because members' clocks have a resolution of one millisecond. */
 const GRAIN_US = 2000;
 
 const LIMITS_EVERY_US = 1_000_000;
-/** Limit of connections per client: its current one, plus closed ones whose end the member has not noticed yet. */
+/**
+ * A member may hold this many connections per client. It is more than 1 because the member may not have noticed yet
+ * that earlier connections were closed.
+ */
 const CONNECTIONS_PER_CLIENT_MAX = 10;
-/** Limit of a member's queued inputs. With more, a paused process would never catch up. */
+/** A member may have at most this many queued inputs. With more, it would never catch up after a pause. */
 const BACKLOG_MAX = 100_000;
 
 /** Checks that have to run during the simulation, because the state that they examine is gone afterwards. */
@@ -56,7 +59,8 @@ export class OnlineChecks implements HostObserver {
   }
 
   /**
-   * Creates a `Tap` that passes the traffic of a quorum connection to the checks. Side 0, which dials, is the learner.
+   * Creates a `Tap` that passes the traffic between a learner and its leader to the checks. Side 0 is the learner,
+   * because it opens the connection.
    */
   readonly tapFor = (learner: string, leader: string): Tap => {
     const watch = this.ensemble.link(Number(learner.slice(1)), Number(leader.slice(1)));
@@ -94,7 +98,7 @@ export class OnlineChecks implements HostObserver {
     const applied = member?.lastApplied;
     if (host.parts.peer === null || applied === undefined) return;
     const { events } = host.outbox;
-    // Most steps are ticks without any effect.
+    // Return early if nothing has changed. This is the common case: most simulation steps are ticks without effect.
     const stood = this.stood.get(sid);
     const isIdle = stood?.applied === applied && stood.flushed === host.flushedZxid;
     if (isIdle && events.length === 0 && this.appends.length === 0) return;
@@ -127,7 +131,10 @@ export class OnlineChecks implements HostObserver {
     });
   }
 
-  /** Call at the end, when clients have all replies and send nothing more. */
+  /**
+   * Checks that idle members hold no leftover connections, watches or sessions. Call it at the end of a run, when the
+   * clients have received all replies and send nothing more.
+   */
   quiet(): void {
     const { world } = this;
     if (world === null) return;
@@ -209,9 +216,9 @@ export class OnlineChecks implements HostObserver {
   }
 
   /**
-   * True if `host` is the leader and is certain to know when the session was last used. This requires that the last use
-   * was after all faults had ended. While a learner is cut off from the leader, a session may expire although its
-   * client still talks to that learner.
+   * True if `host` is the leader and is certain to know when the session was last used. That requires the last use to
+   * be after the end of all injected faults. During a fault, a learner may be cut off from the leader, so a session may
+   * expire although its client still talks to that learner.
    */
   private mustKnowOfAll(host: MemberHost, session: SessionRecord): boolean {
     const isLeading = this.ensemble.isLeading(host.sid);

@@ -15,8 +15,8 @@ const NAMES = [
 type Name = (typeof NAMES)[number];
 
 /**
- * Counts how often members reached the situations that a run is meant to test. A fault without effect tests
- * nothing.
+ * Counts how often members reached the situations that a simulated run is meant to test. The counts show whether the
+ * injected faults had any effect.
  */
 export class Reached {
   readonly counts = new Map<Name, number>();
@@ -24,7 +24,7 @@ export class Reached {
   /** Callback for every event that a member emits. */
   heard: (sid: number, event: Outbox['events'][number]) => void = () => {};
 
-  /** Call when a change of the members was acknowledged. */
+  /** Counts a reconfig. Call this when a membership change was acknowledged. */
   reconfigured(): void {
     this.counts.set('reconfigured', (this.counts.get('reconfigured') ?? 0) + 1);
   }

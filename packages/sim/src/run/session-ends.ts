@@ -3,7 +3,7 @@ import { hex64, OpCode, type SessionId } from '@vivarium/jute';
 import type { SessionRecord } from '../history/history.ts';
 import type { InvariantId } from './violation.ts';
 
-/** Checks I23: a client is told that its session has expired only if a transaction closed the session. */
+/** Checks invariant I23: a client is told that its session has expired only if a transaction closed the session. */
 export function checkSessionEnds(
   sessions: Iterable<SessionRecord>,
   entries: readonly TxnEntry[],

@@ -35,12 +35,12 @@ export const SUPER_PASSWORD = 'super:test';
 const SUPER_DIGEST = 'super:D/InIHSb7yEEbrWz8b9l71RjZJU=';
 
 /**
- * The longest pause between a client's bursts is this value times the maximum number of calls in a burst. Each client
- * then makes about 1.25 calls a second.
+ * Maximum pause between a client's bursts of calls, per call of the largest burst, µs. With this value, each client
+ * makes about 1.25 calls a second.
  */
 const PAUSE_PER_CALL_US = 800_000;
 
-/** Parameters of a run, all derived from its seed. */
+/** Parameters of a simulation run, all derived from its seed. */
 export interface Settings {
   readonly seed: number;
   readonly members: number;
@@ -57,7 +57,7 @@ export interface Settings {
   readonly driftPpm: readonly number[];
   readonly disk: DiskOptions;
   readonly workload: WorkloadOptions;
-  /** Weight of each kind of fault; 0 if switched off. */
+  /** Relative frequency of each kind of fault; 0 disables that kind. */
   readonly faults: Readonly<Record<FaultKind, number>>;
   /** Longest time between two faults, ms. */
   readonly faultEveryMs: number;
@@ -68,15 +68,15 @@ export interface SettingsOptions {
   readonly members: number;
   readonly observers: number;
   readonly minutes: number;
-  /** Members join, leave and change their roles during the run. */
+  /** Whether members join, leave and change their roles during the run. */
   readonly reconfig?: boolean;
-  /** The leader is asked to hand over again and again. */
+  /** Whether the leader is repeatedly asked to hand over leadership during the run. */
   readonly handOver?: boolean;
 }
 
 /**
- * Chooses the parameters (swarm testing): each seed switches off whole kinds of faults and calls, and gives
- * the others very different weights.
+ * Chooses the parameters of a simulation run. Each seed disables some kinds of faults and client calls entirely, and
+ * gives the other kinds very different weights (swarm testing).
  */
 export function settingsOf(options: SettingsOptions, prng: Prng): Settings {
   const burstMax = prng.pick([4, 20, 60]);
@@ -109,7 +109,7 @@ export function settingsOf(options: SettingsOptions, prng: Prng): Settings {
 function swarm<K extends string>(kinds: readonly K[], prng: Prng): Record<K, number> {
   const weights = {} as Record<K, number>;
   for (const kind of kinds) weights[kind] = prng.chance(1, 3) ? 0 : prng.pick([1, 2, 5, 20]);
-  // Make sure that at least one kind is on.
+  // Make sure that at least one kind has a weight above 0.
   weights[prng.pick(kinds)] += 5;
   return weights;
 }

@@ -24,7 +24,7 @@ const FAULTS_PER_MINUTE_MIN = 2;
 /**
  * - `passed`: no violation, with enough traffic and faults to be meaningful.
  * - `violation`: a safety invariant is violated.
- * - `stuck`: after all repairs, not every client was served or not all members were in sync in time (I31).
+ * - `stuck`: once all faults were healed, a client was not served or a member did not catch up in time (invariant I31).
  * - `void`: inconclusive, because too little happened.
  */
 export type RunStatus = 'passed' | 'violation' | 'stuck' | 'void';
@@ -46,17 +46,17 @@ export interface RunResult {
 }
 
 export interface RunOptions extends SettingsOptions {
-  /** Creates the members. Defaults to the production ones; tests of the simulator plant bugs here. */
+  /** Creates the members. The default creates real ones; tests of the simulator pass members with deliberate bugs. */
   readonly factory?: MemberFactory;
   /** Called with the settings before the run starts. */
   readonly announce?: (settings: Settings) => void;
-  /** Called with the clients' records and other evidence before they are checked. */
+  /** Called with the client history, the committed log and the recorded tree hashes before they are checked. */
   readonly hand?: (evidence: Evidence) => void;
   /** Ends the run at the first violation of one of these invariants, and skips the end-of-run checks. */
   readonly until?: readonly InvariantId[];
 }
 
-/** Creates production members. */
+/** Creates the real members, without deliberate bugs. */
 export const production: MemberFactory = ({ config, recovered, seed, ensemble }) =>
   ensemble === null
     ? new Member(config, recovered, seed)
@@ -99,8 +99,8 @@ function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']):
   const { log } = checks.ensemble;
   if (world.violations.all.length === 0) checks.quiet();
   sightTheLast(world, checks);
-  // Skip recorded trees that contain uncommitted transactions, as a tree recovered from disk may. They cannot be
-  // checked against the committed history.
+  // A tree recovered from disk may contain uncommitted transactions. Skip such trees, because they cannot be checked
+  // against the committed history.
   const sightings = isAlone
     ? checks.sightings
     : checks.sightings.filter(({ sid, zxid }) => log.agrees(sid, zxid));
@@ -112,8 +112,8 @@ function checkAll(world: World, checks: OnlineChecks, hand: RunOptions['hand']):
 }
 
 /**
- * Records the tree of a standalone member at the end, and the tree that each member would recover from its
- * disk.
+ * Records tree hashes at the end of a run: the hash of the tree that each member would recover from its disk and, for a
+ * standalone member, also the hash of its tree in memory.
  */
 function sightTheLast(world: World, checks: OnlineChecks): void {
   for (const host of world.hosts) {

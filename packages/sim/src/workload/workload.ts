@@ -48,7 +48,7 @@ export class Actor {
   private readonly versions = new Map<string, number>();
   private last: Operation | null = null;
   private written = 0;
-  /** Parents that may not exist yet, with the client's last attempt to create each. */
+  /** Parent znodes that may not exist yet, each with this client's last attempt to create it. */
   private readonly missing = new Map<string, Operation | null>(PARENTS.map((path) => [path, null]));
   private left = 0;
   private isOver = false;
@@ -111,7 +111,7 @@ export class Actor {
     else this.last = this.client.send(call);
   }
 
-  /** Remembers the version in the last reply. */
+  /** Stores the znode version from the last reply, for later conditional writes. */
   private learn(): void {
     const reply = this.last?.reply;
     const call = this.last?.call;

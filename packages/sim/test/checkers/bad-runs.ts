@@ -33,11 +33,11 @@ import { type Call, type CreateCall, NONE, type Result } from '../../src/history
 import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
 import { type Boot, type InvariantId, simulate } from '../../src/index.ts';
 
-// This file has one run for each invariant. Each run breaks its invariant and as few others as possible.
+// This file has one simulated run for each invariant. A run violates that invariant and as few others as possible.
 
 const zxid = (epoch: number, counter: number): Zxid => (epoch * 2 ** 32 + counter) as Zxid;
 
-/** Three voters as seen by the checks. */
+/** Simulates an ensemble of three voters by feeding scripted steps to the invariant checks. */
 class Ensemble {
   readonly checks: EnsembleChecks;
 
@@ -149,7 +149,7 @@ function testify(
   witness({ operations: seen, entries: [OPENED, ...entries], sightings, judge });
 }
 
-/** Creates `/a` at zxid 2 with the given reply. */
+/** Passes the checks a history in which a create of `/a` at zxid 2 gets the reply `result`, followed by `more`. */
 function created(judge: Judge, result: Result, ...more: Operation[]): void {
   const made = operation(create('/a'), 2, result);
   testify(judge, [made, ...more], [entry(2, made.xid, OpCode.create2)]);
@@ -343,7 +343,7 @@ function synced(judge: Judge, last: number) {
 
 const { proposal, commit, newLeader, ack } = PacketType;
 
-/** For each kind of I10 violation (a packet out of turn), one run that causes it. */
+/** One run for each way to violate invariant I10, which forbids unexpected Zab packets. */
 export const RAISED_FLAGS: Readonly<Record<string, (judge: Judge) => void>> = {
   messageIllegal: (judge) => synced(judge, 0).say(false, PacketType.ping, 0),
   proposalInconsistent: (judge) => {

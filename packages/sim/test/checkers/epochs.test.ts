@@ -9,7 +9,9 @@ function judged() {
   return { found, judge: new Judge((invariant, message) => found.push(`${invariant} ${message}`)) };
 }
 
-/** Lets a learner accept epoch 1 while its disk contains the epoch `onDisk`. Returns the violations. */
+/**
+ * Simulates a learner that accepts epoch 1 while its disk holds the epoch `onDisk`. Returns the invariant violations.
+ */
 function accepts(onDisk: number): string[] {
   const { found, judge } = judged();
   const link = new EnsembleChecks(judge, [1, 2, 3], () => onDisk).link(2, 1);
@@ -42,8 +44,9 @@ describe('the check of epochs', () => {
   });
 
   /**
-   * Restarts member 2 with epoch 2 on disk but without one log entry, and returns the I13 violations. Member 1 proposed
-   * that entry in epoch 1 and committed it in the epoch `deliveredIn`.
+   * Restarts member 2 with epoch 2 on disk but with one log entry missing. Member 1 proposed that entry in epoch 1 and
+   * committed it in the epoch `deliveredIn`. Returns the violations of invariant I13: a new leader holds all committed
+   * transactions.
    */
   function comesBack(deliveredIn: number, hasLed: boolean): string[] {
     const { found, judge } = judged();

@@ -17,7 +17,10 @@ const STEPS_MAX = 400_000;
 
 type Part = RegisterOperation['parts'][number];
 
-/** Changes one register's history at random. The result may still be valid; trying every order shows whether it is. */
+/**
+ * Makes one random change to the history of operations on a register. The result may still be linearizable; the test
+ * finds out by trying every order of the operations.
+ */
 function mutated(history: readonly RegisterOperation[], prng: Prng): RegisterOperation[] {
   const found = [...history];
   const at = prng.below(found.length);

@@ -8,7 +8,8 @@ import { BAD_RUNS, RAISED_FLAGS, soundLink } from './bad-runs.ts';
 const ROOT = new URL('../../../../', import.meta.url);
 const IDS = Object.keys(INVARIANTS) as InvariantId[];
 /**
- * Invariants whose checks are not counted in normal runs: I29 needs damaged files, and I31 is checked once at the end.
+ * Invariants whose checks this test does not expect to count in a normal run. I29 applies only to damaged files. I31
+ * (liveness) is checked only once, at the end of the run.
  */
 const UNCOUNTED: readonly InvariantId[] = ['I29', 'I31'];
 

@@ -3,7 +3,7 @@ import { type RegisterOperation, registerHistories } from '../../src/checkers/li
 import type { Operation } from '../../src/history/history.ts';
 import { simulate } from '../../src/index.ts';
 
-/** Returns the client history of a run with one member and without violations. */
+/** Simulates one member and returns the history of its clients' operations. Throws if an invariant was violated. */
 export function record(seed: number): Evidence {
   let found: Evidence | null = null;
   const hand = (evidence: Evidence): void => {
@@ -28,8 +28,8 @@ export function beginning({ history, entries }: Evidence, operationsMax: number)
 }
 
 /**
- * Returns up to `operationsMax` operations from the start of each register's history. Writes that were still unanswered
- * at that cut-off get an unknown outcome.
+ * Returns the first `operationsMax` operations on each register (the znodes `/r0`, `/r1`, …). A write that was still
+ * unanswered when the last of these operations began gets an unknown outcome.
  */
 export function registers(operations: readonly Operation[], operationsMax: number): RegisterOperation[][] {
   const found: RegisterOperation[][] = [];
@@ -45,7 +45,8 @@ function cutAt(operation: RegisterOperation, endUs: number): RegisterOperation[]
   if (operation.returnedUs <= endUs) return [operation];
   const isRead = operation.parts.every(({ call }) => call.type === 'getData' || call.type === 'exists');
   if (isRead) return [];
-  // A write that returned after `endUs` gets an unknown outcome. Drop it if it failed, because it had no effect.
+  // This write returned after `endUs`. If it failed, drop it, because it had no effect. Otherwise keep it with an
+  // unknown outcome.
   if (operation.parts.some(({ outcome }) => outcome !== null && outcome.err !== 0)) return [];
   const parts = operation.parts.map(({ call }) => ({ call, outcome: null }));
   return [{ ...operation, returnedUs: Number.POSITIVE_INFINITY, parts }];

@@ -102,7 +102,10 @@ describe('the search for a valid order', () => {
   });
 });
 
-/** All kinds of operations: with each relevant reply, and with an unknown outcome. */
+/**
+ * Operations from which test histories are built. Each type of operation is listed once per relevant reply. Writes are
+ * also listed with an unknown outcome.
+ */
 const KINDS: readonly Omit<Sketch, 'from' | 'length'>[] = [
   ...[0, 1].map((value) => ({ kind: 'create' as const, value, err: OK, isUnknown: false })),
   { kind: 'create', value: 0, err: -110, isUnknown: false },
@@ -115,7 +118,7 @@ const KINDS: readonly Omit<Sketch, 'from' | 'length'>[] = [
   ...(['create', 'set', 'delete'] as const).map((kind) => ({ kind, value: 0, err: OK, isUnknown: true })),
 ];
 
-/** Yields every order of starts and ends, combined with every choice of operations. */
+/** Yields every history of `count` operations: all combinations of `KINDS`, with all orders of starts and ends. */
 function* allHistories(count: number): Generator<RegisterOperation[]> {
   for (const spans of allSpans(count)) {
     for (let choice = 0; choice < KINDS.length ** count; choice++) {
@@ -131,7 +134,7 @@ function allSpans(count: number): [number, number][][] {
   if (count === 0) return [[]];
   const found: [number, number][][] = [];
   const last = 2 * count - 1;
-  // The operation that starts first is always number 0: other numberings would be equivalent.
+  // Number the operations in the order in which they start. Other numberings would only give equivalent histories.
   for (const rest of allSpans(count - 1)) {
     for (let end = 1; end <= last; end++) {
       const shift = (at: number): number => (at + 1 >= end ? at + 2 : at + 1);

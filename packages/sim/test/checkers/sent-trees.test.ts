@@ -64,7 +64,7 @@ class Machine {
     schedule.run(OVER_US);
   }
 
-  /** Stores a snapshot from a leader and loses power `lostAfterUs` later. Returns the recovered state. */
+  /** Stores a leader's snapshot and cuts the power `lostAfterUs` later. Returns the state recovered from disk. */
   take(isNoted: boolean, lostAfterUs: number): Recovered {
     const tree = new DataTree();
     tree.create('/sent', null, [], 0n, 1, TREE, 0);
@@ -79,8 +79,8 @@ class Machine {
 }
 
 /**
- * Repeats the run with a power loss at each multiple of `STEP_US`. Returns the number of violations and the recovered
- * states.
+ * Stores a leader's snapshot many times, cutting the power `STEP_US` later each time. Returns the number of invariant
+ * violations and the distinct states that were recovered.
  */
 function runs(isNoted: boolean): { readonly complaints: number; readonly states: ReadonlySet<string> } {
   let complaints = 0;

@@ -7,10 +7,7 @@ const CLIENT = 1;
 const at = (zxid: number): Zxid => zxid as Zxid;
 const { nodeCreated, nodeDataChanged, nodeChildrenChanged, nodeDeleted } = EventType;
 
-/**
- * Creates /a at zxid 2 and /a/b at 3, sets /a at 4, creates /a/c, which only another client may see, at 5, and deletes
- * /a/b at 6.
- */
+/** Returns a sample history with zxids 2 to 6. Only another client may see the node /a/c. */
 function effects(): Effects {
   const found = new Effects();
   found.note([{ type: 'created', path: '/a', ownedBy: null }], at(2));

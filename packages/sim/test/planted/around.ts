@@ -19,7 +19,7 @@ export function sound({ config, recovered, seed, ensemble }: Boot): Member | Ens
 type Again = (input: MemberInput) => void;
 
 export interface Wrong {
-  /** Replaces an input: returns the same one, another one, several or none. */
+  /** Maps an input to the inputs that the member receives instead. Return an empty list to drop the input. */
   readonly before?: (input: MemberInput) => readonly MemberInput[];
   /** Changes the member's output after a step; `again` passes one more input to the member. */
   readonly after?: (outbox: Outbox, again: Again, input: MemberInput) => void;

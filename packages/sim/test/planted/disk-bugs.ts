@@ -3,7 +3,7 @@ import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import type { MemberFactory } from '../../src/index.ts';
 import { Around, insidesOf, sound } from './around.ts';
 
-// Bugs between a member and its disk.
+// Deliberate bugs in how a member uses its disk. The simulation must detect each of them.
 
 type EpochName = 'accepted' | 'current';
 
@@ -38,8 +38,8 @@ export const acksNewLeaderUnflushed = storesAtOnce('current');
 export const promisesUnstored = storesAtOnce('accepted');
 
 /**
- * Planted bug: the member writes the leader's epoch to disk before the received history. Both writes are confirmed to
- * the member only after both have finished, so the bug shows only after a crash between them.
+ * Planted bug: the member writes the leader's epoch to disk before it writes the history received from the leader. The
+ * member is notified only when both writes are done, so only a crash between them exposes the bug.
  */
 export const storesEpochFirst: MemberFactory = (boot) => {
   const inner = sound(boot) as EnsembleMember;
@@ -90,7 +90,7 @@ export const ignoresTrunc: MemberFactory = (boot) => {
   });
 };
 
-/** Planted bug: the member names its snapshots after the next zxid instead of the last one. */
+/** Planted bug: the member labels each snapshot with a zxid that is one higher than the last zxid in the snapshot. */
 export const snapshotsSayTooMuch: MemberFactory = (boot) =>
   new Around(sound(boot), {
     after: ({ diskOrders }) => {

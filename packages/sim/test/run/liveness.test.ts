@@ -9,7 +9,7 @@ import { World } from '../../src/run/world.ts';
 import { PARENTS } from '../../src/workload/keys.ts';
 
 const STEP_US = 100;
-/** Number of calls that each client loses to connection resets: enough for two attempts to create each parent node. */
+/** Number of each client's calls that fail through a connection reset: two attempts for each parent node. */
 const LOST = 2 * PARENTS.length;
 
 it('a client whose first calls are lost creates the missing parent nodes again and is served', () => {

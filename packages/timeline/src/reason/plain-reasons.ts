@@ -1,9 +1,10 @@
 import type { Reason, ReasonTexts } from './reason.ts';
 
 /**
- * Clearer texts that the page and the logs show instead of some `cause` texts. The originals cannot be reworded,
- * because earlier releases parse them. This file is part of the page's initial download, so to stay small it neither
- * repeats nor imports the other reason texts.
+ * Clearer replacements for some of the English texts in an event's `cause`. The page and the logs show these. The
+ * `cause` texts themselves cannot be reworded, because earlier releases parse them.
+ *
+ * This file is part of the page's initial download. To stay small, it does not import the other reason texts.
  */
 const PLAIN: Partial<ReasonTexts> = {
   malformedPacket: ({ error }) => `received an invalid packet: ${error}`,
@@ -108,7 +109,7 @@ const PREFIXES = {
   quorumPortError: 'quorum port',
 };
 
-/** Returns the plain English text of a reason; null if its `cause` is clear as it is. */
+/** Returns a clearer English text for a reason; null if the standard text (an event's `cause`) needs no replacement. */
 export function plainReason(reason: Reason): string | null {
   if ('why' in reason && Object.hasOwn(PREFIXES, reason.code)) {
     const why = reason.why.code === 'quoted' ? reason.why.text : plainReason(reason.why);

@@ -13,7 +13,7 @@ export type Reason =
   | AdmissionReason
   | ClientReason
   | ErrorReason
-  /** A message passed on verbatim: from the operating system, or from a server whose text matches no known code. */
+  /** A message passed on verbatim. It comes from the operating system, or is a server's text that has no known code. */
   | { readonly code: 'quoted'; readonly text: string };
 
 export type ReasonCode = Reason['code'];
@@ -30,7 +30,8 @@ export type ReasonTexts = { readonly [C in ReasonCode]: (facts: ReasonOf<C>) => 
 
 /**
  * An exception that Vivarium caught in its own code. `code` says what failed, so that the page can describe it in every
- * language. `error` is the exception's English message; the `cause` text consists of this message alone.
+ * language. `error` is the exception's English message. An event with this reason has only that message in its `cause`
+ * field.
  */
 type ErrorReason = {
   readonly code: 'malformedPacket' | 'tapFailed' | 'historyFailed' | 'startFailed' | 'memberFailed';
@@ -63,7 +64,7 @@ type AnswerReason =
   | { readonly code: 'unheardByLeader'; readonly at: string; readonly seconds: number | null }
   | { readonly code: 'memberStopped' | 'watchesIncomplete' | 'serverIdKnown' };
 
-/** Why a data source is off, waits or fails: status poll, election probe, observer tap, member feed. */
+/** Why a data source is off, is waiting or has failed. `meansName` in the API contract describes the data sources. */
 type SourceReason =
   | {
       readonly code:

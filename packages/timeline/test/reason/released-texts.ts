@@ -4,7 +4,10 @@ type Samples = {
   readonly [C in ReasonCode]: readonly (readonly [facts: Omit<ReasonOf<C>, 'code'>, text: string])[];
 };
 
-/** Sample parameters for each reason code, with the exact English text that earlier Vivarium releases read. */
+/**
+ * Sample parameters for each reason code, with the resulting English text. The wording must not change, because earlier
+ * Vivarium releases parse it.
+ */
 export const RELEASED_TEXTS: Samples = {
   quoted: [[{ text: 'read ECONNRESET' }, 'read ECONNRESET']],
   malformedPacket: [[{ error: 'vector count -2 at offset 16' }, 'vector count -2 at offset 16']],

@@ -1,5 +1,5 @@
-// Tests each planted bug with fresh seeds: counts how many it takes until a run breaks an invariant that identifies the
-// bug. Runs from source with tsx, in one process per bug:
+// Checks that the simulator finds each bug that was planted on purpose. Counts how many fresh seeds are needed until a
+// run breaks an invariant that identifies the bug. Runs from source with tsx, in one process per bug:
 // node --conditions=@vivarium/source --import tsx hunt-planted-bugs.mjs FIRST_SEED MOST_SEEDS
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';

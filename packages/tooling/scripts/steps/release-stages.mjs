@@ -1,5 +1,6 @@
-// Tests that take too long for CI. A stage consists of units, each a command of a few minutes with its own seeds, so
-// that a check can stop after any unit and continue later.
+// Release tests that take too long for CI. They are grouped into stages, and each stage is split into units. A unit is
+// one command that runs for a few minutes with its own seeds. The release check can stop after any unit and continue
+// later.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { bin, root } from './run.mjs';
@@ -203,7 +204,7 @@ export const STAGES = [
   },
 ];
 
-/** Explains why a stage cannot run on this tree; null if it can. */
+/** Returns why a stage cannot run in this checkout; null if it can run. */
 export function missingFor({ needs }) {
   return needs === undefined || existsSync(join(root, needs)) ? null : `${needs} is not here`;
 }

@@ -19,7 +19,7 @@ export function begin(commit) {
   return { commit, startedAt: new Date().toISOString(), firstSeed: randomInt(SEED_MAX), stages: {} };
 }
 
-/** Returns the interrupted check of this commit, or null. */
+/** Returns the saved state of an interrupted release check of this commit; null if there is none. */
 export function resume(commit) {
   try {
     const state = JSON.parse(readFileSync(FILE, 'utf8'));
@@ -30,7 +30,9 @@ export function resume(commit) {
   }
 }
 
-/** Replaces the file atomically, because a check may be killed at any time. */
+/**
+ * Saves the state of the release check. The file is replaced atomically, because the check may be killed at any time.
+ */
 export function save(state) {
   mkdirSync(dirname(FILE), { recursive: true });
   writeFileSync(`${FILE}.new`, JSON.stringify(state, null, 2));

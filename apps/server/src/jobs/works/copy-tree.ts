@@ -35,7 +35,7 @@ export async function moveTree(job: Job, tools: Tools): Promise<void> {
   job.names('copied', 'same', 'skipped', 'deleted', 'gone', 'failed');
   const isMoved = async () => (await tools.client().exists(job.spec.path)) === null;
   if (tools.undo.has(job.id) && (await job.patiently(isMoved))) {
-    // The source is gone: an earlier run finished the move, but was killed before it was marked as done.
+    // The source is gone, so an earlier run finished the move but was killed before it could mark the job as done.
     job.offer(await tools.undo.offerOf(job.id));
     return;
   }
@@ -54,7 +54,7 @@ export async function moveTree(job: Job, tools: Tools): Promise<void> {
       await copyAll(job, tools, nodes.slice(at, at + WRITES_AT_ONCE), maker, ledger);
     }
     await maker.finish();
-    // Do not delete nodes that were not copied. Source and copy both remain, and the page says so.
+    // If any node failed to copy, delete nothing. The source and the copy both remain, and the page reports that.
     if (job.counted('failed') > 0) return;
     for (let end = nodes.length; end > 0; end -= WRITES_AT_ONCE) {
       const batch = nodes.slice(Math.max(0, end - WRITES_AT_ONCE), end).reverse();

@@ -13,7 +13,10 @@ import type { Tools } from './tools.ts';
 
 const LOOK = { data: false, acl: false, isOnlyLook: true };
 
-/** Counts what a delete would remove, and computes a digest by which the delete detects changes made since. */
+/**
+ * Counts what deleting the subtree would remove. Also computes a digest of the subtree, so that the delete job can
+ * detect whether the subtree has changed since this count.
+ */
 export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   job.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');
   const digest = createHash('sha256');
@@ -65,7 +68,7 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
     for (const node of chunk) {
       digestNode(digest, node);
       bytes += node.stat.dataLength;
-      // Once the data exceed the undo limit, stop keeping them in memory, because they cannot be stored for undo.
+      // Data beyond the undo size limit cannot be stored for an undo, so do not keep it in memory.
       nodes.push(bytes > UNDO_BYTES_MAX ? { ...node, data: undefined } : node);
     }
   }
@@ -124,8 +127,8 @@ export async function deleteAll(
 }
 
 /**
- * Returns the undo step that recreates a deleted node; null for an ephemeral node, or if its ACL or data are
- * unreadable.
+ * Returns the undo step that recreates a deleted node. Returns null if the node was ephemeral, or if its ACL or data
+ * could not be read.
  */
 export function inverseOf({ path, made, data, acl }: Walked): Inverse | null {
   const { kind, ttlMs } = made;

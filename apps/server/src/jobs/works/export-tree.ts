@@ -49,7 +49,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
   try {
     const { connection } = tools;
     await write([{ format: 'vivarium-znodes', version, root, connection, atMs: tools.wallMs() }]);
-    // Skip ZooKeeper's own nodes, which are of no use elsewhere, unless they are exported explicitly.
+    // When exporting `/`, skip `/zookeeper`: ZooKeeper's own nodes are of no use in another ensemble.
     const except = root === '/' ? [ALWAYS_PROTECTED] : [];
     for (const path of except) miss(path, 'PROTECTED');
     for await (const chunk of walk(job, tools, root, { data: true, acl: true, except })) {

@@ -27,7 +27,7 @@ export async function importPlan(job: Job, tools: Tools): Promise<void> {
   job.expect(job.view.done);
 }
 
-/** Imports the nodes. A resumed job counts the nodes that it has already written as `same` and continues. */
+/** Imports the nodes. If the job is resumed, the nodes that it wrote earlier are counted as `same` (unchanged). */
 export async function importTree(job: Job, tools: Tools): Promise<void> {
   const body = job.spec.body as ImportBody;
   job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');
@@ -61,7 +61,7 @@ async function* compareAll(
   const { root, source } = await tools.uploads.head(upload);
   await catchUp(job, tools);
   const target = wanted ?? root;
-  // Only Vivarium's own format distinguishes missing data from empty data.
+  // Only Vivarium's own export format distinguishes null data from empty data. The last argument enables that check.
   const compareTo = (node: UploadNode, path: string): Promise<Compared> =>
     compareWithNow(job, tools, path, node, source === 'vivarium');
   yield (await inParallel(ancestorsOf(target), IN_FLIGHT, (node) => compareTo(node, node.path))).filter(
@@ -87,7 +87,7 @@ async function* compareAll(
   }
 }
 
-/** Returns the nodes that must exist above the target, the highest first. */
+/** Returns the ancestors of `target`, top-level node first. The root is not included. */
 function ancestorsOf(target: string): UploadNode[] {
   const paths: string[] = [];
   for (let up = parentOf(target); up !== null && up !== '/'; up = parentOf(up)) paths.unshift(up);

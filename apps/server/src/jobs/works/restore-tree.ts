@@ -14,15 +14,16 @@ import { createMissing, writeOver } from './write-compared.ts';
 const IN_FLIGHT = 32;
 
 /**
- * Restores znodes to their state at an earlier moment. A resumed job counts the znodes that it has already written as
- * `same` and continues. Ephemeral nodes are skipped, and znodes created after that moment are not deleted.
+ * Restores znodes to their state at an earlier time. Skips ephemeral nodes, and does not delete znodes that were
+ * created after that time. A resumed job counts the znodes that it has already restored as unchanged (`same`).
  */
 export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   const { path, at, below, digest } = job.spec.body as RestoreBody;
   job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');
   const past = await tools.past.at(Number(at));
   if (past === null) throw refuse('PAST_NOT_KEPT');
-  // Skip the digest check on resume, because the earlier run has itself changed the nodes.
+  // Check that the znodes have not changed since the restore was planned. A resumed job skips this check, because it
+  // has already changed some of them itself.
   if (!tools.undo.has(job.id)) {
     const now = await upToDate(job, tools, '/');
     if (now === null) throw refuse('CONNECTIONLOSS');
@@ -55,7 +56,7 @@ export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   }
 }
 
-/** Leaves out nodes whose content may not be read, and lists them as failed. */
+/** Returns the nodes whose content may be read. The other nodes are reported as failed in the job's result. */
 function readableOf(job: Job, nodes: readonly PastNode[]): PastNode[] {
   return nodes.filter(({ path, isHidden, isImplied }) => {
     if (isHidden && !isImplied) {

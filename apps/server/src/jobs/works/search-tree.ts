@@ -39,8 +39,8 @@ export async function searchTree(job: Job, tools: Tools): Promise<void> {
 }
 
 /**
- * Whether the local replica can run this search. The replica compares bytes, so a case-insensitive search works only
- * for an ASCII query.
+ * Whether this search can run on the local copy of the tree. Such a search compares bytes, so it can ignore case only
+ * if the query is ASCII.
  */
 function isForReplica({ as, matchCase, query }: SearchBody): boolean {
   return as === 'text' && (matchCase || [...query].every((char) => char <= '\u007f'));

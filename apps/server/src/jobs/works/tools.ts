@@ -23,13 +23,13 @@ export interface Tools {
   readonly uploads: Uploads;
   /** Earlier states of the tree. */
   readonly past: PastTrees;
-  /** The temporary ACL entry for nodes whose children a job has yet to create. */
+  /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */
   readonly unfinished: UnfinishedMark;
   readonly connection: string;
   readonly wallMs: () => number;
   /** Whether the value at a path is hidden from the author of a job. */
   readonly hides: (author: Author, path: string) => boolean;
-  /** Returns the alias of a session for the page. */
+  /** Returns the alias that the page shows in place of a session id. */
   readonly aliasOf: (session: bigint) => string;
   /** Returns the number of watches on these paths; null if no member reports them. */
   readonly watchesOn: (paths: readonly string[]) => Promise<number | null>;

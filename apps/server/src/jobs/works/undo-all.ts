@@ -18,7 +18,7 @@ const IN_FLIGHT = 32;
 /** An undo step that changes or deletes an existing node. */
 type Written = Exclude<NodeInverse, { op: 'create' }>;
 
-/** The write that carries out an undo step, and a function that builds that write's own inverse from its result. */
+/** A write that carries out an undo step. `undone` takes the write's result and returns the step that reverts it. */
 interface Taking {
   readonly planned: JobWrite<unknown>;
   readonly undone: (value: unknown) => Inverse | null;
@@ -31,7 +31,7 @@ interface Taking {
 export async function undoAll(job: Job, tools: Tools): Promise<void> {
   const { id } = job.spec.body as UndoBody;
   job.names('undone', 'same', 'failed');
-  // Jobs never set quotas.
+  // Jobs never set quotas, so this filter only narrows the type.
   const steps = (await tools.undo.read(id)).filter((step) => step.op !== 'setQuota');
   const parents = new Set(steps.flatMap(({ op, path }) => (op === 'create' ? (parentOf(path) ?? []) : [])));
   job.expect(steps.length);
@@ -39,7 +39,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);
   try {
-    // Get access to nodes that still have a temporary ACL, in case the original job was killed midway.
+    // A killed job may have left its temporary ACL entry on some nodes. Authenticate as that entry's user.
     await maker.identify();
     const sources = { ...tools, client: maker.client };
     const left = new Set<NodeInverse>();
@@ -49,7 +49,8 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
       for (const step of await takeBack(job, sources, ledger, batch)) left.add(step);
       job.advance(batch.length);
     }
-    // Keep the temporary ACL on nodes with missing children: the final ACL might stop a retry from creating them.
+    // If some children of a node could not be recreated, leave the temporary ACL entry (`UnfinishedMark`) on that node.
+    // Its final ACL might stop a retry from creating the children.
     const unfinished = new Set(
       [...left].flatMap(({ op, path }) => (op === 'create' ? (parentOf(path) ?? []) : [])),
     );
@@ -166,7 +167,10 @@ function isAsBefore(step: Written, now: Walked | null): boolean {
     : JSON.stringify(now.acl) === JSON.stringify(step.acl);
 }
 
-/** Returns the write that carries out an undo step; null if the node has been recreated or cannot be identified. */
+/**
+ * Returns the write that carries out an undo step. Returns null if the node was recreated since, or if neither its
+ * czxid nor its data is available to check that.
+ */
 function takingOf(step: Written, now: Walked): Taking | null {
   const { path } = step;
   const czxid = hex64(now.stat.czxid);

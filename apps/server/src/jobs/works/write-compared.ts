@@ -14,7 +14,7 @@ import type { Compared, Found } from './compare-nodes.ts';
 import { base64 } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 
-/** Creates the wanted nodes that do not exist, parents first. */
+/** Creates the imported or restored nodes that do not exist yet, parents first. */
 export async function createMissing(
   job: Job,
   compared: readonly Compared[],
@@ -51,8 +51,8 @@ interface Over {
 }
 
 /**
- * Overwrites existing nodes that differ from the imported or restored ones, but only if `isWanted` is true. Nodes that
- * differ and are not overwritten are reported as `kept`.
+ * Handles existing nodes that differ from the imported or restored version. Overwrites them if `isWanted` is true.
+ * Nodes that are not overwritten are reported as `kept`.
  */
 export async function writeOver(
   job: Job,

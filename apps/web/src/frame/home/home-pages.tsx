@@ -5,7 +5,7 @@ import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 
 export interface HomePagesProps {
-  /** Class names of a link, its text and its count. */
+  /** CSS class names for each link (`entry`), its text (`name`) and the number next to it (`count`). */
   readonly look: { readonly entry?: string; readonly name?: string; readonly count?: string };
   readonly iconSize: number;
 }

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { createStore } from '../../shared/store.ts';
 
-/** An entry of the palette that Enter runs. */
+/** An entry of the command palette. Pressing Enter runs the selected entry. */
 export interface Command {
   readonly id: string;
   readonly text: string;

@@ -1,5 +1,5 @@
 interface EarlyKeys {
-  /** Ctrl K was pressed before the page had loaded. */
+  /** Whether the user pressed Ctrl+K, which opens the command palette, before the page had loaded. */
   readonly isOpen: boolean;
   readonly typed: string;
 }

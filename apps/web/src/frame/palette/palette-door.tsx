@@ -30,7 +30,8 @@ export function PaletteDoor() {
     setEarly(text);
     setShown('palette');
   }, []);
-  // Also a layout effect, so that no key is lost between stopping `early-keys.js` and adding this listener.
+  // `early-keys.js` captures keys while the page loads, until the effect above calls `takeEarlyText`. Add this listener
+  // in a layout effect too, so that no key is lost between the two effects.
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.isComposing) return;

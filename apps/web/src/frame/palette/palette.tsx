@@ -39,7 +39,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
         found,
         typed.replace(/^>\s*/, ''),
       );
-  // Open before the next key event: letters typed after Ctrl K belong in the text field.
+  // Open the dialog before the next key event, so that letters typed right after Ctrl+K reach its text field.
   useLayoutEffect(() => {
     if (dialog.current !== null && !dialog.current.open) dialog.current.showModal();
   }, []);

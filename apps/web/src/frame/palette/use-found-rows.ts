@@ -27,7 +27,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   const members = useStore(live, (now) => now.ensemble?.members);
   const trimmed = typed.trim();
   const text = isHome || /^[/>]/.test(trimmed) || trimmed.length < LETTERS_MIN ? '' : trimmed;
-  // A session id is a credential, so it must not get into a URL.
+  // Do not search znodes for text that may be a session id. It is a credential and must not appear in the request URL.
   const name = isPublic(text) ? text : '';
   const settled = useSettled(name);
   const nodes = useQuery({
@@ -46,7 +46,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   const isMatch = (path: string) => nameOf(path).toLowerCase().includes(name.toLowerCase());
   const paths = name === '' ? [] : (nodes.data?.paths ?? []).filter(isMatch);
   const roleOf = (alias: string) => roles.get(alias)?.text ?? '';
-  // Rank matches on the role first: a search for "broker 3" also finds other brokers with a 3 in their address.
+  // List sessions whose role matches first. "broker 3" also matches other brokers that have a 3 in their address.
   const rank = (alias: string) => (roleOf(alias).toLowerCase().endsWith(text.toLowerCase()) ? 0 : 1);
   const matched = matching(
     sessions,

@@ -33,7 +33,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const [at, setAt] = useState(0);
   const list = useId();
   const all = worstFirst(data?.ensembles ?? []);
-  // Fall back to the first ensemble, because URLs from earlier releases use the name `local` instead of its real name.
+  // URLs from earlier releases call the first ensemble `local`. So use the first ensemble if no name matches.
   const current = all.find(({ name }) => name === here) ?? data?.ensembles[0];
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const found = all.filter(({ name, title, tag, members }) => {

@@ -15,7 +15,7 @@ import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
 import { type Fault, TIMELINE_PX, timelineShape } from './timeline-shape.ts';
 
-/** Padding on each side of an outage's link, px. Outages are often only a few px wide and would be hard to tap. */
+/** Padding on each side of the clickable area of an outage, px. Outages are often too narrow to tap without it. */
 const FAULT_MORE_PX = 9;
 
 /** Returns all recorded periods in which writes were unavailable, including an ongoing one. */
@@ -31,14 +31,17 @@ function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | nul
 
 const NO_FAILOVERS: EnsembleView['failovers'] = [];
 
-/** Size assumed until the element has been measured, so that all bars count as visible. */
+/** Size assumed until the timeline has been measured. The width is infinite, so that all bars count as visible. */
 const UNMEASURED = { width: Number.POSITIVE_INFINITY, height: 0 };
 
-/** Transaction timeline: one bar for each poll, epochs as labels, outages hatched. The right edge is now. */
+/**
+ * Draws the transaction timeline, with one bar for each poll of the members. Epochs are labelled and outages are
+ * hatched. The right edge is the current time.
+ */
 export function TimelineBar() {
   const t = useTranslate();
   const language = useLanguage();
-  // Draw once a second, however often bars arrive: each drawing repaints the whole width.
+  // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
   const strata = useOfNow(() => live.get().strata);
   const failovers = useStore(live, (now) => now.ensemble?.failovers ?? NO_FAILOVERS);
   const gapSinceMs = useStore(live, (now) => now.ensemble?.standing.gapSinceMs ?? null);

@@ -12,7 +12,7 @@ import { BAR_PX } from './timeline-shape.ts';
 
 /** Maximum width of a bar's description and link, px. Used to keep them inside the timeline. */
 const WORDS_PX = 480;
-/** Number of bars that Page Up and Page Down move. */
+/** Number of timeline bars by which Page Up and Page Down move the selection. */
 const PAGE_BARS = 20;
 const ACTIVITY = { to: '/c/$conn/activity', params: { conn: here } } as const;
 
@@ -27,7 +27,7 @@ export interface TimelineFieldProps {
   readonly strata: readonly Stratum[];
   /** The chart of the timeline. */
   readonly children: ReactNode;
-  /** Links to the records of outages. */
+  /** Links to the recorded outages. */
   readonly faults: ReactNode;
 }
 
@@ -131,7 +131,9 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
   );
 }
 
-/** Returns the bars for the moment (`at`) or time range (`from`, `to`) in the URL; null for a live page. */
+/**
+ * Returns the timeline bars for the time (`at`) or range (`from`, `to`) in the URL; null if the page shows live data.
+ */
 function useBarsOfPage(strata: readonly Stratum[]): Bars | null {
   const { from, to, at } = useSearch({ strict: false });
   if (at !== undefined) return barOfMoment(strata, at);
@@ -148,7 +150,7 @@ function barsOf(strata: readonly Stratum[], { anchorMs, headMs }: Range) {
   return { first: Math.min(anchor, head), last: Math.max(anchor, head), head };
 }
 
-/** Clamps the right offset of a bar's description, px, so that the text stays inside the timeline. */
+/** Returns the CSS `right` of a bar's description in px, clamped so that the text stays inside the timeline. */
 function rightOf(widthPx: number, wantedPx: number): number {
   return Math.max(4, Math.min(wantedPx, widthPx - WORDS_PX));
 }

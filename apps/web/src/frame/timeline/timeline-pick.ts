@@ -1,11 +1,11 @@
 import type { Stratum } from '@vivarium/contract';
 import { BAR_PX } from './timeline-shape.ts';
 
-/** Summary of one bar or of several adjacent bars. */
+/** Summary of one bar of the transaction timeline, or of several adjacent bars. */
 export interface Pick {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Null if no member answered in that time. */
+  /** Number of transactions; null if no member answered between `fromMs` and `toMs`. */
   readonly txns: number | null;
   /** First and last transaction; null if there was none. */
   readonly zxids: readonly [first: string, last: string] | null;
@@ -27,7 +27,7 @@ export function barOf(strata: readonly Stratum[], atMs: number): number {
   return nearest;
 }
 
-/** Indexes of the first and last bar that a time range or a moment covers. */
+/** Indexes of the first and last timeline bar that a time range or a point in time covers. */
 export interface Bars {
   readonly first: number;
   readonly last: number;

@@ -26,7 +26,7 @@ export interface EpochLabel {
 
 export interface TimelineShape {
   readonly widthPx: number;
-  /** Bars of odd and of even epochs, one SVG path each. */
+  /** SVG path of all bars in odd-numbered epochs. `even` is the path for even-numbered epochs. */
   readonly odd: string;
   readonly even: string;
   readonly epochs: readonly EpochSpan[];
@@ -34,7 +34,7 @@ export interface TimelineShape {
   readonly labels: readonly EpochLabel[];
   /** Periods in which no member answered or writes were unavailable. */
   readonly gaps: readonly { readonly fromPx: number; readonly toPx: number }[];
-  /** Position of each recorded failover, for the link to its record. */
+  /** Horizontal range of each recorded failover on the timeline. The page draws a link to the failover there. */
   readonly faultLines: readonly { readonly id: number; readonly fromPx: number; readonly toPx: number }[];
   readonly peak: number;
   readonly perSecond: number;
@@ -98,7 +98,7 @@ export function timelineShape(
   };
 }
 
-/** Width reserved for "epoch 12", px. */
+/** Width reserved for an epoch label such as "epoch 12", px. */
 const LABEL_PX = 62;
 
 /** Distance of a label from the visible left edge, px. */

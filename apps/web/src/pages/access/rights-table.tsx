@@ -13,7 +13,7 @@ const COLUMNS = ['view', 'export', 'edit', 'operate', 'unlock', 'reveal'] as con
 
 export interface RightsTableProps {
   readonly rows: readonly AccessRow[];
-  /** The current access check; its cell in the table is highlighted. */
+  /** The user, action and ensemble that are being checked. The matching cell of the table is highlighted. */
   readonly asked: AccessSearch;
 }
 

@@ -37,7 +37,7 @@ export function ActivityPage() {
   const { data: page, error } = useActivity(search);
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
-  // Hides the setup link for the observer tap (the transaction feed): an embedded standalone server has no port for it.
+  // Hides the link that sets up the transaction feed, because an embedded standalone server has no quorum port for it.
   const isEmbedded = useStore(live, (now) => now.ensemble?.embedded === true);
   const isFiltered = [search.path, search.session, search.client, search.who].some(
     (each) => each !== undefined,
@@ -47,7 +47,7 @@ export function ActivityPage() {
     dateStyle: 'full',
   });
   const copy = async () => {
-    // Pin the time range of a live page, so that the link shows the same entries later.
+    // If the page shows live data, put its current time range into the link, so that it shows the same entries later.
     const url = new URL(location.href);
     if (isLive && page !== undefined) {
       url.searchParams.set('from', String(Math.floor(page.fromMs)));

@@ -14,8 +14,8 @@ export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
   const { data } = useQuery({
     queryKey: ['activity-below', position],
     queryFn: ({ signal }) => {
-      // The `removed` descendants were deleted just before this write. Other writes may be interleaved with those
-      // deletes, so search an extra 65,536 rows back.
+      // `removed` is the number of descendants that were deleted just before this write. Other writes may be
+      // interleaved with those deletes, so search an extra 65,536 rows back.
       const from = String(Math.max(0, Number(position) - removed - 65_536));
       const to = String(Math.max(0, Number(position) - 1));
       const rows = { from, to, session: client.alias, newest: 'true', joined: 'true' } as const;

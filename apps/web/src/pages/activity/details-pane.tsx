@@ -179,7 +179,7 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
   );
 }
 
-/** Lists what the same session wrote shortly before. */
+/** Lists the writes that the same session made shortly before `write`. */
 function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
   const { at, language } = speech;
   const { position, client, atMs } = write;

@@ -34,7 +34,7 @@ export interface EntryLine {
   readonly look: 'path' | 'leader' | 'plain';
   readonly detail: string;
   readonly doer: string;
-  /** Origin: the client's address and session, or a label for alerts and for actions taken in Vivarium. */
+  /** Source of the entry: the client's address and session. Alerts and dashboard actions have a label instead. */
   readonly from: string;
 }
 
@@ -77,7 +77,9 @@ function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslat
   return op === 'closeSession' && unasked ? at('op.expired') : at(`op.${op}`);
 }
 
-/** Returns a client's role in its application, falling back to its host and then its alias. */
+/**
+ * Returns a display name for a client: its role (such as "Broker 3") if known, else its host, else its session alias.
+ */
 export function clientName({ role, own, address, alias }: ActivityClient, { at, roles }: Speech): string {
   if (own) return at('vivarium');
   if (role !== null) return capital(roleText(role as Parameters<typeof roleText>[0], roles));

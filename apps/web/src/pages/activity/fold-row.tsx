@@ -28,8 +28,8 @@ export interface FoldRowProps {
 }
 
 /**
- * Collapsed row for the routine writes between two entries. Expands into groups by path and operation, and each group
- * into its writes.
+ * A collapsed row of the activity list that stands for the routine writes between two notable events. Expanding it
+ * shows the writes grouped by path and operation. Expanding a group shows its individual writes.
  */
 export function FoldRow({ fold, isOpen, onToggle }: FoldRowProps) {
   const speech = useSpeech();

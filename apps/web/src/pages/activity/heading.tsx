@@ -33,7 +33,7 @@ export function Heading({
   for (const entry of serious) {
     if (said.size === SAID_MAX) break;
     const line = entryLine(entry, speech);
-    // Name only the latest leader, because earlier ones would look like current leaders too.
+    // Mention only the latest election; otherwise earlier leaders would read like current leaders too.
     const isElection = entry.kind === 'event' && entry.facts.what === 'elected';
     const sentence = isElection ? 'elected' : line.text + line.name;
     if (!said.has(sentence)) said.set(sentence, { entry, line });

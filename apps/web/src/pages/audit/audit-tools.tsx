@@ -11,7 +11,7 @@ import { auditApi } from './audit-api.ts';
 import { useAuditTexts } from './en.ts';
 import { exportLines } from './export-file.ts';
 
-/** Buttons that verify the log and export the filtered records. */
+/** Buttons that verify the audit log and export the filtered records. */
 export function AuditTools({ query }: { readonly query: AuditQuery }) {
   const at = useAuditTexts();
   const faultText = useFaultText();

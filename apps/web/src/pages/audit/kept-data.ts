@@ -2,13 +2,16 @@ import type { AuditRecord } from '@vivarium/contract';
 import { dataBefore, fetchHistory } from '../../shared/past/node-history.ts';
 import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
 
-/** Data before and after a write; null if the history no longer has it. */
+/** A znode's data before and after a write. Each is null if the znode's history no longer has that version. */
 export interface KeptData {
   readonly before: Uint8Array | null;
   readonly after: Uint8Array | null;
 }
 
-/** Finds the data before and after a write in the znode's history, by SHA-256: the audit log stores only digests. */
+/**
+ * Finds the data before and after a write in the znode's history. The audit log stores only SHA-256 digests of the
+ * data, so versions are matched by digest.
+ */
 export async function findKept(record: AuditRecord, signal: AbortSignal): Promise<KeptData> {
   const { path, oldSha256, newSha256 } = record;
   // Browsers provide `crypto.subtle` only over HTTPS or on localhost.

@@ -130,7 +130,8 @@ function Facts({ record }: { readonly record: AuditRecord }) {
 }
 
 /**
- * Shows the data before and after. The audit log has only digests, so the data comes from the node's history.
+ * Shows a znode's data before and after a write. The audit log stores only hashes of the data, so the data itself comes
+ * from the znode's history.
  */
 function Change({ record }: { readonly record: AuditRecord }) {
   const at = useAuditTexts();

@@ -2,8 +2,9 @@
 const PAUSE = 4;
 
 /**
- * Throttles a slow action that is requested often, such as reading a long log while a job writes to it. Runs never
- * overlap and are separated by a pause. The last request is always followed by a run.
+ * Throttles a slow action that is requested often, such as reading a long log while a job writes to it. The action
+ * never runs twice at the same time, and there is a pause after each run. It always runs once more after the last
+ * request.
  */
 export function unhurried(act: () => Promise<unknown>): () => void {
   let isBusy = false;

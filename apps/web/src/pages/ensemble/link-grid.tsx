@@ -14,7 +14,10 @@ export interface LinkGridProps {
 
 export const isSamePair = (one: Pair, other: Pair): boolean => one.a === other.a && one.b === other.b;
 
-/** Table of the links between members, for use by keyboard. Only links of embedded members can be cut. */
+/**
+ * Keyboard-accessible table of the network links between members. Links can be cut only if the members run inside the
+ * dashboard's process.
+ */
 export function LinkGrid({ ensemble, onControl }: LinkGridProps) {
   const t = useTranslate();
   const ct = useControlTexts();

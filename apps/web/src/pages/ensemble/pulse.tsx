@@ -8,7 +8,10 @@ import css from './ensemble.module.css';
 const WIDTH_PX = 72;
 const HEIGHT_PX = 16;
 
-/** Uptime and answer times of a member. All members share one scale, so that a slow one is visible. */
+/**
+ * Shows a member's uptime and a chart of its response times. The charts of all members share one scale, so that a slow
+ * member stands out.
+ */
 export function Pulse({ member }: { readonly member: MemberView }) {
   const et = useEnsembleTexts();
   const all = useAnswerTimes();

@@ -6,7 +6,7 @@ import type { EnsembleTranslate } from './en.ts';
 /** Minimum lag at which a voter is reported as behind, in transactions. */
 const FAR_TXNS = 10;
 
-/** Explains problems and risks, the most severe first; empty if there are none. */
+/** Returns sentences that explain the ensemble's problems and risks, the most severe first. */
 export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, explain: Explain): string[] {
   return [...ofVerdict(ensemble, et), ...ofMembers(ensemble, et, explain), ...ofSetUp(ensemble, et, explain)];
 }

@@ -6,7 +6,7 @@ import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { reasonSentences } from './reason-sentences.ts';
 
-/** Says how many more voters may fail, and lists the problems. */
+/** Shows how many more voters can fail without losing the quorum, and lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const et = useEnsembleTexts();
   const { members, standing } = ensemble;

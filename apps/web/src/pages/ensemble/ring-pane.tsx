@@ -137,8 +137,8 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
 }
 
 /**
- * Returns the previous object as long as `value` is deeply equal to it. This avoids redrawing the ring, because most
- * member updates change none of its labels.
+ * Returns the previous object as long as `value` is deeply equal to it. This avoids redrawing the ring diagram, because
+ * most member updates change none of its labels.
  */
 function useUnlessEqual<T>(value: T): T {
   const last = useRef(value);
@@ -147,8 +147,8 @@ function useUnlessEqual<T>(value: T): T {
 }
 
 /**
- * Returns the caption of the ring. External members do not report the messages they exchange, so for them the caption
- * says how they are polled.
+ * Returns the caption of the ring diagram. Members outside this process do not report the messages they exchange, so
+ * their caption describes how they are polled instead.
  */
 function captionOf(ensemble: EnsembleView, t: Translate, et: EnsembleTranslate): string | null {
   const { members, standing, embedded, poll } = ensemble;

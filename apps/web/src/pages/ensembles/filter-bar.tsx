@@ -11,12 +11,15 @@ import { NO_TAG } from './list-filter.ts';
 export interface FilterBarProps {
   readonly cards: readonly EnsembleCard[];
   readonly search: EnsemblesSearch;
-  /** Returns the name of an application. */
+  /** Returns the display name of a product that uses an ensemble, such as Kafka. */
   readonly nameOf: (use: string) => string;
   readonly input: RefObject<HTMLInputElement | null>;
 }
 
-/** Filters the ensembles by tag, application and search text. All three are stored in the URL. */
+/**
+ * Filters the ensembles by tag, by the product that uses them (such as Kafka) and by search text. All three filters are
+ * stored in the URL.
+ */
 export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
   const lt = useListTexts();
   const navigate = useNavigate();

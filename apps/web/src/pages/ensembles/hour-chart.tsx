@@ -5,7 +5,7 @@ const STEP = 2;
 const HOUR_MS = 3_600_000;
 
 export interface HourChartProps {
-  /** Writes per second in each minute, oldest first; null where they are unknown. */
+  /** Average write rate (per second) of each minute, oldest first; null for a minute without data. */
   readonly values: readonly (number | null)[];
   readonly toMs: number;
   /** When the quorum was lost; null while there is a quorum. */

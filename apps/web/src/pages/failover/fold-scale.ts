@@ -1,6 +1,6 @@
 /**
- * The time axis compresses a period without events if it is longer than both `IDLE_MS` and `IDLE_SHARE` of the
- * recording.
+ * The time axis compresses a period without events if the period is longer than `IDLE_MS` and also longer than the
+ * fraction `IDLE_SHARE` of the whole recording.
  */
 const IDLE_MS = 120;
 const IDLE_SHARE = 0.12;
@@ -8,7 +8,7 @@ const IDLE_SHARE = 0.12;
 const BREAK_PX = 34;
 /** Maximum fraction of the axis width for all compressed idle periods together. */
 const BREAKS_SHARE = 0.3;
-/** Maximum time that stays uncompressed at each end of an idle period, ms. */
+/** When the time axis compresses an idle period, it leaves a margin of at most this many ms at each end. */
 const AIR_MS = 20;
 /** Least distance between two labelled times, px. */
 const TICK_PX = 72;

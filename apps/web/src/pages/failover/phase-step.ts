@@ -1,7 +1,8 @@
 import type { FailoverView } from '@vivarium/contract';
 
 /**
- * Returns the start of the next (`by` = 1) or previous (-1) phase of any member, ms; null if there is no such phase.
+ * Returns the time in ms at which the nearest election phase of any member starts after `tMs` (`by` = 1) or before it
+ * (`by` = -1). Returns null if there is no such phase.
  */
 export function phaseStep(view: FailoverView, tMs: number, by: 1 | -1): number | null {
   const starts = view.lanes.flatMap(({ bands }) => bands.map(({ fromTMs }) => fromTMs)).sort((a, b) => a - b);

@@ -51,7 +51,7 @@ export function readRecording(text: string): FailoverView {
   return { ...record, marks: marks.map(withReason) } as unknown as FailoverView;
 }
 
-/** Adds `reason` to an event that the first release exported. Such events have only `cause`, an English text. */
+/** Adds `reason` to an event exported by Vivarium's first release, which wrote only `cause` (an English text). */
 function withReason(mark: Record<string, unknown>): Record<string, unknown> {
   return typeof mark.cause === 'string' && !isObject(mark.reason)
     ? { ...mark, reason: readReason(mark.cause) }

@@ -134,9 +134,9 @@ function newsTimes(marks: readonly FailoverMark[]): number[] {
   });
 }
 
-/** Arrows between the same lanes that are closer than this would merge, px. */
+/** Minimum distance between two vote arrows that connect the same two members, px. Closer ones would merge. */
 const ARROW_PX = 4;
-/** Markers of one kind on a lane that are closer than this would overlap, px. */
+/** Minimum distance between two markers of the same kind in a member's row, px. Closer ones would overlap. */
 const SIGN_PX = 8;
 
 /**
@@ -194,7 +194,7 @@ function apart<T>(
   });
 }
 
-/** Counts reconnected sessions over time. Sessions that were back before the first event are not included. */
+/** Builds the chart of reconnected sessions. Sessions that reconnected before the first event are not counted. */
 function sessionsOf(marks: readonly FailoverMark[], scale: FoldScale, y: number): ShapedSessions | null {
   const back = marks.filter(({ kind }) => kind === 'sessionBack').sort((a, b) => a.tMs - b.tMs);
   const expired = marks.filter(({ kind }) => kind === 'sessionExpired');
@@ -214,8 +214,8 @@ function sessionsOf(marks: readonly FailoverMark[], scale: FoldScale, y: number)
 }
 
 /**
- * Maximum padding at each end of the time axis, ms. Without this cap, the padding of a long outage would dwarf the
- * short part that is drawn to scale.
+ * Maximum padding at each end of the time axis, ms. Padding grows with the length of the outage, but quiet periods are
+ * compressed on the axis. Without this limit, the padding could take far more space than the events.
  */
 const AIR_MS = 200;
 

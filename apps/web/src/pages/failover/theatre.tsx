@@ -207,7 +207,7 @@ function SessionLane({ sessions }: { readonly sessions: ShapedSessions }) {
   );
 }
 
-/** Returns the SVG path of two wavy lines across all lanes. They mark a compressed period on the time axis. */
+/** Returns the SVG path of two vertical wavy lines. They mark a period that is compressed on the time axis. */
 function foldSign(x: number, height: number): string {
   const wave = (at: number) => {
     const turns = Array.from({ length: Math.floor((height - 22) / 8) }, (_, n) => `q${n % 2 ? -3 : 3} 4 0 8`);

@@ -13,9 +13,10 @@ export interface Player {
 }
 
 /**
- * Playback state of a failover recording. Play resumes at the current position, or restarts if that is the end. A
- * position at the end stays at the end while the recording grows. If `startTMs` is null, the initial position is the
- * end. `onPause` is called with the position when the user pauses.
+ * Manages the playback of a failover recording. Play resumes at the current position, or starts over if playback is at
+ * the end. While playback is at the end, it follows the end as the recording grows.
+ *
+ * Playback starts at `startTMs`, or at the end if that is null. `onPause` receives the position when the user pauses.
  */
 export function usePlayer(
   [from, to]: readonly [number, number],

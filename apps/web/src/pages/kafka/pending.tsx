@@ -6,7 +6,7 @@ import type { PendingNode } from './registry.ts';
 
 const KNOWN = ['delete_topics', 'reassign_partitions', 'preferred_replica_election'] as const;
 
-/** Tasks that the controller has not completed yet. */
+/** Lists the admin tasks, such as topic deletions, that the Kafka controller has not completed yet. */
 export function Pending({ pending, kt }: { pending: readonly PendingNode[]; kt: KafkaTranslate }) {
   if (pending.length === 0) return <p className={css.note}>{kt('admin.none')}</p>;
   return (

@@ -7,7 +7,7 @@ import { isMotionPaused } from '../../shared/stores/motion.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { type Registry, readRegistry } from './registry.ts';
 
-/** Interval between two reads while the page is open, ms. */
+/** Polling interval for Kafka's metadata, ms. `paused` applies while the user has paused the page's animations. */
 const AGAIN_MS = { moving: 5_000, paused: 15_000 };
 /** The polling interval is at least this many ms per partition, so that large Kafka clusters are polled less often. */
 const PARTITION_MS = 5;

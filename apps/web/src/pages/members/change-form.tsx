@@ -109,11 +109,12 @@ export function changeOf(search: MembersSearch, configuration: Configuration): C
   const id = takesId ? old : Number(search.id ?? Number.NaN);
   const known = takesId ? undefined : servers.find((each) => each.id === id);
   if (known !== undefined) {
-    // An existing voter counts as the replacement only if the old member has already left the configuration.
+    // The new id is already in the configuration. An observer can always be the replacement. A voter is accepted only
+    // if the old member has already left the configuration.
     const isFree = !known.isVoter || !servers.some((each) => each.id === old);
     return isFree ? { old, next: known } : null;
   }
-  // Without `reconfigEnabled`, the client port is in the server's own zoo.cfg.
+  // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.
   const isWhole = AT.test(at) && (byHand || CLIENT.test(client));
   if (Number.isNaN(id) || id > 255 || !isWhole) return null;
   return { old, next: { id, at, client: byHand ? null : client } };

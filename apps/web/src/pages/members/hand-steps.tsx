@@ -19,7 +19,10 @@ interface HandStepsProps {
   readonly onGo: (next: MembersSearch) => void;
 }
 
-/** Shows the lines for zoo.cfg and the order of restarts, for an ensemble where `reconfigEnabled` is off. */
+/**
+ * Shows how to change the membership by hand when `reconfigEnabled` is off: the lines for zoo.cfg, and the order in
+ * which to restart the servers.
+ */
 export function HandSteps({ states, change, since, onGo }: HandStepsProps) {
   const mt = useMembersTexts();
   const skewMs = useStore(live, (now) => now.skewMs);

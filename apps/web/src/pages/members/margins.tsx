@@ -10,14 +10,14 @@ interface OutlookProps {
   readonly seesAllVoters: boolean;
 }
 
-/** Shows that a step is done, or else how many voters may fail during and after it. */
+/** Shows that a step of a membership change is done, or else how many voters may fail during and after the step. */
 export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
   const mt = useMembersTexts();
   if (isDone) return <p className={css.done}>{`✓ ${mt('done')}`}</p>;
   return seesAllVoters ? <Margins {...step} /> : null;
 }
 
-/** Shows how many voters may fail during a step and after it. */
+/** Shows how many voters may fail without losing the quorum, during and after one step of a membership change. */
 export function Margins({ during, after, voters }: MarginsOfStep) {
   const t = useTranslate();
   const mt = useMembersTexts();

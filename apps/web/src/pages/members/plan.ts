@@ -6,7 +6,7 @@ export interface Server {
   /** Host, quorum port and election port. */
   readonly at: string;
   readonly isVoter: boolean;
-  /** Client port, or host and client port; null if the line has none. */
+  /** Client port, or host and client port; null if the `server.N` line specifies neither. */
   readonly client: string | null;
 }
 
@@ -80,9 +80,11 @@ export function votersAfter(servers: readonly Server[], { old, next }: Change): 
 }
 
 /**
- * Returns the steps of a change by `reconfig`. Progress is derived from the configuration, so a plan survives a page
- * reload. The counts of voters that may fail assume that the new server is in sync, because each step waits until it
- * is.
+ * Returns the steps of a membership change by `reconfig`. Which steps are done is derived from the configuration, so
+ * the plan survives a page reload.
+ *
+ * Each step says how many voters may fail. That number assumes that the new server is in sync, because each step waits
+ * for the new server to catch up.
  */
 export function planOf(
   { servers }: Configuration,

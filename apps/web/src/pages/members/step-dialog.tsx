@@ -14,13 +14,13 @@ import type { Step } from './plan.ts';
 interface StepDialogProps {
   readonly title: string;
   readonly step: Step;
-  /** Version of the configuration that the step changes. */
+  /** Version of the ensemble configuration that the `reconfig` request will change. */
   readonly version: string;
   readonly onDone: (members: MembersView) => void;
   readonly onClose: () => void;
 }
 
-/** Shows the `reconfig` request of a step, and sends it. */
+/** Dialog for one step of a membership change. Shows the `reconfig` request and sends it on confirmation. */
 export function StepDialog({ title, step, version, onDone, onClose }: StepDialogProps) {
   const mt = useMembersTexts();
   const draft = useGuardDraft('/zookeeper/config');

@@ -15,14 +15,15 @@ interface StepsProps {
   readonly onDone: (members: MembersView) => void;
 }
 
-/** Lists the steps of a change by `reconfig`. The next step is enabled once all members are in sync. */
+/** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
 export function Steps({ states, change, onDone }: StepsProps) {
   const mt = useMembersTexts();
   const [asked, setAsked] = useState<Step['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
   const steps = planOf(configuration, change, inSync);
-  // Skip the `start` step, because Vivarium cannot detect that a server is running until it is a member.
+  // Never treat `start` (starting the new server) as the next step. Vivarium cannot detect that the server has started
+  // until it has become a member.
   const next = steps.find(({ kind, isDone }) => !isDone && kind !== 'start');
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (

@@ -77,7 +77,10 @@ export function answerText<Q extends Question>(question: Q, answer: Answers[Q], 
   return TELL[question](answer, words);
 }
 
-/** Returns the heading of the page: whether the ensemble keeps up, and the most important other fact. */
+/**
+ * Returns the heading of the Metrics page: whether the ensemble keeps up with its load, and the most important other
+ * finding.
+ */
 export function summaryText(
   { pace, slow, limits }: Answers,
   { mt, window }: Words,

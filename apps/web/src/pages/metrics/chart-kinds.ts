@@ -8,7 +8,10 @@ export interface ChartKind {
   readonly name: ChartName;
   readonly unit: Unit;
   readonly join: 'highest' | 'sum' | 'average';
-  /** Shows the highest value of each step, because a short peak matters. Default: the average. */
+  /**
+   * If set, each point of the chart is the maximum of its time interval, so that short peaks stay visible. By default
+   * it is the average.
+   */
   readonly isPeak?: true;
   /** The metric describes the whole tree, so the chart has one line instead of one per member. */
   readonly isShared?: true;

@@ -17,7 +17,7 @@ import { valueText } from './value-text.ts';
 export const SCALE_PX = 62;
 const TOP_PX = 27;
 const FOOT_PX = 8;
-/** The highest line is labelled at the cursor if it exceeds the second highest by this factor. */
+/** At the chart's cursor, the highest line gets a label if its value exceeds the second highest by this factor. */
 const STANDS_OUT = 3;
 
 export interface ChartRowProps {

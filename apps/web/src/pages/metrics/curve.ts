@@ -20,8 +20,8 @@ export function xOf(step: number, count: number, { left, right }: Area): number 
 }
 
 /**
- * Splits a line into segments, each a list of step indexes. The line breaks only where the member did not answer, not
- * where it omitted a metric because nothing happened.
+ * Splits a chart line into segments, each a list of time step indexes. A segment ends only where the member did not
+ * answer. It continues where the member merely omitted the metric because nothing happened.
  */
 export function partsOf({ values, answered }: Pick<Line, 'values' | 'answered'>): readonly number[][] {
   const parts: number[][] = [];
@@ -38,7 +38,7 @@ export function partsOf({ values, answered }: Pick<Line, 'values' | 'answered'>)
   return parts;
 }
 
-/** Returns the path of a line. A single value becomes a dot. */
+/** Returns the SVG path of a chart line. An isolated value is drawn as a dot. */
 export function curveOf(line: Line, scale: Scale, area: Area): string {
   const count = line.values.length;
   const point = (step: number) =>

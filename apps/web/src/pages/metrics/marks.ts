@@ -2,7 +2,7 @@ import type { FailoverSummary, SeriesPage } from '@vivarium/contract';
 import { shortNames } from '../../shared/member/short-names.ts';
 import type { Values } from './charts.ts';
 
-/** Uptime must drop by more than this to count as a restart, because it is estimated between polls. */
+/** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */
 const POLL_SKEW_MS = 1_000;
 
 /** An election or a restart on the time axis. */

@@ -28,7 +28,7 @@ const QUESTIONS: readonly Question[] = ['pace', 'slow', 'growth', 'limits'];
 /** If more than this fraction of the time axis predates the recording, the page says when recording began. */
 const EMPTY_SHARE = 0.05;
 
-/** Charts the metrics of all members over time. Each section of the page answers one question. */
+/** Charts the metrics of all members over time. Each section covers one topic, such as latency or growth. */
 export function MetricsPage() {
   const mt = useMetricsTexts();
   usePageTitle(mt('title'));
@@ -168,7 +168,7 @@ function Heading({
   );
 }
 
-/** Returns the newest step in which any member reported something. */
+/** Returns the index of the latest time step in which any member reported a value. */
 function newestStep({ members, count }: SeriesPage): number {
   const steps = members.flatMap(({ averages }) =>
     Object.values(averages).map((values) => values.findLastIndex((value) => value !== null)),

@@ -15,7 +15,7 @@ export interface PlotProps {
   readonly marks: readonly Mark[];
   /** Converts a time to its x coordinate, px. */
   readonly xOfMs: (ms: number) => number;
-  /** Steps in which a member of this chart did not answer. */
+  /** Time steps of the chart in which members did not answer; see `silentSteps`. */
   readonly silent: readonly number[];
   readonly count: number;
 }
@@ -32,7 +32,7 @@ export function strokeOf(at: number, isAlone: boolean) {
   return { stroke: COLOURS[at % 3], strokeDasharray: DASHES[Math.floor(at / 3) % 3] };
 }
 
-/** The part of a chart that does not depend on the cursor. It is only drawn when there is new data. */
+/** The part of a chart that does not depend on the cursor. Memoised, so that only new data re-renders it. */
 export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silent, count }: PlotProps) {
   const t = useTranslate();
   const mt = useMetricsTexts();

@@ -6,9 +6,7 @@ export interface Scale {
   readonly ticks: readonly number[];
 }
 
-/**
- * Round values for the interval between ticks, in tenths. For example, 15 allows intervals of 1.5, 15, 150 and so on.
- */
+/** Allowed intervals between axis ticks, before scaling by a power of ten: 15 stands for 1.5, 15, 150 and so on. */
 const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
 /**
  * If a metric's limit exceeds the highest plotted value by more than this factor, the limit is shown only as text.

@@ -15,7 +15,7 @@ export function timeTicks({ fromMs, toMs }: TimeWindow, most: number): readonly 
   const step = (STEPS_MIN.find((each) => minutes / each <= most) ?? 20_160) * MINUTE_MS;
   const isLong = minutes > 2 * DAY_MIN;
   const ticks: Tick[] = [];
-  // Align the ticks to local time. Read the UTC offset at `fromMs`, because daylight saving time changes the offset.
+  // Align the ticks to local time. Use the UTC offset at `fromMs`; today's may differ due to daylight saving time.
   const shiftMs = new Date(fromMs).getTimezoneOffset() * MINUTE_MS;
   for (let atMs = Math.ceil((fromMs - shiftMs) / step) * step + shiftMs; atMs < toMs; atMs += step)
     ticks.push({ atMs, text: isLong ? dayText(atMs) : clockText(atMs) });

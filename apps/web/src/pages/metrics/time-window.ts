@@ -8,7 +8,7 @@ const RANGE_MS: Readonly<Record<MetricRange, number>> = {
   '7d': 168 * HOUR_MS,
   '90d': 2_160 * HOUR_MS,
 };
-/** Shorter windows that replace the one-hour range while the recorded data fits into one of them. */
+/** Shorter windows that are shown instead of the one-hour range while all recorded data still fits into them. */
 const YOUNG_SPANS_MS = [HOUR_MS / 12, HOUR_MS / 4, HOUR_MS / 2];
 /** Longest range that is selected by default. */
 const USUAL: MetricRange = '24h';
@@ -35,8 +35,9 @@ export function rangeOf({ range }: MetricsSearch, offered: readonly MetricRange[
 }
 
 /**
- * Returns the time window to display: the zoomed interval in the URL, or else `range` up to now. In the first hour of
- * recording, which began at `sinceMs`, the window grows with the data, so that the charts are not nearly empty.
+ * Returns the time window to display. If the URL has a zoomed interval, that is used. Otherwise the window is `range`,
+ * ending now. Shortly after recording began (`sinceMs`), the one-hour range is shortened so that the charts are not
+ * nearly empty.
  */
 export function windowOf(
   { from, to }: MetricsSearch,

@@ -8,8 +8,8 @@ import { metricsApi } from './metrics-api.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 
 /**
- * Minimum polling intervals, ms. `SAMPLE_MS` is the server's sampling interval. `PAUSED_MS` applies while the user has
- * paused animations.
+ * Minimum polling intervals, ms. Normally `SAMPLE_MS` applies, which is how often the server samples metrics.
+ * `PAUSED_MS` applies while the user has paused animations.
  */
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
@@ -31,8 +31,8 @@ export function useSeries(search: MetricsSearch) {
       const page = await metricsApi.series(asked, signal);
       const offered = rangesWithData(page.sinceMs, nowMs);
       since.current = page.sinceMs;
-      // The time window depends on when recording began, which is known only from the response. Fetch again if the
-      // window that was just fetched turns out to be the wrong one.
+      // The right time window depends on when recording began, and only the response says when that was. Compute the
+      // window again, and fetch again if it has changed.
       const better = rangeOf(search, offered);
       const wanted = windowOf(search, better, nowMs, page.sinceMs);
       if (wanted.fromMs === asked.fromMs) return { page, shown, offered };

@@ -10,7 +10,7 @@ const REST_MS = 400;
 const SHORTEST_MS = 60_000;
 /** Number of time steps by which Shift+Left and Shift+Right move the cursor. */
 const LEAP = 10;
-/** Factor by which `+` zooms around the cursor. */
+/** Factor by which the `+` key zooms in around the time cursor. */
 const ZOOM = 3;
 
 export interface Steps {
@@ -32,7 +32,7 @@ export interface TimeHand {
 
 export type Go = (next: MetricsSearch, replace?: boolean) => void;
 
-/** Clears the zoom: parameters set to undefined are removed from the URL. */
+/** URL parameters that clear the zoom. Setting a parameter to undefined removes it from the URL. */
 const without = { from: undefined, to: undefined } as unknown as MetricsSearch;
 const nowhere = { cursor: undefined } as unknown as MetricsSearch;
 

@@ -2,7 +2,7 @@ import type { ApplicationFacts, RoleHolder } from '@vivarium/contract';
 import type { Translate } from '../../shared/i18n/language.ts';
 import type { OverviewTranslate } from './en.ts';
 
-/** Message keys that have an `.unknown` variant for values that could not be read. */
+/** Keys of messages that show a count. Each has an `.unknown` variant for a count that could not be read. */
 type Counted = `app.${
   | 'brokers'
   | 'servers'
@@ -13,7 +13,10 @@ type Counted = `app.${
   | 'jobManagers'
   | 'jobs'
   | 'bookies'}`;
-/** Message keys that have an `.unknown` variant, and a `.none` variant for a vacant role. */
+/**
+ * Keys of messages that name the holder of a role, such as Kafka's controller. Each has a `.none` variant for a vacant
+ * role, and an `.unknown` variant for a holder that could not be read.
+ */
 type Held = `app.${
   | 'controller'
   | 'overseer'
@@ -24,7 +27,10 @@ type Held = `app.${
   | 'overlord'
   | 'leader'}`;
 
-/** Describes an application's current state in one sentence. If a value could not be read, the sentence says so. */
+/**
+ * Describes the state of an application that uses ZooKeeper, such as Kafka, in one sentence. If a value could not be
+ * read, the sentence says so.
+ */
 export function applicationSentence(facts: ApplicationFacts, ct: OverviewTranslate, t: Translate): string {
   const counted = (key: Counted, n: number | null) => (n === null ? ct(`${key}.unknown`) : ct(key, { n }));
   const held = (key: Held, holder: RoleHolder) => {

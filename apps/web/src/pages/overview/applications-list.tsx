@@ -15,11 +15,17 @@ export interface ApplicationsListProps {
   readonly outline: OutlineView;
   readonly describe: (application: OutlineApplication) => Description;
   readonly troubles: readonly Trouble[];
-  /** Whether to list each application's znodes below its row. For a large tree, its subtrees are listed instead. */
+  /**
+   * Whether to show the znodes of each application's subtree below its row. If the tree is large, summaries of smaller
+   * subtrees are shown instead of single znodes.
+   */
   readonly hasParts: boolean;
 }
 
-/** List view of the applications, with the same facts as the plant drawing. Phones show only this view. */
+/**
+ * Lists the applications (the main subtrees of the znode tree). The list has the same facts as the graphical view,
+ * which draws each application as a plant. Phones show only the list.
+ */
 export function ApplicationsList({ outline, describe, troubles, hasParts }: ApplicationsListProps) {
   const ct = useOverviewTexts();
   const language = useLanguage();
@@ -58,7 +64,8 @@ interface RowProps {
 function Row({ application, description: { kind, sentence }, trouble }: RowProps) {
   const ct = useOverviewTexts();
   const { path, pace, writes, znodes, isClosed } = application;
-  // If the node cannot be read, link to its detail pane, which shows the ACL. Phones show only one pane at a time.
+  // If the node cannot be read, link directly to its detail pane, which shows the ACL. The link must name the pane
+  // because phones show only one pane at a time.
   const search = isClosed ? ({ path, pane: 'node' } as const) : { path };
   return (
     <Link to="/c/$conn/tree" params={{ conn: here }} search={search} className={css.row}>
@@ -77,7 +84,7 @@ function Row({ application, description: { kind, sentence }, trouble }: RowProps
   );
 }
 
-/** Flower icon of an application: the more znodes it has, the denser the flower. */
+/** Flower icon for an application's subtree: the more znodes the subtree has, the denser the flower. */
 function SmallPlant({
   application,
   tone,

@@ -35,7 +35,7 @@ export interface ApplicationsPaneProps {
   readonly onGo: (next: OverviewSearch) => void;
 }
 
-/** Shows the applications that store data in the ensemble, each drawn as a plant or as a row of a list. */
+/** Shows the ensemble's applications, which are its top-level subtrees. Each is drawn as a plant or as a list row. */
 export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: ApplicationsPaneProps) {
   const ct = useOverviewTexts();
   const t = useTranslate();
@@ -127,7 +127,7 @@ function captionOf({ root }: OutlineView, ct: OverviewTranslate): string {
   return root === '/' ? ct('caption') : ct('caption.below', { path: visible(root) });
 }
 
-/** Returns the accessible name of a znode in the drawing: its path and what is known about it. */
+/** Returns the screen reader label of a znode in the tree drawing: its path and what is known about it. */
 function nameOfPath(
   { nodes, applications }: OutlineView,
   path: string,

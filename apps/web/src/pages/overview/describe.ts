@@ -7,16 +7,17 @@ import { iconOfApplication, iconOfRecipe } from './application-kind.ts';
 import { applicationSentence } from './application-sentence.ts';
 import type { OverviewTranslate } from './en.ts';
 
-/** Kind and present state of an application. */
+/** Kind and current state of an application, which is a top-level subtree on the Overview page. */
 export interface Description {
-  /** Name and icon of the application's type; null if the type was not recognized. */
+  /** Name and icon of the software or recipe that uses the subtree; null if it was not recognized. */
   readonly kind: { readonly name: string; readonly icon: LucideIcon } | null;
   readonly sentence: string;
 }
 
 /**
- * Describes an application. If known software, such as Kafka, was recognized at or below its path, describes that
- * software. Otherwise falls back to the application's recipe, and then to its number of ephemeral nodes.
+ * Describes an application, which is a top-level subtree. If known software, such as Kafka, was recognized in the
+ * subtree, describes that software. Otherwise describes the subtree's recipe (such as a lock) or, if there is no
+ * recipe, its number of ephemeral nodes.
  */
 export function describe(
   application: OutlineApplication,

@@ -8,7 +8,7 @@ import { here } from '../../shared/wire/address.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './member-strip.module.css';
 
-/** The members side by side, for phones. Each links to its actions. */
+/** Shows the members side by side on phones. Each member links to the actions available for it. */
 export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const ct = useOverviewTexts();

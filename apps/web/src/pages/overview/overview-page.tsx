@@ -21,8 +21,8 @@ import { useOutline, usePastOutline } from './use-outline.ts';
 import { useTroubles } from './use-troubles.ts';
 
 /**
- * Overview page: problems, applications, members and recent events. For a past time, it shows only the applications and
- * the leader.
+ * Overview page: problems, the subtree of each application that uses ZooKeeper, members and recent events. For a time
+ * in the past, it shows only those subtrees and the leader.
  */
 export function OverviewPage() {
   const t = useTranslate();
@@ -37,7 +37,7 @@ function useOverviewPlace() {
   return { search, go: (next: OverviewSearch) => void navigate({ search: next, replace: true }) };
 }
 
-/** Overview of a past time: the applications and the leader at that time. */
+/** Overview page for a time in the past. It shows the top-level subtrees and the leader as they were then. */
 function PastOverview({ moment }: { readonly moment: PastMoment }) {
   const outline = usePastOutline();
   const { search, go } = useOverviewPlace();

@@ -7,9 +7,9 @@ import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './pace.module.css';
 
-/** After this time without a write an application is called idle, ms. */
+/** An application's subtree is shown as idle after this many ms without a write. */
 const IDLE_MS = 15_000;
-/** The idle time is rounded down to a multiple of this, ms, so that it is not re-rendered every second. */
+/** The displayed idle time is rounded down to a multiple of this many ms, so that it does not change every second. */
 const STEP_MS = 5_000;
 /** Below this many writes per minute (0.1/s), the rate is shown per minute instead of per second. */
 const RARE = 6;
@@ -41,7 +41,7 @@ export function perSecondText(writes: number): string {
   return perSecond < 10 ? perSecond.toFixed(1) : String(Math.round(perSecond));
 }
 
-/** Small bars for the writes of the last minute. */
+/** Draws the writes of the last minute as a small bar chart. */
 export function PaceBars({ pace, isBusy }: { readonly pace: readonly number[]; readonly isBusy: boolean }) {
   if (pace.every((n) => n === 0)) return null;
   const most = Math.max(...pace, 1);
@@ -56,7 +56,7 @@ export function PaceBars({ pace, isBusy }: { readonly pace: readonly number[]; r
   );
 }
 
-/** Compact form of `perSecondText` for flower labels: rounds to a whole number from 1 write/s on. */
+/** Like `perSecondText`, but omits the decimal for rates of 1 write/s or more. For labels in the tree drawing. */
 export function shortPerSecondText(writes: number): string {
   return writes < 60 ? perSecondText(writes) : String(Math.round(writes / 60));
 }

@@ -8,7 +8,7 @@ import css from './overview.module.css';
 
 const LEAF = 'M8 15C16 9 14 1 8 -3C2 1 0 9 8 15Z';
 
-/** Explains the icons of the drawing. */
+/** Legend for the drawing of the znode tree on the Overview page. */
 export function PlantKey({
   outline,
   hasTrouble,
@@ -87,7 +87,7 @@ export function PlantKey({
   );
 }
 
-/** Link to the selected znode or subtree of the drawing. It is shown in place of the legend. */
+/** Link to the znode or subtree that is selected in the Overview's tree drawing. It replaces the legend. */
 export function SelectedMark({ path, name }: { readonly path: string; readonly name: string }) {
   const ct = useOverviewTexts();
   return (

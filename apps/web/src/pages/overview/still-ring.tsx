@@ -18,7 +18,7 @@ export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   const isHeld = standing.verdict.kind === 'led';
   const places = [
     ...voters.map((member, at) => ({ member, ...onCircle(RADIUS, at / voters.length) })),
-    // Place observers outside the ring of voters, clockwise from the top and offset by half a step.
+    // Place observers outside the ring of voters, clockwise from the top, at angles between those of the voters.
     ...observers.map((member, at) => ({
       member,
       ...onCircle(OBSERVER_RADIUS, (at + 0.5) / Math.max(4, voters.length)),
@@ -58,7 +58,7 @@ export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   );
 }
 
-/** Returns a place on a circle; `turn` is 0 at the top and grows clockwise up to 1. */
+/** Returns a point on a circle. `turn` is the angle as a fraction of a full turn, clockwise from the top. */
 function onCircle(radius: number, turn: number): { readonly x: number; readonly y: number } {
   const angle = 2 * Math.PI * turn;
   return { x: CENTRE + radius * Math.sin(angle), y: CENTRE - radius * Math.cos(angle) };

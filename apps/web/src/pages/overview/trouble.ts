@@ -1,4 +1,4 @@
-/** A problem in an application's subtree, prepared for the Overview's plant drawing. */
+/** A problem in the znode tree, such as a growing queue. The Overview page shows it in its drawing of the tree. */
 export interface Trouble {
   readonly path: string;
   /** Short label for the affected subtree in the drawing. */
@@ -6,7 +6,7 @@ export interface Trouble {
   readonly tone: 'bad' | 'warn';
   /** Number of znodes in the affected subtree. */
   readonly znodes: number;
-  /** Short clause for the label of the application. */
+  /** Short description of the problem, shown in the label of the application (such as Kafka) that uses `path`. */
   readonly text: string;
   /** The problematic value, formatted for display. */
   readonly figure: string;

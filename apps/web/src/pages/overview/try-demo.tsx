@@ -20,7 +20,7 @@ const DEMO_ROOT = '/demo';
  */
 const MARK = 'from the dashboard';
 
-/** Offers to take the demo's lock and to change its configuration. */
+/** Buttons with which the user can acquire the demo's lock and edit the demo's configuration znode. */
 export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const ct = useOverviewTexts();
   const navigate = useNavigate();

@@ -20,7 +20,10 @@ export function usePastOutline(): OutlineView | null {
   return data ?? null;
 }
 
-/** Returns the live summary of the tree by application. The server computes it only while a visible page subscribes. */
+/**
+ * Returns a live summary of the znode tree, with one entry per application's subtree (such as `/kafka`). The server
+ * computes the summary only while a visible page subscribes to it.
+ */
 export function useOutline(): OutlineView | null {
   const { session } = useTree();
   useEffect(() => {

@@ -7,7 +7,10 @@ import { useAttentionTexts } from './attention/en.ts';
 import { troublesOf } from './attention/troubles.ts';
 import type { Trouble } from './trouble.ts';
 
-/** Returns the problems among `items` that concern an application. Memoised until `items` or the language changes. */
+/**
+ * Returns the problems among `items` that concern an application that uses ZooKeeper, such as Kafka. The result is
+ * memoised until `items` or the language changes.
+ */
 export function useTroubles(items: readonly AttentionItem[]): readonly Trouble[] {
   const at = useAttentionTexts();
   const t = useTranslate();

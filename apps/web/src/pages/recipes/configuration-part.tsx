@@ -9,7 +9,7 @@ import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 import { Watchers } from './watchers.tsx';
 
-/** Number of characters that the server keeps of each version. */
+/** The server cuts the text of each configuration version to this many characters. */
 const TEXT_MAX = 200;
 /** Number of newest versions that are expanded initially. */
 const OPEN_FIRST = 2;

@@ -7,7 +7,7 @@ export function factSentence({ client, what, path, about }: DemoFact, dt: DemoTr
   return dt(`fact.${what}`, { client, node: nodeText(path), about: nodeText(about) });
 }
 
-/** Shortens a path to its last segment. Other texts, such as versions and members, are not shortened. */
+/** Shortens a path to its last segment. A text that is not a path, such as a version or a member name, stays whole. */
 function nodeText(text: string | null): string {
   if (text === null) return '';
   const name = text.startsWith('/') ? nameOf(text) : text;

@@ -18,7 +18,7 @@ import css from './recipes.module.css';
 export interface FoundPaneProps {
   readonly page: RecipePageName;
   readonly found: Found;
-  /** Recipes of the page's kind, in the order of the list. */
+  /** Recipes of the kind that this page shows, such as locks, in display order. */
   readonly recipes: readonly FoundRecipe[];
   readonly shown: string | null;
   readonly onPoint: (path: string) => void;
@@ -91,7 +91,7 @@ function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
   );
 }
 
-/** Shows the confidence as text and as one to three bars. */
+/** Shows how confident the detection of a recipe is, as text and as one to three bars. */
 export function Confidence({ confidence, rt }: { confidence: RecipeConfidence; rt: RecipeTranslate }) {
   const level = { certain: 3, likely: 2, possible: 1, told: 3 }[confidence];
   return (

@@ -1,7 +1,7 @@
 /** Height of a row, px. The rows and the arrows drawn beside them share this value. */
 export const ROW_PX = 54;
 export const GUTTER_PX = 64;
-/** X coordinate of the centre of each row's leaf icon, px. */
+/** X coordinate of the centre of the leaf-shaped icon that represents each row's ephemeral node, px. */
 export const LEAF_PX = 42;
 const ROOM_PX = 15;
 

@@ -101,7 +101,7 @@ function stateOf(row: RecipeParticipant, kind: LineProps['kind'], moment: Moment
   const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, rt);
   const isLock = kind === 'lock';
   if (row.watches !== null) return rt(isLock ? 'state.waits' : 'state.standsBy', { age: age(row.sinceMs) });
-  // How long a client has held the lock or led is known only in the live view.
+  // When the page shows a past state, we do not know how long a client had held the lock or been the leader.
   if (moment.isPast) return '';
   if (moment.isUnconfirmed) return rt(`state.unconfirmed.${kind}`);
   const key = isLock ? 'state.holds' : 'state.leads';

@@ -3,7 +3,7 @@ import { decodedName, visible } from '../../shared/path.ts';
 export interface MemberName {
   /** Short form for drawings. If the name is a URL, this is only its host and port. */
   readonly short: string;
-  /** Decoded name in full. */
+  /** The complete name, URL-decoded. */
   readonly full: string;
 }
 

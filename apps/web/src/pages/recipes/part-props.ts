@@ -7,7 +7,7 @@ export interface PartProps<F extends RecipeView['facts']> {
   readonly path: string;
   readonly facts: F;
   readonly moment: Moment;
-  /** Client addresses by session alias. */
+  /** Client address of each session, keyed by the alias that is shown in place of the session id. */
   readonly hosts: ReadonlyMap<string, string>;
   readonly rt: RecipeTranslate;
 }

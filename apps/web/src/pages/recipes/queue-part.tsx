@@ -83,7 +83,10 @@ function Figure({ name, value, more }: { name: string; value: ReactNode; more?: 
   );
 }
 
-/** One cell for each item, with the head at the right. Items in progress are filled. */
+/**
+ * Draws a queue as a row of cells, one per item, with the head at the right. The cells of items that a consumer is
+ * processing are filled.
+ */
 function Strip({ items, depth, rt }: { items: readonly QueueItem[]; depth: number; rt: RecipeTranslate }) {
   const shown = items.slice(0, STRIP_MAX);
   const claimed = items.filter(({ claimedBy }) => claimedBy !== null).length;

@@ -138,7 +138,7 @@ function Drawing({ view, kind, isGone, rt }: DrawingProps) {
   );
 }
 
-/** Says how old the data is and why it cannot be confirmed. */
+/** Shows the age of the displayed data, and explains that newer data cannot be read without a quorum. */
 function Age({ atMs, rt }: { readonly atMs: number; readonly rt: RecipeTranslate }) {
   const language = useLanguage();
   const skewMs = useStore(live, (now) => now.skewMs);

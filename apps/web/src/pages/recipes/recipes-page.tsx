@@ -19,7 +19,10 @@ import { RecipePane } from './recipe-pane.tsx';
 import css from './recipes.module.css';
 import { ScenarioPane } from './scenario-pane.tsx';
 
-/** With at most this many recipes, the details of the first one are shown by default, along with the table. */
+/**
+ * If there are at most this many recipes, the page shows the first recipe's details by default, in addition to the
+ * table that compares them all.
+ */
 const FEW_RECIPES = 5;
 
 /** Lists recipes of one kind and shows the selected one. */
@@ -37,8 +40,8 @@ export function RecipesPage() {
   const hasDemo = usePresentDemo() !== null && !isPast;
   const listed = inOrder(found.list?.recipes ?? [], kind);
   const isCompared = search.path === undefined && listed.length > 1;
-  // If there are only a few recipes, select the first one by default. Use the list's order, because the comparison
-  // table is re-sorted whenever a holder changes.
+  // If there are only a few recipes, select the first one in `listed` by default. Do not use the first row of the
+  // comparison table, because that table is re-sorted whenever a lock holder or leader changes.
   const path = search.path ?? (listed.length <= FEW_RECIPES ? listed[0]?.path : undefined) ?? null;
   const as = search.as ?? null;
   const followed = useRecipe(path, as);

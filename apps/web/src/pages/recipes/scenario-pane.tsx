@@ -25,7 +25,8 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const run = useScenario();
   const [fault, setFault] = useState<Fault | null>(null);
   /**
-   * Id of the run that was started from this pane. The recipe that the run uses is opened as soon as its path is known.
+   * Id of the scenario run that was started from this pane. When that run reports the path of its recipe, the pane
+   * opens the recipe.
    */
   const [mine, setMine] = useState<number | null>(null);
   const facts = useRef<HTMLOListElement>(null);

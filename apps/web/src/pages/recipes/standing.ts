@@ -11,18 +11,18 @@ export function isUnconfirmed(ensemble: EnsembleView | null): boolean {
 }
 
 export interface Moment {
-  /** Time up to which ages are counted, by the server's clock. */
+  /** Reference time for ages such as "held for 5 s", by the server's clock. */
   readonly nowMs: number;
-  /** The data may be outdated. */
+  /** Whether the displayed data may be outdated. */
   readonly isOld: boolean;
   readonly isUnconfirmed: boolean;
-  /** The page shows a moment in the past. */
+  /** Whether the page shows a past point in time. */
   readonly isPast: boolean;
 }
 
 /**
- * Returns the time up to which ages are counted. That is now if the data is live, `atMs` (the last read) if the data
- * may be outdated, and the viewed moment if the page shows the past.
+ * Returns the reference time for ages such as "held for 5 s". For live data, this is the current time. If the data may
+ * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
 export function useMoment(atMs: number): Moment {
   const skewMs = useStore(live, (now) => now.skewMs);

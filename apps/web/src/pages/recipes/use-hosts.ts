@@ -6,7 +6,8 @@ import { recipesApi } from '../../shared/recipes/recipes-api.ts';
 const AGAIN_MS = 5_000;
 
 /**
- * Returns client addresses by session alias. Refetches the session list while one of `aliases` has no known address.
+ * Returns the client address of each session, keyed by the alias that is shown in place of the session id. Refetches
+ * the session list while one of `aliases` has no known address.
  */
 export function useHosts(aliases: readonly string[]): ReadonlyMap<string, string> {
   const { data, dataUpdatedAt, refetch, isFetching } = useQuery({

@@ -12,7 +12,10 @@ import css from './parts.module.css';
 
 export interface WatchersProps {
   readonly path: string;
-  /** Data version of the znode. A change triggers a refetch, because clients then set their watches again. */
+  /**
+   * Data version of the znode. When it changes, the watchers are fetched again: the change has fired their watches, and
+   * clients set new ones.
+   */
   readonly version: number;
   readonly rt: RecipeTranslate;
 }

@@ -9,7 +9,7 @@ import { api } from '../../shared/wire/api.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 
-/** Shows the largest znodes and subtrees before anything is searched, if the server knows them. */
+/** Shows the largest znodes and subtrees until the user starts a search. Shows nothing if the sizes are unknown. */
 export function LargestNow() {
   const t = useSearchTexts();
   const tt = useTranslate();

@@ -94,7 +94,10 @@ function begin(asked: SearchSearch): Promise<JobView> {
   });
 }
 
-/** Starts the search that the URL describes, once. Does nothing if the server still has the job named in the URL. */
+/**
+ * Starts the search that the URL describes, at most once. Does nothing if the URL names a search job that the server
+ * still has.
+ */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => Promise<void>): void {
   const isKnown = useStore(live, (now) => now.ensemble !== null);
   const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));

@@ -27,7 +27,7 @@ export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
   const st = useSessionTexts();
   const language = useLanguage();
   const isLeaderless = useLeaderless();
-  /** Row order by alias, frozen while the pointer is over the list; otherwise null. */
+  /** Session aliases in the frozen row order while the pointer is over the list; otherwise null. */
   const [order, setOrder] = useState<readonly string[] | null>(null);
   const { sessions, readAtMs } = list;
   const first = isLeaderless ? [] : expiringFirst(sessions);
@@ -36,7 +36,7 @@ export function Answers({ list, roles, onChoose, onSearch }: AnswersProps) {
   const holders = mostEphemerals(sessions);
   const { limits = [], ended } = list;
   const hosts = busiestHosts(sessions, limits);
-  // Do not fall back to the host as the name, because the row already shows it.
+  // Omit the address, so that `clientName` does not fall back to the host. The row already shows the host.
   const nameOf = (session: SessionView) =>
     clientName({ ...session, address: null }, roles.get(session.alias));
   const most = holders[0]?.ephemeralCount ?? 1;

@@ -7,7 +7,10 @@ const ROWS = 5;
 export interface HostCount {
   readonly host: string;
   readonly count: number;
-  /** Highest fraction of `maxClientCnxns` that the host uses on any member; null if no member reports a limit. */
+  /**
+   * The host's connections to one member as a fraction of `maxClientCnxns`, for the member where that fraction is
+   * highest. Null if no member reports a limit.
+   */
   readonly used: number | null;
 }
 
@@ -23,8 +26,9 @@ export function isLate({ expiresMs, timeoutMs }: SessionView, readAtMs: number):
 }
 
 /**
- * Returns the seconds until the session expires; null if unknown. The value counts down only if the client is late (see
- * `isLate`), because a healthy client will have sent a heartbeat since the list was read.
+ * Returns the seconds until the session expires; null if unknown. The value counts down only if the client's heartbeat
+ * is overdue (see `isLate`). Otherwise it stays fixed, because the client has probably renewed its session since the
+ * list was fetched.
  */
 export function expiresInS(session: SessionView, readAtMs: number, nowMs: number): number | null {
   const { expiresMs } = session;

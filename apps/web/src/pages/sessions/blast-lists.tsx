@@ -7,7 +7,7 @@ import { holdingsOf } from './holdings.ts';
 import css from './sessions.module.css';
 import { useHeldRecipes } from './use-sessions.ts';
 
-/** Maximum number of paths that are listed of each kind. */
+/** Maximum number of rows in each list: ephemeral nodes, notified sessions and watches. */
 const LISTED = 100;
 
 /**

@@ -18,7 +18,10 @@ export interface ClientName {
   readonly isCode: boolean;
 }
 
-/** Returns a client's display name: its role, else the path of a znode it owns, else its host; null if unknown. */
+/**
+ * Returns a client's display name. Prefers its role, then the path of a znode that it owns, then its host. Returns null
+ * if none of these is known.
+ */
 export function clientName(
   { holds, address }: Pick<SessionView, 'holds' | 'address'>,
   role: SessionRole | undefined,

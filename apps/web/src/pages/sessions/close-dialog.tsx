@@ -14,7 +14,7 @@ import { sessionsApi } from './sessions-api.ts';
 
 export interface CloseDialogProps {
   readonly blast: BlastRadius;
-  /** Role in a recognised application. */
+  /** The client's role in a recognised product such as Kafka, for example "broker 3". */
   readonly role: string | null;
   readonly onDone: () => void;
   readonly onClose: () => void;

@@ -90,7 +90,7 @@ export function GroupRows({ group, shown, readAtMs, isOpen, chosen, onToggle, ro
   );
 }
 
-/** Focuses the first row that was just revealed. The button that revealed it moves or disappears. */
+/** Focuses the first newly revealed row, because the button that had the focus moves or disappears. */
 function focusRow(session: SessionView | undefined): void {
   requestAnimationFrame(() => document.getElementById(`session-${session?.alias}`)?.focus());
 }
@@ -113,7 +113,9 @@ function Title({ title }: { readonly title: GroupTitle }) {
   );
 }
 
-/** Returns the longest time since any of these clients was last heard from, s; null if unknown for one of them. */
+/**
+ * Returns the seconds since the least recently active session was heard from; null if any session's time is unknown.
+ */
 function heardWithinS(sessions: readonly SessionView[], readAtMs: number): number | null {
   const agesMs = sessions.map(({ lastSeenMs }) => (lastSeenMs === null ? Number.NaN : readAtMs - lastSeenMs));
   const longestMs = Math.max(...agesMs);

@@ -1,10 +1,10 @@
 import type { RecipeView } from '@vivarium/contract';
 
-/** The role of a session in a recipe. */
+/** The role of a session in a recipe, such as holding a lock or waiting in an election. */
 export interface Holding {
   readonly path: string;
   readonly part: 'holds.lock' | 'waits.lock' | 'holds.election' | 'waits.election' | 'holds.group';
-  /** The client that takes over; null if there is none or if this session holds nothing. */
+  /** The client that takes over if this session ends; null if no client would, or if this session only waits. */
   readonly next: string | null;
 }
 

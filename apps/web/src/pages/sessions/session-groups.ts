@@ -22,7 +22,7 @@ export interface SessionGroup {
   readonly late: number;
 }
 
-/** Groups come in this order, and then by name, so that they stay in place when clients come and go. */
+/** Groups are sorted by kind in this order, then by name, so that they do not move when clients connect or leave. */
 const ORDER: readonly GroupTitle['of'][] = ['application', 'host', 'member', 'others', 'own'];
 const { compare } = new Intl.Collator('en', { numeric: true });
 
@@ -48,7 +48,7 @@ export function groupsOf(
   const groups = new Map<string, { readonly title: GroupTitle; readonly members: SessionView[] }>();
   for (const session of sessions) {
     const title = titleOf(session);
-    // Include the kind of application in the key, because several applications can have the same root path.
+    // Include `kind` in the key, because different systems, such as Kafka and Solr, can have the same root path.
     const key = `${nameOf(title) ?? title.of}${title.of === 'application' ? ` ${title.kind}` : ''}`;
     const group = groups.get(key) ?? { title, members: [] };
     group.members.push(session);
@@ -103,14 +103,18 @@ function sorted(
     .map(({ session }) => session);
 }
 
-/** Whether a group needs a row that counts its hidden sessions. If all are hidden, its heading has the count. */
+/**
+ * Whether a group needs an "N more" row for its hidden sessions. A group with no visible session does not, because its
+ * heading shows the count.
+ */
 export function hasRest(shown: number, all: number): boolean {
   return shown > 0 && shown < all;
 }
 
 /**
- * Returns how many sessions to show in each group, so that all groups fit into `lines` rows. A group needs a row for
- * its heading, one per shown session, and one that counts the rest. Late clients (see `isLate`) are always shown.
+ * Returns how many sessions to show in each group, so that all groups fit into `lines` rows. A group needs one row for
+ * its heading, one per shown session, and one for "N more". Sessions with an overdue heartbeat (see `isLate`) are
+ * always shown.
  */
 export function shownOf(groups: readonly SessionGroup[], lines: number): readonly number[] {
   const shown = groups.map(({ late }) => late);

@@ -24,7 +24,7 @@ export interface SessionPaneProps {
   readonly alias: string;
   /** Name of the client; null if nothing is known about it. */
   readonly name: string | null;
-  /** The client's role in a recognised application, such as "broker 3". */
+  /** The client's role in a recognised product such as Kafka, for example "broker 3". */
   readonly role: SessionRole | undefined;
   readonly blast: BlastRadius | undefined;
   readonly fault: Fault | null;

@@ -32,7 +32,7 @@ export function SessionRow({ session, role, member, readAtMs, isChosen, onChoose
     if (getSelection()?.isCollapsed !== false) onChoose(alias);
   };
   return (
-    // A click anywhere selects the row. For the keyboard there is a button in it.
+    // A click anywhere selects the row. Keyboard users select it with the button in its first cell.
     <tr className={css.row} data-open={isChosen} data-testid={`session-${alias}`} onClick={choose}>
       <th scope="row" className={css.client} title={own ? undefined : name?.whole}>
         <button

@@ -48,7 +48,7 @@ export function SessionTable(props: SessionTableProps) {
   const members = useStore(live, (now) => now.ensemble?.members);
   const [box, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const [opened, setOpened] = useState<ReadonlySet<string>>(new Set());
-  // The members' figures change every second, but only their names affect the groups.
+  // Recompute the groups only when a member's id or name changes, not when its metrics change every second.
   const names = members?.map(({ id, name }) => `${id} ${name}`).join('\n');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `names` stands for what is used of `members`.
   const groups = useMemo(() => {
@@ -62,7 +62,8 @@ export function SessionTable(props: SessionTableProps) {
     ({ key, sessions: all }, at) =>
       height > 0 && !opened.has(key) && all.slice(shown[at]).some(({ alias }) => alias === chosen),
   )?.key;
-  // If a session was selected elsewhere, expand its group, and leave the group expanded after the details are closed.
+  // If the selected session is hidden in a collapsed group, expand that group. The group stays expanded after the
+  // session's details are closed.
   useEffect(() => {
     if (folded !== undefined) setOpened((now) => new Set([...now, folded]));
   }, [folded]);

@@ -34,7 +34,7 @@ import { ZnodeNote } from './znode-note.tsx';
 
 const grouping = keptChoice('vivarium.sessions.by', GROUPINGS);
 
-/** Lists the client sessions and what happens when one of them ends. */
+/** Lists the client sessions and shows what would happen if a session ended. */
 export function SessionsPage() {
   const st = useSessionTexts();
   usePageTitle(st('title'));
@@ -52,7 +52,7 @@ export function SessionsPage() {
   const [isClosing, setClosing] = useState(false);
   const shown = sessions.data === undefined ? null : shownOf(sessions.data);
   const list = shown?.list;
-  // If the list is empty and some member did not answer, the sessions are unknown, not absent.
+  // If some member did not answer, an empty list does not prove that there are no sessions.
   const isUntold = list?.sessions.length === 0 && list.blind.length > 0;
   const members = useStore(live, (now) => now.ensemble?.members);
   const { text, type, publish } = useSearchText(search.q ?? '', (q) => go({ q: q || undefined }, true));
@@ -215,7 +215,7 @@ function useEscape(isActive: boolean, back: () => void): void {
       if (document.querySelector('dialog[open], [role="menu"]') !== null) return;
       const { target } = event;
       if (target instanceof HTMLInputElement && target.type !== 'search') return;
-      // By default, browsers clear a search field on Esc.
+      // Prevent the browser from clearing the search field, which is its default action for Esc.
       event.preventDefault();
       back();
     };

@@ -15,8 +15,8 @@ export interface Found {
 }
 
 /**
- * Runs the part of a search that needs the server. For a path, finds the sessions that own ephemeral nodes at or below
- * it. For a complete session id, finds its session; this is needed only if the user may not see session ids.
+ * Runs the part of a session search that needs the server. For a path, finds the sessions that own ephemeral nodes at
+ * or below it. For a complete session id, finds that session if session ids are hidden from the user.
  */
 export function useFound(query: SessionQuery, sessions: readonly SessionView[]): Found {
   const { digits, isWholeId, path } = query;

@@ -1,7 +1,10 @@
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 
-/** Returns whether session expiry is suspended for lack of a leader. A standalone server expires sessions itself. */
+/**
+ * Returns whether session expiry is suspended because the ensemble has no leader. A standalone server needs no leader
+ * to expire sessions.
+ */
 export function useLeaderless(): boolean {
   return useStore(live, ({ ensemble }) => {
     const kind = ensemble?.standing.verdict.kind;

@@ -4,7 +4,10 @@ import { isPublic } from '../../shared/session-query.ts';
 export interface SearchText {
   readonly text: string;
   readonly type: (text: string) => void;
-  /** Sets the search text in the URL without changing the field, for example to the alias of a typed session id. */
+  /**
+   * Sets the search text in the URL without changing the field. For example, if the user types a session id, the URL
+   * gets that session's alias instead.
+   */
   readonly publish: (q: string) => void;
 }
 

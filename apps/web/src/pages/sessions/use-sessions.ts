@@ -6,7 +6,7 @@ import { found, searchEvery } from '../../shared/recipes/found-store.ts';
 import { useStore } from '../../shared/store.ts';
 import { sessionsApi } from './sessions-api.ts';
 
-/** Interval between two reads while the page is visible, ms. */
+/** Interval at which the session list is polled while the page is visible, ms. */
 const REREAD_MS = 5_000;
 /** Maximum number of recipes that are read for a session. */
 const RECIPES_MAX = 8;
@@ -16,8 +16,8 @@ const RECIPES_MS = 30_000;
 export const SESSIONS_KEY = ['sessions'];
 
 /**
- * The last known list. It stays on the screen while there is no leader, because members then list no
- * sessions.
+ * The last known session list. It stays on the screen while there is no leader, because members without a leader list
+ * no sessions.
  */
 let lastTold: SessionList | null = null;
 
@@ -35,12 +35,15 @@ export function isTold({ sessions, sources }: SessionList): boolean {
   return (sources ?? []).length > 0 || sessions.some(({ member }) => member !== null);
 }
 
-/** Returns whether the list is complete: all members answered, or the observer tap is one of its sources. */
+/**
+ * Returns whether the session list is complete. It is complete if all members answered, or if it uses the observer tap
+ * (the dashboard's feed of the leader's transactions).
+ */
 export function isWhole({ blind, sources }: SessionList): boolean {
   return blind.length === 0 || (sources ?? []).some(({ name }) => name === 'tap');
 }
 
-/** Returns the list, or the last known one if no source lists sessions any more. */
+/** Returns the session list to display: `list`, or the last known list if no data source reports sessions now. */
 export function shownOf(list: SessionList): { readonly list: SessionList; readonly isOld: boolean } {
   return isTold(list) || lastTold === null ? { list, isOld: false } : { list: lastTold, isOld: true };
 }
@@ -56,7 +59,10 @@ export function useSessions(isWanted = true) {
   });
 }
 
-/** Returns the effects of closing a session. Read once and then only on request, because `wchc` is costly. */
+/**
+ * Returns the predicted effects of closing a session. They are fetched once and refreshed only on request, because
+ * the server needs the expensive `wchc` command for them.
+ */
 export function useBlast(alias: string | null) {
   return useQuery({
     queryKey: ['blast', alias],

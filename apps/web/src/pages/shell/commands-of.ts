@@ -1,7 +1,7 @@
 const isSpace = (char: string | undefined): boolean => char !== undefined && ' \t\v\f'.includes(char);
 const endsLine = (char: string | undefined): boolean => char === '\n' || char === '\r';
 
-/** Splits a text into commands, one a line. Line breaks inside quotes belong to the quoted text. */
+/** Splits text into commands, one per line. A line break inside quotes does not end the command. */
 export function commandsOf(text: string): string[] {
   const commands: string[] = [];
   let start = 0;

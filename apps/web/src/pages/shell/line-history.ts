@@ -21,7 +21,8 @@ export function remember({ lines }: LineHistory, line: string): LineHistory {
 }
 
 /**
- * Moves by one line: 1 to the previous, -1 to the next. Returns the new history and the text for the field.
+ * Moves through the command history: `by` is 1 for an older line, -1 for a newer one. Returns the updated history and
+ * the text for the input field.
  */
 export function walk(history: LineHistory, by: 1 | -1, typed: string): readonly [LineHistory, string] {
   const { lines } = history;

@@ -21,11 +21,11 @@ interface Offer extends ShellCompletions {
 export interface PromptProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly onClear: () => void;
-  /** Called when the list of completions opens or closes, because it changes the height of the output. */
+  /** Called when the prompt's height changes, as when the completion list opens. This resizes the output area. */
   readonly onResize: () => void;
 }
 
-/** Input for commands, one a line: Tab completes, arrow keys select earlier lines, Enter runs. */
+/** The shell's input field, one command per line. Tab completes, the arrow keys recall earlier lines, Enter runs. */
 export function Prompt({ field, onClear, onResize }: PromptProps) {
   const t = useShellTexts();
   const list = useId();
@@ -34,7 +34,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   const [offer, setOffer] = useState<Offer | null>(null);
   /** Whether the user pressed Escape. If so, Tab moves the focus instead of completing. */
   const [lets, setLets] = useState(false);
-  /** The field contains several commands that may write; the next Enter confirms them. */
+  /** True while the user is asked to confirm several commands, at least one of which may write. Enter confirms. */
   const [isAsked, setAsked] = useState(false);
   const commands = commandsOf(line);
 

@@ -78,14 +78,14 @@ export function ShellPage() {
   );
 }
 
-/** Sends keys that are typed or pasted anywhere on the page to the field. */
+/** Redirects typing and pasting anywhere on the page to the shell's input field. */
 function useKeysForField(field: RefObject<HTMLTextAreaElement | null>): void {
   useEffect(() => {
     const toField = (event: KeyboardEvent | ClipboardEvent) => {
       if (isTyping(event.target)) return;
       if (event instanceof KeyboardEvent) {
         const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !event.isComposing;
-        // Do not redirect Space: it must still press the focused button or scroll the page.
+        // Do not send Space to the input field: it must still press the focused button or scroll the page.
         if (!isPlain || event.key.length !== 1 || event.key === ' ') return;
         // The browser types the key into the newly focused field. Stop the event from triggering a page shortcut.
         event.stopPropagation();
@@ -107,7 +107,7 @@ function useKeysForField(field: RefObject<HTMLTextAreaElement | null>): void {
   }, [field]);
 }
 
-/** Lists the commands on the first visit. */
+/** Runs `help` if the shell has no output yet, so that a new user sees the list of commands. */
 function useGreeting(): void {
   useEffect(() => {
     if (shell.get().entries.length === 0) runLine('help');

@@ -9,7 +9,7 @@ import { shellApi } from './shell-api.ts';
 export interface Entry {
   readonly id: number;
   readonly line: string | null;
-  /** Write confirmation (such as reason and ticket) that was sent with the command. */
+  /** The user's confirmation of a write, such as a reason and a ticket number. It was sent with the command. */
   readonly guard?: WriteGuard;
   /** Null while the command is running. */
   readonly result: Omit<ShellResult, 'session'> | null;
@@ -17,7 +17,7 @@ export interface Entry {
   readonly fault: Fault | null;
   /** Whether the command ran in a new session because the previous one had ended. */
   readonly isAnew: boolean;
-  /** Later lines of the same block, which were not run because this one failed. */
+  /** Lines that were submitted together with this one, but were skipped because this one failed. */
   readonly notRun: readonly string[];
 }
 
@@ -32,10 +32,10 @@ const STORED = keyHere('vivarium.shell');
 
 /** State of the shell. It is kept while the user visits other pages; its session and history also survive a reload. */
 export const shell = createStore<ShellState>({ ...stored(), entries: [] });
-/** Text in the field; kept while another page is open. */
+/** Text in the shell's input field. It is kept while the user visits other pages. */
 export const typedText = createStore('');
 let nextId = 1;
-/** Queue that sends lines one at a time, because the first line opens the session that the others use. */
+/** Queue that sends command lines one at a time. The first command opens the session that later commands use. */
 let turn: Promise<void> = Promise.resolve();
 
 /** Runs lines one after the other and stops at the first that fails. */
@@ -130,7 +130,7 @@ function stored(): Pick<ShellState, 'session' | 'history'> {
     } | null;
     if (kept !== null) return { session: kept.session, history: { ...emptyHistory, lines: kept.lines } };
   } catch {
-    // Storage may be forbidden or contain other data; then the shell starts empty.
+    // If storage is blocked or contains unexpected data, the shell starts empty.
   }
   return { session: null, history: emptyHistory };
 }
@@ -141,6 +141,6 @@ function store(): void {
     const lines = history.lines.filter(isKeepable);
     sessionStorage.setItem(STORED, JSON.stringify({ session, lines }));
   } catch {
-    // Without storage, a reload starts with an empty shell.
+    // Storage is unavailable. The only effect is that the shell is empty after a reload.
   }
 }

@@ -124,13 +124,13 @@ function parts(line: ShellLine): ReactNode {
 }
 
 /**
- * An entry in the list of commands, with a description in the page's language. A click puts the command into
- * the field.
+ * An entry in the list of commands, with a description in the page's language. A click puts the command into the
+ * shell's input field.
  */
 function HelpLine({ line, onWrite }: { readonly line: ShellLine } & Pick<EntryProps, 'onWrite'>) {
   const t = useShellTexts();
   const text = textOf(line);
-  // Drop zkCli's English comment after `#`: the description covers it.
+  // Drop zkCli's English comment after `#`, because a translated description is shown instead.
   const [, name, usage] = /^\t(\S+) ?(.*?)(?: # .*)?$/.exec(text) ?? [];
   if (name === undefined) return text;
   const words = helpWords(t, name);
@@ -178,7 +178,10 @@ function EntryTools({
   );
 }
 
-/** Lists the lines that were not run, and puts them back into the field on request. */
+/**
+ * Lists the commands that were skipped because an earlier command failed. A button puts them back into the shell's
+ * input field.
+ */
 function NotRun({ lines, onWrite }: { readonly lines: readonly string[] } & Pick<EntryProps, 'onWrite'>) {
   const t = useShellTexts();
   return (
@@ -193,11 +196,11 @@ function NotRun({ lines, onWrite }: { readonly lines: readonly string[] } & Pick
 interface PermitProps {
   readonly line: string;
   readonly fault: Fault;
-  /** Write confirmation that was sent with the rejected attempt, if any. */
+  /** The user's confirmation, such as a reason and a ticket number, if the rejected command was sent with one. */
   readonly given: WriteGuard | undefined;
 }
 
-/** Asks for the confirmation that the line needs before it is run. */
+/** Asks the user for the confirmation that a shell command needs, then runs the command again. */
 function Permit({ line, fault, given }: PermitProps) {
   const t = useShellTexts();
   const [typed, setTyped] = useState('');

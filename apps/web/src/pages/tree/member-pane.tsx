@@ -33,7 +33,7 @@ export function MemberPane() {
   );
 }
 
-/** Returns the leader, which has the newest figures. If there is no leader, returns the first member that answers. */
+/** Returns the leader, whose statistics are the most current. With no leader, returns the first member that is up. */
 function shownMember({ members, standing }: EnsembleView): MemberView | undefined {
   const leader = members.find(({ id }) => id === standing.leader);
   return leader ?? members.find(({ state }) => state === 'up') ?? members[0];
@@ -56,7 +56,7 @@ function Plate({ member, standing }: { readonly member: MemberView; readonly sta
   );
 }
 
-/** Values that do not come from the poll, so they do not become outdated. */
+/** Rows whose values do not come from polling the member, and therefore never become outdated. */
 const NOT_POLLED = { client: true, address: true };
 
 function Figures({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {

@@ -17,7 +17,7 @@ export interface TreePaneProps {
   readonly onAct: (act: TreeAct) => void;
 }
 
-/** The live znode tree with a filter for the listed nodes. */
+/** Shows the live znode tree, with a text field that filters the loaded nodes by name. */
 export function TreePane({ onAct }: TreePaneProps) {
   const nt = useNodeTexts();
   const tree = useTree();

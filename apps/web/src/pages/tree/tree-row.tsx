@@ -107,7 +107,7 @@ function Sizes({ row }: { readonly row: NodeRow }) {
 
 interface SinceCellsProps {
   readonly since: NonNullable<NodeRow['since']>;
-  /** Past size of the data, or the current size for a znode added since; null if reading is not permitted. */
+  /** The znode's past data size, or its current size if it was created later. Null if the znode may not be read. */
   readonly bytes: number | null;
 }
 
@@ -131,7 +131,7 @@ function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
 /** Symbols shown beside the label of each kind of difference. */
 const SIGNS = { removed: '−', changed: '~', added: '+', same: '' } as const;
 
-/** Returns whether the node is listed but cannot be read. */
+/** Returns whether the node appears among its parent's children but cannot itself be read. */
 function isClosed({ stat, mark, loading, depth }: NodeRow): boolean {
   return stat === null && mark === null && !loading && depth > 0;
 }

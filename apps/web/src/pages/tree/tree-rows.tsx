@@ -119,7 +119,7 @@ function useSteady(act: (act: TreeAct) => void): (act: TreeAct) => void {
   return useCallback((next) => latest.current(next), []);
 }
 
-/** Loads the next page of a folder when the end of its list becomes visible. */
+/** Loads the next page of a znode's children when the end of the loaded children scrolls into view. */
 function useMoreInSight(shown: readonly Row[], onAct: (act: TreeAct) => void): void {
   const asked = useRef('');
   const more = shown.find((row): row is NoteRow => row.kind === 'more');
@@ -156,8 +156,8 @@ function useStillTop(
     const element = list.current;
     const past = before.current;
     before.current = rows;
-    // Skip this if the list is scrolled to the top, where no rows can be added above the view. Check `isScrolled`
-    // first, because reading `scrollTop` would force a layout for each batch of changes.
+    // No adjustment is needed while the list is scrolled to the top, because no rows can be added above the view. Check
+    // `isScrolled` first, because reading `scrollTop` would force a layout for each batch of changes.
     if (!isScrolled || element === null || past === rows || element.scrollTop === 0) return;
     const first = firstRow(past.length, rowPx, element.scrollTop, element.clientHeight);
     const top = past[Math.floor(first)];

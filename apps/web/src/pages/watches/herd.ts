@@ -12,8 +12,9 @@ export function byCrowd(rows: readonly WatchedPath[]): WatchedPath[] {
 }
 
 /**
- * Returns the paths whose change would cause a thundering herd. A path is skipped if `isExpected` is true for all its
- * sessions, meaning that they watch it by design, as Kafka's brokers watch the controller.
+ * Returns the paths that so many sessions watch that a change would cause a thundering herd. `isExpected` identifies
+ * sessions that watch a path by design, as Kafka's brokers watch the controller. A path that only such sessions watch
+ * is skipped.
  */
 export function herdsOf(
   rows: readonly WatchedPath[],

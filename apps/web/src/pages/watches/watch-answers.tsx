@@ -10,7 +10,7 @@ import { here } from '../../shared/wire/address.ts';
 import { useWatchTexts } from './en.ts';
 import { mostWatched, mostWatching } from './most.ts';
 
-/** Shows which sessions watch most, and which paths are watched most. */
+/** Shows the sessions with the most watches and the most watched paths. */
 export function WatchAnswers({ list }: { readonly list: WatchList }) {
   const wt = useWatchTexts();
   const language = useLanguage();

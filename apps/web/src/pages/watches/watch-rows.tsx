@@ -11,9 +11,9 @@ import { useWatchTexts } from './en.ts';
 import { byCrowd, herdsOf } from './herd.ts';
 import css from './watches.module.css';
 
-/** Maximum number of rendered rows. The filter searches all. */
+/** Maximum number of rendered rows. The filter also searches the rows beyond this limit. */
 const ROWS_MAX = 500;
-/** Maximum number of names in a row. `PHONE_NAMES_MAX` is the limit on phones. */
+/** Maximum number of sessions or paths shown in one row. `PHONE_NAMES_MAX` is the limit on phones. */
 const NAMES_MAX = 12;
 const PHONE_NAMES_MAX = 4;
 
@@ -102,8 +102,9 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
 }
 
 /**
- * Link to a watching session. For a member of a group recipe it shows the member's name. `SessionName` omits that name
- * by default, because other lists show the member's znode beside the link.
+ * Link to a session that has a watch. If the session has joined a group (the group membership recipe), the link shows
+ * its name in that group. `SessionName` omits this name by default, because other lists show the znode next to the
+ * link.
  */
 function Watcher({ session }: { readonly session: string }) {
   const known = useSessionRoles().get(session);

@@ -7,7 +7,7 @@ export interface WatchAsk {
   readonly path: string | null;
 }
 
-/** Returns the totals, and rows if requested. Rejects with `ApiFault`. */
+/** Fetches the watch totals and, if `by` is set, the watches grouped by path or session. Rejects with `ApiFault`. */
 export function readWatches({ by, path }: WatchAsk, signal?: AbortSignal): Promise<WatchList> {
   const asked = [
     ...(by === null ? [] : [`rows=${by}`]),

@@ -26,7 +26,7 @@ import { readWatches, type WatchAsk } from './watches-api.ts';
 /** If there are at most this many watches, the page lists them without being asked, because that is cheap. */
 const LISTED_AT_ONCE = 2_000;
 
-/** Reads watches once: listing them is costly for the members, so read again only on request. */
+/** Fetches the watches once, and again only on request, because listing them is expensive for the members. */
 function useWatches(ask: WatchAsk, isWanted = true) {
   return useQuery({
     queryKey: ['watches', ask.by, ask.path],
@@ -151,7 +151,7 @@ function Heading({ list }: { readonly list: WatchList | undefined }) {
   );
 }
 
-/** Shows the totals, which are cheap to read. */
+/** Shows the total numbers of watches, watched paths and watching sessions. These totals are cheap to fetch. */
 function Totals({
   list,
   isFiltered,

@@ -1,7 +1,10 @@
 import type { DeliveryReason } from '@vivarium/contract';
 import type { useAlertTexts } from './en.ts';
 
-/** Explains why a notification was not delivered. Translates `reason`; if none was stored, returns `cause` as it is. */
+/**
+ * Explains why a notification was not delivered. Returns `reason` in the page's language, or the untranslated text
+ * `cause` if there is no `reason`.
+ */
 export function deliveryCauseText(
   cause: string,
   reason: DeliveryReason | undefined,

@@ -4,9 +4,9 @@ import { visible } from '../path.ts';
 import { type ApplicationTranslate, useApplicationTexts } from './en.ts';
 import { useApplications } from './use-applications.ts';
 
-/** Role of a session in its application. */
+/** Role of a session in a product that was recognised from its znodes, such as a broker in Kafka. */
 export interface SessionRole {
-  /** For example "broker 3", or "probably broker 3" if the application is a guess. */
+  /** For example "broker 3", or "probably broker 3" if the product (here Kafka) was not recognised with certainty. */
   readonly text: string;
   readonly role: ApplicationClient['role'];
   readonly name: string;
@@ -14,8 +14,8 @@ export interface SessionRole {
 }
 
 /**
- * Returns each session's role, keyed by alias. Sessions outside recognised applications have no entry. `isLive`
- * refetches the roles every 10 s; set it only once per page, because each caller has its own timer.
+ * Returns each session's role in a recognised product such as Kafka, keyed by session alias. Other sessions have no
+ * entry. `isLive` refetches the roles every 10 s. Set it only once per page, because each caller has its own timer.
  */
 export function useSessionRoles({ isLive = false, isEnabled = true } = {}): ReadonlyMap<string, SessionRole> {
   const at = useApplicationTexts();

@@ -7,8 +7,10 @@ import { get } from '../wire/call.ts';
 const FRESH_MS = 10_000;
 
 /**
- * Returns the recognised applications, live or at the past time that the page shows; undefined while loading. Keeps the
- * last result if a fetch fails. `isLive` turns on polling; set it once per page, as each caller has its own timer.
+ * Returns the applications (such as Kafka) that were recognised by their znodes; undefined while loading. If the page
+ * shows a past time, the list is for that time. Keeps the last result if a fetch fails.
+ *
+ * `isLive` turns on polling. Set it in only one component per page, because each caller has its own timer.
  */
 export function useApplications(isLive = false, isEnabled = true): ApplicationList | undefined {
   const at = usePastMoment()?.zxid ?? null;

@@ -6,7 +6,7 @@ import type { ControlTranslate } from './en.ts';
 export interface Effect {
   /** The effect in a few sentences. */
   readonly text: string;
-  /** True if writes work now and would stop. */
+  /** True if the ensemble accepts writes now, but would not after the action. */
   readonly stopsWrites: boolean;
 }
 
@@ -56,7 +56,7 @@ function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: Contro
   const { members, standing } = ensemble;
   const { leader } = standing;
   const isRestart = control.action === 'restart' && isRunning(ensemble, control.member);
-  // A restart begins with a stop, so judge it as a kill.
+  // A restart first stops the member, so predict its effect as for a kill.
   const judged: ControlBody = isRestart ? { action: 'kill', member: control.member } : control;
   const consequence = consequenceOf({ members, cuts, leader }, judged);
   if (consequence.outcome !== 'quorumKept' && consequence.outcome !== 'newElection') return consequence;
@@ -75,7 +75,7 @@ export function isRunning({ members }: EnsembleView, id: number): boolean {
 
 /**
  * Describes an action in the given `tense`: "Kill zk-2" (act), "zk-2 stops." (does) or "zk-2 is stopped" (did). For a
- * leader hand-over, `ms` is the time without an acknowledged write.
+ * leader hand-over, `ms` is how long no write was acknowledged.
  */
 export function controlText(
   tense: 'act' | 'does' | 'did',

@@ -10,7 +10,7 @@ import { demoApi } from './demo-api.ts';
 
 export interface DemoState {
   readonly view: DemoView | null;
-  /** Whether any demo client has run since the page was opened. If so, the demo menu stays even when all are off. */
+  /** Whether any demo client has run since the page was opened. If so, the demo menu stays after all clients stop. */
   readonly wasSeen: boolean;
 }
 
@@ -41,7 +41,7 @@ export function usePresentDemo(): DemoView | null {
   return useStore(demo, ({ view, wasSeen }) => (view?.isAvailable === true && wasSeen ? view : null));
 }
 
-/** Returns whether a demo could be started here but is not running. */
+/** Returns true if this ensemble supports the demo, but no demo client has run since the page was opened. */
 export function useIsDemoAbsent(): boolean {
   return useStore(demo, ({ view, wasSeen }) => view?.isAvailable === true && !wasSeen);
 }

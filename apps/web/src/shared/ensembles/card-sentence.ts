@@ -16,7 +16,7 @@ export function lasted(ms: number, et: EnsemblesTranslate, isRough = false): str
   return h < 48 ? et('for.h', { h }) : et('for.d', { d: Math.floor(h / 24) });
 }
 
-/** Returns the time of day, or the date if it was another day. */
+/** Formats `sinceMs` as a time of day if it is today or less than an hour ago, and otherwise as a date. */
 export function sinceWhen(sinceMs: number, nowMs: number, et: EnsemblesTranslate): string {
   const isToday = new Date(sinceMs).toDateString() === new Date(nowMs).toDateString();
   const isFresh = nowMs - sinceMs < 3_600_000;
@@ -79,7 +79,8 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
-  // Skip what `stateText` already says: it names the unresponsive members, or the first alert if all members respond.
+  // Do not repeat the headline from `stateText`. The headline names the unresponsive members, or the first alert if all
+  // members respond.
   const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
   if (first !== undefined) {
     if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));

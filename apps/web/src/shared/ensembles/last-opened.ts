@@ -7,7 +7,7 @@ export function lastOpened(): readonly string[] {
     const names: unknown = JSON.parse(localStorage.getItem(STORED) ?? '[]');
     return Array.isArray(names) ? names.filter((name) => typeof name === 'string').slice(0, KEPT) : [];
   } catch {
-    // Storage may be forbidden or hold something else.
+    // Access to localStorage may be denied, or the stored value may not be valid JSON.
     return [];
   }
 }

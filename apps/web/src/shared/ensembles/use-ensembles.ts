@@ -10,7 +10,7 @@ export const LIST_MS = 5_000;
 const HIDDEN_MS = 30_000;
 const HOURS_MS = 60_000;
 
-/** Polls the list of all ensembles while `isShown` is true, and translates the title of the embedded one. */
+/** Polls the list of all ensembles while `isShown` is true. Translates the title of the built-in ensemble. */
 export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
   const t = useTranslate();
   return useQuery({

@@ -13,7 +13,10 @@ export interface MarkListProps {
   readonly onChoose?: (n: number) => void;
 }
 
-/** Lists the events, one a line, with the time since the start. Memoised, because member updates are frequent. */
+/**
+ * Lists the events of a failover, one per line, with the time since the failover began. Memoised, because member
+ * updates are frequent.
+ */
 export const MarkList = memo(function MarkList({ view, marks, current, onChoose }: MarkListProps) {
   const t = useTranslate();
   const explain = useExplain();
@@ -43,7 +46,7 @@ export const MarkList = memo(function MarkList({ view, marks, current, onChoose 
   );
 });
 
-/** Formats the time since the start: `+412 ms`, and `+7:01.534` from ten seconds on. */
+/** Formats the time since the failover began: `+412 ms` below ten seconds, otherwise like `+7:01.534`. */
 export function timeOf(tMs: number): string {
   const sign = tMs < 0 ? '−' : '+';
   const ms = Math.round(Math.abs(tMs));

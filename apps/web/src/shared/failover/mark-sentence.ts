@@ -92,7 +92,7 @@ function voteOf(
   vote: { readonly leader: number; readonly zxid: string; readonly epoch: number } | null,
   name: NameOf,
 ): string {
-  // A starting observer asks for the leader without voting.
+  // There is no vote if the sender is an observer that has just started and only asks who the leader is.
   if (vote === null) return '(–)';
   return `(${name(vote.leader)}, ${vote.zxid}, e${vote.epoch})`;
 }
@@ -137,7 +137,7 @@ export function markGlyph(mark: FailoverMark, view: FailoverView): GlyphKind {
   }
 }
 
-/** Whole milliseconds with separators: 412, 1,412. */
+/** Rounds to whole milliseconds and adds thousands separators, as in `1,412`. */
 export function formatMs(ms: number): string {
   return Math.round(ms).toLocaleString('en');
 }

@@ -5,10 +5,10 @@ import { changes } from '../stores/changes.ts';
 import { live } from '../stores/live.ts';
 import { api } from '../wire/api.ts';
 
-/** Minimum time between two reads of a record that is still growing, ms. */
+/** Minimum time between two fetches of an election's record while new events keep arriving, ms. */
 const REREAD_MS = 400;
 
-/** Returns the record of an election and reads it again while it grows, at most every 400 ms. */
+/** Fetches the record of an election. Refetches it when new events are recorded, at most every 400 ms. */
 export function useFailover(id: number | null) {
   const queries = useQueryClient();
   const summary = useStore(live, (now) => now.ensemble?.failovers.find((each) => each.id === id));

@@ -1,7 +1,7 @@
 import type { BlindSpot } from '@vivarium/contract';
 import type { Reason } from '@vivarium/timeline';
 
-/** Commands that the same members did not answer, to be shown as one sentence. */
+/** Four-letter commands that went unanswered by the same set of members. They are shown in one sentence. */
 export interface JoinedBlind {
   readonly words: readonly string[];
   readonly ids: readonly number[];

@@ -12,7 +12,10 @@ import { protectingPrefix } from './protecting.ts';
 import { useHold } from './unlock-step.ts';
 
 export interface GuardDraft {
-  /** Confirmation to send with the write: reason, ticket and the protected prefix as the user typed it. */
+  /**
+   * Confirmation to send with the write: the reason, the ticket and, for a protected path, the path prefix that the
+   * user typed to confirm.
+   */
   readonly guard: WriteGuard;
   /** True if all required fields are filled in. */
   readonly isReady: boolean;
@@ -32,8 +35,9 @@ interface Typed {
 }
 
 /**
- * Returns the form state for confirming a write to `paths`: reason, ticket and protected prefix. It marks the write as
- * `reviewed`, so use it only where the user sees the exact write before sending it.
+ * Returns the state of the form that confirms a write to `paths`. The form asks for a reason, a ticket and, for a
+ * protected path, the path prefix. The write is sent as `reviewed`, so use this hook only where the user sees the exact
+ * write before sending it.
  */
 export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   const block = useWriteBlock();
@@ -41,7 +45,7 @@ export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   const needsReason = useStore(live, (now) => now.guard?.needsReason === true);
   const unlock = useStore(live, (now) => now.guard?.unlock);
   const [changed, setTyped] = useState<Partial<Typed>>({});
-  // Default to the reason and ticket given for unlocking, which usually apply to the writes too.
+  // Prefill the reason and ticket that the user gave when unlocking writes, because they usually apply here too.
   const typed: Typed = {
     reason: unlock?.reason ?? '',
     ticket: unlock?.ticket ?? '',
@@ -71,7 +75,10 @@ export function useGuardDraft(...paths: readonly string[]): GuardDraft {
   };
 }
 
-/** Fields for the reason and the ticket, and for the prefix if the path is protected. */
+/**
+ * Form fields in which the user gives a reason and a ticket for a write. If the write is inside a protected path
+ * prefix, the user must also type that prefix to confirm.
+ */
 export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
   const t = useGuardTexts();
   const hold = useHold();

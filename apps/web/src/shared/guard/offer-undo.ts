@@ -7,8 +7,8 @@ import { useGuardTexts } from './en.ts';
 import { guardApi } from './guard-api.ts';
 
 /**
- * Reports a finished write and offers for ten seconds to undo it. The undo fails if the node has changed
- * since.
+ * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
+ * since the write.
  */
 export function useOfferUndo() {
   const t = useGuardTexts();
@@ -20,8 +20,8 @@ export function useOfferUndo() {
     }
     const undo = async (): Promise<void> => {
       try {
-        // Undo needs no second confirmation: the user already confirmed the original write and typed its
-        // protected prefix.
+        // Undo needs no second confirmation. The user already confirmed the original write, which includes typing the
+        // path prefix if the path is protected.
         const { job } = await guardApi.undo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
       } catch (error) {

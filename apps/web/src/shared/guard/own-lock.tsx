@@ -18,7 +18,7 @@ import { unlockStep } from './unlock-step.ts';
 const UnlockDialog = lazy(async () => ({
   default: (await fetched(() => import('./unlock-dialog.tsx'))).UnlockDialog,
 }));
-/** Offer a 15-minute extension when the unlock has less than this left, ms. */
+/** Offer a 15-minute extension when writes will be locked again in less than this time, ms. */
 const SOON_MS = 120_000;
 
 export interface OwnLockProps {
@@ -28,8 +28,8 @@ export interface OwnLockProps {
 }
 
 /**
- * Lock control for an ensemble that each user unlocks separately. It is subdued while locked, the normal state, and
- * highlighted with a countdown while unlocked.
+ * Control for the write lock of an ensemble that each user unlocks separately. While locked, which is the normal state,
+ * the control is muted. While unlocked, it is highlighted and shows a countdown.
  */
 export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const t = useGuardTexts();

@@ -23,7 +23,7 @@ export interface UnlockDialogProps {
   readonly onClose: () => void;
 }
 
-/** Asks for a reason, then unlocks a team's ensemble for the current user only. */
+/** Asks for a reason, then unlocks writes to the ensemble for the current user only. */
 export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) {
   const t = useGuardTexts();
   const language = useLanguage();

@@ -5,7 +5,7 @@ import { writeBlockOf } from '../stores/write-block.ts';
 /** Action to run after the unlock dialog succeeds; null while the dialog is closed. */
 export const unlockStep = createStore<{ readonly next: () => void } | null>(null);
 
-/** Whether writes are blocked by a per-user lock. */
+/** Whether writes are locked, on an ensemble where each user must unlock writes separately. */
 function isHeld(now: Live): boolean {
   return now.guard?.unlock !== undefined && writeBlockOf(now) === 'write.locked';
 }

@@ -9,7 +9,10 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly onWrite: () => void;
 }
 
-/** Button for a write. A per-user lock makes it open the unlock dialog first; any other write block disables it. */
+/**
+ * A button that starts a write to ZooKeeper. If the user must first unlock writes for this ensemble, a click opens the
+ * unlock dialog. If writes are blocked for any other reason, the button is disabled.
+ */
 export function WriteButton({ icon, onWrite, disabled, look, children, ...rest }: WriteButtonProps) {
   const block = useWriteBlock();
   const hold = useHold();

@@ -20,7 +20,7 @@ interface Speech {
 const english: Speech = { language: 'en', messages: en, faults: null, reasons: null };
 const speech = createStore<Speech>(english);
 
-/** Functions that load Chinese texts, one for each page or component whose code has been loaded. */
+/** Loaders of Chinese texts. Each page or component registers its loader when its code is loaded. */
 const areas = new Set<() => Promise<unknown>>();
 
 export function registerArea(loadZh: () => Promise<unknown>): void {

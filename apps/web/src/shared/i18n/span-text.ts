@@ -1,6 +1,6 @@
 import type { Catalogue, Fill, Message } from './message.ts';
 
-/** Units that `spanText` needs in a catalogue. */
+/** Texts of the time units. A translation catalogue must include them to be used with `spanText`. */
 export const SPAN_EN = {
   'span.s': ({ n }) => `${n} s`,
   'span.min': ({ n }) => `${n} min`,

@@ -5,9 +5,9 @@ import type { Catalogue, Fill, Message } from './message.ts';
 export type TranslateArea<C extends Catalogue> = (key: keyof C & string, fill?: Fill) => string;
 
 /**
- * Creates the translation hook of a page or component, so that its texts stay out of the initial bundle. The Chinese
- * catalogue must have the same keys as `en`. It is loaded on first use, or together with the component's code if that
- * code is imported through `fetched`.
+ * Creates the translation hook of a page or component, so that its texts stay out of the initial bundle. `loadZh` loads
+ * the Chinese texts, which must have the same keys as `en`. They are loaded on first use, or together with the
+ * component if it is imported lazily through `fetched()`.
  */
 export function createTexts<const C extends Catalogue>(
   en: C,

@@ -88,7 +88,7 @@ function Item({ item, mark }: { readonly item: JobItem; readonly mark: string })
   );
 }
 
-/** Returns the number of nodes, the size of their data or, for a subtree, both. */
+/** Formats the size of a job's result item: its number of nodes, the size of its data or, for a subtree, both. */
 function sizeText(
   { what, bytes, nodes }: JobItem,
   t: TranslateJob,

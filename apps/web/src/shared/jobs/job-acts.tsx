@@ -22,7 +22,7 @@ export interface JobActsProps {
   readonly onFault: (fault: Fault | null) => void;
 }
 
-/** Buttons of a job. Undo and resume write to the tree, so both ask first. */
+/** Action buttons of a job. Undo and resume write to the tree, so both ask for confirmation. */
 export function JobActs({ job, onFault }: JobActsProps) {
   const t = useJobTexts();
   const tt = useTranslate();

@@ -36,8 +36,8 @@ export function countOf(job: JobView | undefined, name: string): number {
 }
 
 /**
- * Returns the translation key for a job's state. A finished dry run is "counted" or "compared", and a job with failures
- * is "partly done".
+ * Returns the translation key for a job's state. A finished delete plan is "counted", a finished import plan is
+ * "compared", and a finished job with failures is "partly done".
  */
 export function stateKey(
   job: JobView,
@@ -83,7 +83,7 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
   }
 }
 
-/** Returns the counts above zero, without `undoable`, which is a flag. */
+/** Returns the job's counters that are above zero. Omits `undoable`, which is a flag stored as 0 or 1. */
 export function toldCounts(job: JobView): readonly (readonly [string, number])[] {
   return job.counts.filter(([name, n]) => name !== 'undoable' && n > 0);
 }

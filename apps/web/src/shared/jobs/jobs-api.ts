@@ -30,7 +30,10 @@ async function started(path: string, body: unknown): Promise<JobView> {
 export const jobsApi = {
   items: (id: string, from: number, signal?: AbortSignal) =>
     get<JobItems>(`/api/jobs/items?id=${encodeURIComponent(id)}&from=${from}`, signal),
-  /** Downloads a job's file. A download cannot send the key header, so a ticket in the URL authenticates it. */
+  /**
+   * Downloads a job's file. A download link cannot send the authentication header, so a single-use ticket in the URL
+   * authenticates the request.
+   */
   async download(id: string): Promise<void> {
     const { ticket } = await api.ticket();
     saveFrom(

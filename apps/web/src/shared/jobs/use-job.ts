@@ -34,7 +34,7 @@ const AGAIN_MS = 1_000;
  */
 export function useJobItems(job: JobView | undefined): readonly JobItem[] {
   const [held, setHeld] = useState<{ readonly of: string; readonly items: readonly JobItem[] } | null>(null);
-  // A resumed job lists its results from the beginning.
+  // Key the cached results by start time too, because a resumed job reports all its results again.
   const of = job === undefined ? '' : `${job.id} ${job.startedAtMs}`;
   const items = held?.of === of ? held.items : NONE;
   const isBusy = useRef(false);

@@ -16,7 +16,7 @@ export function isSilent(member: MemberView): boolean {
   return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
 }
 
-/** Returns the icon for a member. Killed, paused and isolated take precedence over the member's state and mode. */
+/** Returns a member's icon. If the member is killed, paused or isolated, the icon shows that instead of its mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
   if (member.thread === 'paused') return 'paused';
@@ -30,7 +30,7 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   return member.mode;
 }
 
-/** Returns how far a member is behind the others. */
+/** Formats a member's lag behind the leader, in transactions. */
 export function lagText(lagTxns: number, t: Translate, language: Language): string {
   return lagTxns === 0 ? t('plate.inStep') : t('plate.behind', { n: formatCount(lagTxns, language) });
 }

@@ -28,7 +28,7 @@ const ICONS = {
 
 /** Height of a line, as in the style sheet, px. */
 const LINE_PX = 24;
-/** Width that a line needs for its age, icon, verb and count, px. */
+/** Width of everything in an event's line except the path (age, icon, verb and count), px. */
 const BESIDE_PATH_PX = 190;
 /** Width of a character in the monospace font, px. */
 const CHAR_PX = 7.2;
@@ -46,7 +46,7 @@ export interface EventsPaneProps {
 }
 
 /**
- * Lists events, newest first. "Important" has events of members and sessions; "All" also has writes to
+ * Lists events, newest first. The filter "Important" shows member and session events; "All" also shows writes to
  * znodes.
  */
 export function EventsPane({ first, important, foot }: EventsPaneProps) {
@@ -55,7 +55,7 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
   const all = useDeferredValue(useStore(live, (now) => now.events));
   const [shown, setShown] = useState(first);
   const events = useMemo(() => (shown === 'all' ? all : all.filter(isImportant)), [all, shown]);
-  // Deferred like the events, so that the empty-list message does not flash before they render.
+  // Defer this value like the events. Otherwise the empty-list message would flash before the events render.
   const isKnown = useDeferredValue(useStore(live, (now) => now.ensemble !== null));
   const [isScrolled, setScrolled] = useState(false);
   // Until the user scrolls down, render only the lines that fit. Each line has a link and an icon, which are costly.
@@ -110,7 +110,7 @@ interface LineProps {
   readonly pathChars: number;
 }
 
-/** Memoised, because many events arrive in a second and the other lines do not change. */
+/** One line of the event list. Memoised, so that each new event does not re-render the existing lines. */
 const Line = memo(function Line({ event, pathChars }: LineProps) {
   const t = useTranslate();
   const explain = useExplain();
@@ -161,7 +161,7 @@ function Age({ atMs }: { readonly atMs: number }) {
   return <span className={`mono ${css.when}`}>{age}</span>;
 }
 
-/** Short age for the column: now, −4 s, −7 m, −2 h. */
+/** Formats an event's age for the narrow age column: now, −4 s, −7 m, −2 h. */
 function ageOf(ageMs: number, t: Translate): string {
   const s = Math.floor(ageMs / 1_000);
   if (s < 1) return t('events.now');

@@ -1,4 +1,4 @@
-/** `host:port`, the name of servers that have no other name. */
+/** Matches `host:port`. A server that has no name of its own is named by this address. */
 const ADDRESS = /^(.+):(\d+)$/;
 
 /**

@@ -9,7 +9,10 @@ import css from './member.module.css';
 export interface VerdictProps {
   /** A more urgent sentence to show before the ensemble's health. It must include any trailing space. */
   readonly first?: string | null;
-  /** Page-specific heading. It replaces the ensemble's health unless a voter is missing or behind. */
+  /**
+   * Page-specific heading. It replaces the sentence about the ensemble's health, but only while the server is
+   * standalone or all voters are in sync with a leader.
+   */
   readonly answer?: ReactNode;
   readonly caption?: ReactNode;
 }

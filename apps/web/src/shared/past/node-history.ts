@@ -26,7 +26,7 @@ export async function dataBefore(
   if (write === undefined) return null;
   if (write.change === 'created') return new Uint8Array();
   const earlier = versions.slice(0, index).findLast(({ change }) => change !== 'acl');
-  // `earlier` may not be the previous version: writes are not recorded while the observer tap is disconnected.
+  // `earlier` may not be the previous version: writes are not recorded while the observer connection is down.
   const isPrevious = write.change !== 'data' || earlier?.version === write.version - 1;
   if (earlier?.data != null && isPrevious) return bytesOfBase64(earlier.data);
   try {

@@ -1,6 +1,6 @@
 import type { Language } from '../i18n/language.ts';
 
-/** British order, because the page writes dates as `18 December`. */
+/** Uses British English, so that the day comes before the month: `18 December`. */
 const LOCALE = { en: 'en-GB', zh: 'zh-CN' } as const;
 
 /** Day with its weekday, in the browser's time zone: `Friday 18 December`. */

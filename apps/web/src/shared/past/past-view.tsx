@@ -29,7 +29,7 @@ export function PastView({ at, children }: PastViewProps) {
     queryFn: ({ signal }) => pastApi.moment(at, signal),
     // Keep showing the banner while another point in time loads.
     placeholderData: keepPreviousData,
-    // Poll while the observer tap is unavailable, because it may still be starting.
+    // Poll while the observer tap (the feed of transactions) is unavailable, because it may still be starting.
     refetchInterval: ({ state }) => state.data?.state === 'noTap' && AGAIN_MS,
   });
   const txn = data?.txn ?? null;
@@ -63,7 +63,7 @@ export function PastView({ at, children }: PastViewProps) {
   );
 }
 
-/** Gives the whole page a different background colour, so that it cannot be mistaken for the present. */
+/** Changes the page's background colour while it shows a past state, so that nobody mistakes it for live data. */
 function usePastGround(isPast: boolean): void {
   useLayoutEffect(() => {
     document.documentElement.toggleAttribute('data-past', isPast);

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useStore } from '../store.ts';
 import { found, searchEvery } from './found-store.ts';
 
-/** Interval between two searches while nothing is found, ms. */
+/** Interval between searches for a recipe, as long as none is found, ms. */
 const LOOK_MS = 5_000;
 const SURENESS = { certain: 0, told: 0, likely: 1, possible: 2 } as const;
 

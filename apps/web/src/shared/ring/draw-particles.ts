@@ -6,8 +6,8 @@ import { type Body, linkLine } from './ring-layout.ts';
 export type Palette = Readonly<Record<Sign | 'pane' | 'ink', string>>;
 
 /**
- * Sideways offset of each kind of particle from its link, px. The two directions use opposite sides of the link.
- * Commits are further out, so that they do not cover proposals.
+ * Sideways offset of each kind of message from the line between two members, px. Messages are drawn as particles that
+ * move along that line, one direction on each side. Commits are further out, so that they do not cover proposals.
  */
 const ASIDE_PX: Record<Sign, number> = { proposal: 4, ack: 4, commit: 12, inform: 4, vote: 9 };
 

@@ -22,7 +22,7 @@ const EPOCH_PX = 52;
 /** Half the width and height of a rate label, px. */
 const COUNTER_PX = { x: 17, y: 8 };
 
-/** Area that rate labels must not cover. */
+/** Geometry of the ring diagram, used to keep rate labels from covering the members and the epoch. */
 export interface RingGround {
   readonly bodies: ReadonlyMap<number, Body>;
   /** Centre of the ring, where the epoch is written. */
@@ -34,7 +34,7 @@ export interface LinkRatesProps extends RingGround {
   readonly size: Size;
 }
 
-/** Shows on each link how many messages a second each member sends. */
+/** Labels each link in the ring diagram with the number of messages per second in each direction. */
 export function LinkRates({ bodies, size, centre, radius }: LinkRatesProps) {
   const rates = useLinkRates();
   return (

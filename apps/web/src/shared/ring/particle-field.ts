@@ -17,7 +17,7 @@ export interface Particle {
   readonly to: number;
   readonly startMs: number;
   readonly landMs: number;
-  /** Time at which the particle disappears. Votes stay long enough for their text to be read. */
+  /** Time at which the particle disappears. The particle of a vote stays longer, so that its label can be read. */
   readonly goneMs: number;
   readonly label: string | null;
 }
@@ -26,14 +26,17 @@ export interface Particle {
 export const SHOWN_PER_SECOND_MAX = 120;
 const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, inform: 360, vote: 420 };
 const VOTE_STAYS_MS = 2_400;
-/** Minimum size of a link's token bucket. The bucket limits the burst of particles after the link was idle. */
+/**
+ * Each link has a token bucket that limits how many particles are drawn in a burst. Despite the name, this is the
+ * bucket's smallest capacity; the capacity is larger if a batch of messages covers a longer time.
+ */
 const BUCKET_MAX = 24;
 /** How long a link counts as busy after its last batch of messages, ms. Batches arrive about once a second. */
 const BUSY_MS = 2_000;
 
 interface LinkState {
   tokens: number;
-  /** Time of the last batch of messages. `seen` is the size of that batch, `shown` the number that is drawn. */
+  /** Arrival time of the last batch of messages. The batch had `seen` messages, of which `shown` are drawn. */
   atMs: number;
   seen: number;
   shown: number;
@@ -49,11 +52,11 @@ export class ParticleField {
   #flying: Particle[] = [];
   readonly #links = new Map<string, LinkState>();
 
-  /** Adds a particle for each message within the rate limit, with start times spread evenly over `spanMs`. */
+  /** Adds one particle per message, up to the rate limit. Their start times are spread evenly over `spanMs`. */
   add(flow: Flow, nowMs: number, spanMs: number): void {
     const link = this.#link(flow.from, flow.to, nowMs, spanMs);
     link.seen += flow.count;
-    // Never drop votes: there are few, and each one matters.
+    // Votes are exempt from the rate limit and are always drawn: there are few, and each one matters.
     const most = flow.sign === 'vote' ? flow.count : Math.min(flow.count, Math.floor(link.tokens));
     if (flow.sign !== 'vote') link.tokens -= most;
     link.shown += most;
@@ -82,7 +85,7 @@ export class ParticleField {
     return this.#flying;
   }
 
-  /** Returns n if the busiest link draws only 1 in n messages; 1 if all messages are drawn. */
+  /** Returns the sampling factor of the busiest link: n if only 1 in n messages is drawn, 1 if all are drawn. */
   thinning(nowMs: number): number {
     let most = 1;
     for (const { atMs, seen, shown } of this.#links.values()) {

@@ -1,9 +1,12 @@
 import type { ParticleField } from './particle-field.ts';
 
-/** Minimum time between two frames, ms. A particle takes about 300 ms to cross a link. */
+/** Minimum time between two animation frames, ms. The dot that represents a message crosses a link in about 300 ms. */
 const FRAME_MS = 40;
 
-/** Runs the animation loop only while particles are visible. Returns a function that stops it. */
+/**
+ * Runs the animation loop only while particles (dots that represent messages) are visible. Returns a function that
+ * stops the loop.
+ */
 export function drawWhileFlying(field: ParticleField, draw: () => void): () => void {
   let pause: ReturnType<typeof setTimeout> | undefined;
   let frame = 0;

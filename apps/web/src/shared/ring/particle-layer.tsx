@@ -96,7 +96,10 @@ export function ParticleLayer({ bodies, size, centre, radius, isMoving, members 
   );
 }
 
-/** Adds the member messages that the WebSocket reports to the particle field. Drops them while the page is hidden. */
+/**
+ * Listens to the WebSocket's reports of messages between members, and adds them to `field` as animated particles.
+ * Discards the reports while the browser tab is hidden.
+ */
 function useMessages(field: ParticleField, members: readonly RingMember[]): void {
   const names = useRef(new Map<number, string>());
   names.current = new Map(members.map((member) => [member.id, member.name]));

@@ -40,7 +40,7 @@ export interface Surroundings {
 const LINE_PX: Record<LineKind, number> = { name: 19, role: 18, caption: 19 };
 /** Distance from the top of a line to its baseline, px. */
 const BASE_PX: Record<LineKind, number> = { name: 14, role: 13, caption: 14 };
-/** Penalty for each overlap of a label. If a position's total cost is below this value, the label overlaps nothing. */
+/** Cost added to a label position for each overlap. A position that costs less than this overlaps no other label. */
 const COLLISION = 500;
 
 /**
@@ -98,13 +98,16 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surro
   for (const other of taken) if (boxesOverlap(box, other)) cost += COLLISION;
   for (const edge of around.edges) if (crossesBox(edge, box)) cost += 40;
   if (circleCrossesBox(around.centre, around.radius, box)) cost += 25;
-  // Prefer text outside the ring.
+  // For a voter, prefer a label position outside the ring of members.
   const middle = { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 };
   const isWithin = Math.hypot(middle.x - around.centre.x, middle.y - around.centre.y) < around.radius;
   return cost + (isWithin && spot.member.isVoter ? 35 : 0);
 }
 
-/** Returns eight possible label positions around a member's disc. Positions outside the ring are listed first. */
+/**
+ * Returns eight possible positions for a member's label, around the circle that represents the member. Positions on the
+ * outer side of the ring of members come first.
+ */
 function candidates(spot: Spot, lines: readonly (readonly [LineKind, string])[], measure: Measure): Label[] {
   const width = Math.max(...lines.map(([kind, text]) => measure(text, kind)));
   const height = lines.reduce((sum, [kind]) => sum + LINE_PX[kind], 0);

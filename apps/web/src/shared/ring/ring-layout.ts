@@ -3,7 +3,7 @@ import type { Size } from '../ui/use-size.ts';
 import { type Box, boxAround, distance, type Point, type Segment } from './geometry.ts';
 import { type Label, type Measure, placeLabels } from './ring-labels.ts';
 
-/** A member with its texts, ready to be placed. */
+/** A member with its label texts, as input for the ring layout. */
 export interface RingMember {
   readonly id: number;
   readonly isVoter: boolean;
@@ -37,7 +37,7 @@ const RADII = { leader: 30, voter: 26, observer: 22 };
 const SMALL_RADII = { leader: 19, voter: 16, observer: 14 };
 /** Height in px below which the ring is drawn small and does not show the epoch. */
 const SMALL = 330;
-/** Minimum height at which a small ring has space for a label above it, px. */
+/** Minimum height of the small ring diagram at which the top member's label fits above the ring, px. */
 const LABEL_ABOVE = 240;
 /** Width in px below which the narrow layout applies: labels are under their discs, and observers under the ring. */
 const NARROW = 480;
@@ -114,7 +114,7 @@ function smallRingOf(size: Size, observers: number): { centre: Point; radius: nu
   return { centre: { x: size.width / 2 - (observers > 0 ? 30 : 0), y: size.height / 2 + lower }, radius };
 }
 
-/** Dimensions that the positions depend on. */
+/** Dimensions of the ring drawing, from which the members' positions are computed. */
 interface Ground {
   readonly centre: Point;
   readonly radius: number;
@@ -136,8 +136,8 @@ function voterSpot(member: RingMember, index: number, of: number, { centre, radi
 }
 
 /**
- * Places observers outside the ring between two voters, the right side first. On a narrow page they are below
- * the ring.
+ * Places an observer outside the ring, at an angle between two voters. The right side is filled first. On a narrow
+ * page, observers are placed below the ring.
  */
 function observerSpot(
   member: RingMember,
@@ -176,7 +176,7 @@ function quorumArc(spots: readonly Spot[], voters: number, radius: number): stri
     .sort((a, b) => a - b);
   const hasLeader = spots.some(({ member }) => member.leads);
   if (!hasLeader || angles.length <= voters / 2) return null;
-  // Leave out the widest gap between two neighbours.
+  // Find the widest gap between neighbouring synced voters. The arc to draw is the full circle minus that gap.
   let open = { after: angles.length - 1, width: (angles[0] ?? 0) + 360 - (angles.at(-1) ?? 0) };
   for (let index = 0; index + 1 < angles.length; index += 1) {
     const width = (angles[index + 1] as number) - (angles[index] as number);

@@ -37,7 +37,7 @@ export interface RingSceneProps {
   readonly onCutLine: (crossed: readonly Pair[], isDone: boolean) => void;
 }
 
-/** The ring: members and links as SVG, messages on a canvas above. */
+/** Draws the ensemble as a ring. Members and links are SVG; messages are drawn on a canvas on top of them. */
 export function RingScene(props: RingSceneProps) {
   const { members, links, cuts, leader } = props;
   const [frame, size] = useSize<HTMLDivElement>({ width: 640, height: 480 });

@@ -10,7 +10,7 @@ const FONT: Record<LineKind, string> = {
 };
 const CHINESE = '"PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC", "WenQuanYi Micro Hei", sans-serif';
 
-/** Measures texts in the fonts of the ring. */
+/** Returns a function that measures text in the fonts of the ensemble's ring diagram. */
 export function useMeasure(): Measure {
   const language = useLanguage();
   const measure = usePen();

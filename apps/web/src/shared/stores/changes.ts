@@ -14,7 +14,7 @@ export const changes = {
   tell(change: Change): void {
     for (const listener of listeners.get(change.kind) ?? []) listener(change);
   },
-  /** Returns a function that unsubscribes. */
+  /** Subscribes to changes of one kind. Returns a function that unsubscribes. */
   on<K extends Kind>(kind: K, listener: (change: Of<K>) => void): () => void {
     const known = listeners.get(kind) ?? new Set();
     listeners.set(kind, known);
@@ -22,7 +22,7 @@ export const changes = {
     known.add(each);
     return () => known.delete(each);
   },
-  /** Reports that changes may be missing, so everything on the screen must be read again. */
+  /** Call when changes may have been missed. Makes all `onMissed` listeners reload their data. */
   missed(): void {
     for (const reread of rereaders) reread();
   },

@@ -3,19 +3,19 @@ import { live } from './live.ts';
 import { FIGURES_MS, isMotionPaused } from './motion.ts';
 import { everyWhileSeen } from './while-seen.ts';
 
-/** One clock for all ages on the page, so that they change at the same time. */
+/** Shared clock for all relative times on the page ("5 s ago"), so that they update together. */
 const clock = createStore(Date.now());
 let listeners = 0;
 let stopTicking = () => {};
 
 /**
- * Advances the clock. While animations are paused, it advances only every `FIGURES_MS.paused`, unless the page is
- * disconnected: the reconnect countdown needs an update every second.
+ * Advances the clock. While animations are paused, it advances only every 5 s. If the page is disconnected, it always
+ * advances every second, because the reconnect countdown needs that.
  */
 function tick(): void {
   const nowMs = Date.now();
   const isSlow = isMotionPaused() && live.get().link.state === 'live';
-  // Half a second allows for timers that fire early.
+  // Subtract 500 ms, so that a timer that fires slightly early still advances the clock.
   if (isSlow && nowMs - clock.get() < FIGURES_MS.paused - 500) return;
   clock.set(nowMs);
 }
@@ -37,12 +37,14 @@ const ticking = {
   },
 };
 
-/** Returns the browser's time in ms, updated every second, or every `FIGURES_MS.paused` while motion is paused. */
+/** Returns the browser's time in ms. It updates every second, or every 5 s while animations are paused. */
 export function useNowMs(): number {
   return useStore(ticking, (now) => now);
 }
 
-/** Computes a value every time the clock ticks and re-renders only if it has changed. */
+/**
+ * Calls `tell` with the current time on every clock tick and returns its result. Re-renders only if the result changes.
+ */
 export function useOfNow<T>(tell: (nowMs: number) => T): T {
   return useStore(ticking, tell);
 }

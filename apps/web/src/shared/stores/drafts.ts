@@ -11,7 +11,7 @@ export interface Draft {
   readonly baseCzxid: string;
 }
 
-/** Longer drafts are kept in memory only and do not survive a reload. */
+/** A draft with more characters than this is kept only in memory and does not survive a reload. */
 const KEPT_CHARS_MAX = 1_048_576;
 const PREFIX = `${keyHere('vivarium.draft')} `;
 
@@ -32,7 +32,7 @@ class Drafts {
       sessionStorage.setItem(PREFIX + path, JSON.stringify(draft));
       this.#unkept.delete(path);
     } catch {
-      // Storage may be full or forbidden; then the draft lasts until the page is closed.
+      // `sessionStorage` is full or blocked. The draft stays in memory until the page is closed or reloaded.
     }
   }
 
@@ -42,11 +42,11 @@ class Drafts {
     try {
       sessionStorage.removeItem(PREFIX + path);
     } catch {
-      // Storage is forbidden, so nothing was stored.
+      // The browser denies access to `sessionStorage`, so there is no stored draft to remove.
     }
   }
 
-  /** Returns whether a draft would be lost by a reload. */
+  /** Returns whether any draft exists only in memory, so that a reload would lose it. */
   isSomeUnkept(): boolean {
     return this.#unkept.size > 0;
   }

@@ -1,6 +1,6 @@
 import { createStore, type Store } from '../store.ts';
 
-/** Creates a store whose value this browser remembers. The first option applies until another one is chosen. */
+/** Creates a store whose value is saved in localStorage. The default is the first of `options`. */
 export function keptChoice<T extends string>(key: string, options: readonly [T, ...T[]]): Store<T> {
   const store = createStore<T>(options.find((each) => each === stored(key)) ?? options[0]);
   return {
@@ -10,7 +10,7 @@ export function keptChoice<T extends string>(key: string, options: readonly [T, 
       try {
         localStorage.setItem(key, next);
       } catch {
-        // Storage may be forbidden; then the choice lasts until the page is closed.
+        // The browser may block localStorage. In that case the choice lasts only until the page is closed.
       }
     },
   };

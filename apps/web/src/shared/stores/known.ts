@@ -11,11 +11,11 @@ export interface Known {
   since: ChildRow['since'];
   mark: Mark | null;
   markedAtMs: number;
-  /** Names of the listed children, sorted; null until the node is opened. */
+  /** Sorted names of the children fetched so far; null until the node is expanded. */
   names: string[] | null;
   /** Cached nodes for `names`, in the same order; null when they must be looked up again. */
   kids: Known[] | null;
-  /** There are more children after the last listed name. */
+  /** True if the node has further children that have not been fetched yet. */
   more: boolean;
   total: number;
   open: boolean;
@@ -41,7 +41,9 @@ export interface NodeRow {
   readonly position: number;
 }
 
-/** A row that is not a znode: more children, a loading folder, or an error. */
+/**
+ * A placeholder row in the tree view. It stands for children that are not fetched yet, are loading, or failed to load.
+ */
 export interface NoteRow {
   readonly kind: 'more' | 'loading' | 'fault';
   readonly path: string;

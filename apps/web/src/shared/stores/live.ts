@@ -18,7 +18,7 @@ import { createStore } from '../store.ts';
 export type Link =
   | { readonly state: 'connecting' }
   | { readonly state: 'live' }
-  /** The socket is open, but two heartbeats are missing. */
+  /** The socket is open, but the server has been silent for two heartbeat intervals. */
   | { readonly state: 'stale' }
   | { readonly state: 'lost'; readonly retryAtMs: number }
   | { readonly state: 'refused'; readonly fault: Fault };
@@ -49,8 +49,8 @@ const BEFORE_FIRST: Live = {
 };
 
 /**
- * Changes of the clock skew up to this many ms are ignored as network jitter. Each update would re-render every age
- * shown on the page.
+ * Changes of the clock skew up to this many ms are ignored as network jitter. Updating the skew re-renders every
+ * relative time on the page, such as "4 min ago".
  */
 const SKEW_KEPT_MS = 50;
 
@@ -66,8 +66,8 @@ export function isQuorumLost({ ensemble }: Live): boolean {
 }
 
 /**
- * Applies a server message to the state that all pages share. Changes that do not affect this state, such as znode
- * changes, reach components through `changes`.
+ * Applies a server message to the state that all pages share. Other updates in the message, such as znode changes, are
+ * ignored here: components subscribe to `changes` for those.
  */
 export function foldMessage(state: Live, message: ServerMessage, nowMs: number): Live {
   if (message.type === 'refused') return { ...state, link: { state: 'refused', fault: message.fault } };

@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react';
 import { useStore } from '../store.ts';
 import { keptChoice } from './kept-choice.ts';
 
-/** Refresh interval of the numbers on the page, ms: normally, and while animations are paused. */
+/** How often the numbers on the page are refreshed, ms. `paused` applies while animations are paused. */
 export const FIGURES_MS = { moving: 1_000, paused: 5_000 };
 
 const motion = keptChoice('vivarium.motion', ['moving', 'paused']);

@@ -10,8 +10,8 @@ import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
 
 /**
- * Description of what the page displays, as sent to the server. The omitted fields apply to the whole page, so
- * `Session` fills them in.
+ * The message that describes to the server what the page displays. It lacks `figuresMs` and `hidden`, which apply to
+ * the whole browser tab; `Session` adds those two fields when it sends the message.
  */
 type Look = Omit<Extract<PageMessage, { type: 'look' }>, 'type' | 'figuresMs' | 'hidden'>;
 

@@ -14,7 +14,7 @@ export class TreeModel {
   readonly #known = new Map<string, Known>();
   readonly #listeners = new Set<() => void>();
   #rows: readonly Row[] | null = null;
-  /** Nodes whose own row changed since the rows were built. */
+  /** Nodes that changed after `#rows` was computed. Their rows must be rebuilt. */
   readonly #redrawn = new Set<Known>();
   readonly #marked = new Set<Known>();
   #isTelling = false;
@@ -63,9 +63,7 @@ export class TreeModel {
     return this.#order;
   }
 
-  /**
-   * Changes the order. The caller must read every listed folder again; until then the rows stay as they are.
-   */
+  /** Sets the sort order of children. The rows keep their old order until the caller fetches the children again. */
   setOrder(order: ChildrenOrder): void {
     this.#order = order;
   }
@@ -189,7 +187,7 @@ export class TreeModel {
     else this.#redraw(node);
   }
 
-  /** Applies a stat that was received while a page of children was loading, unless that page had a newer one. */
+  /** Applies a stat that arrived while a request for children was in flight, unless the response had a newer stat. */
   missedStat(path: string, stat: StatView | null): void {
     const loaded = this.#known.get(path)?.stat ?? null;
     if (stat !== null && (loaded === null || isNewerStat(stat, loaded))) this.stat(path, stat);
@@ -199,7 +197,7 @@ export class TreeModel {
   settle(nowMs: number, flashMs: number, strikeMs: number): number | null {
     let next: number | null = null;
     for (const node of [...this.#marked]) {
-      // Drop a stale entry: a new znode may have been created at the same path.
+      // Forget the highlight if this node object is no longer in the tree. Its path may now belong to a new znode.
       if (this.#known.get(node.path) !== node) {
         this.#marked.delete(node);
         continue;
@@ -291,7 +289,7 @@ export class TreeModel {
     return node.kids;
   }
 
-  /** Adds a page that is sorted by time. The first page starts the list anew. */
+  /** Appends a page of children that is sorted by time. The first page replaces the children loaded so far. */
   #placeInOrder(node: Known, page: ChildrenPage, after: string | undefined, nowMs: number): void {
     const before = node.names ?? [];
     const listed = new Set(after === undefined ? [] : before);
@@ -334,7 +332,7 @@ export class TreeModel {
     this.#tell();
   }
 
-  /** Notifies listeners once for all changes of one message. */
+  /** Notifies listeners in a microtask, so that all changes from one server message cause a single notification. */
   #tell(): void {
     if (this.#isTelling) return;
     this.#isTelling = true;
@@ -344,7 +342,7 @@ export class TreeModel {
     });
   }
 
-  /** Replaces only the changed rows instead of rebuilding up to 100,000. */
+  /** Returns a copy of the rows with only the changed ones rebuilt. There can be up to 100,000 rows. */
   #patched(before: readonly Row[]): Row[] {
     const rows = [...before];
     for (const node of this.#redrawn) {

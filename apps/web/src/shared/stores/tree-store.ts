@@ -20,24 +20,27 @@ const ORDERS: Readonly<Record<ChildrenOrder, string>> = {
 const FLASH_MS = 900;
 const STRIKE_MS = 1_200;
 /**
- * Highlight duration of a changed row when animations are off, ms. It is longer because the highlight does not fade.
+ * Highlight duration of a changed row when animations are off, ms. It is longer than `FLASH_MS` because the highlight
+ * does not fade.
  */
 const STILL_MS = 2_000;
 /** Minimum time between two reads of the selected node, ms. */
 const REREAD_MS = 100;
 
-/** A change to a folder or one of its children while the folder was being read. */
+/** A change to a znode or one of its children that arrived while the list of children was being fetched. */
 type Missed =
   | { readonly kind: 'created' | 'deleted'; readonly path: string }
   | { readonly kind: 'stat'; readonly path: string; readonly stat: StatView | null };
 
-/** The live tree. It loads children when a folder is opened and applies changes from the socket. */
+/**
+ * Client-side store of the znode tree. Loads children when a node is expanded and applies changes from the WebSocket.
+ */
 export class TreeStore {
   readonly model = new TreeModel();
   readonly session = new Session();
   /** True while the server can sort children only by name, because it has no replica of the tree. */
   readonly unsorted = createStore(false);
-  /** Time of the last read, by the server's clock. */
+  /** Time at which a list of children was last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
   readonly #queries: QueryClient;
   #focus: string | null = null;
@@ -61,7 +64,7 @@ export class TreeStore {
     this.#at = at;
   }
 
-  /** Shows the tree at the past time `at`, compared with the time `later`. Open folders stay open. */
+  /** Shows the tree as it was at `at`, compared with its state at `later`. Expanded nodes stay expanded. */
   travel(at: string, later: string | null): void {
     if (at === this.#at && later === this.#later) return;
     this.#at = at;
@@ -90,7 +93,7 @@ export class TreeStore {
     this.#look();
   }
 
-  /** Opens all ancestors, so that the path has a row. */
+  /** Expands all ancestors of `path`, so that it is visible in the tree. */
   async reveal(path: string): Promise<void> {
     for (const ancestor of lineageOf(parentOf(path))) await this.open(ancestor);
   }
@@ -107,8 +110,8 @@ export class TreeStore {
   }
 
   /**
-   * Reads the open folders again in this order. If the server cannot sort, they stay sorted by name and
-   * `unsorted` is set.
+   * Refetches the children of all expanded nodes, sorted by `order`. If the server cannot sort that way, they stay
+   * sorted by name and `unsorted` is set.
    */
   sort(order: ChildrenOrder): void {
     if (order === this.model.order) return;
@@ -121,7 +124,7 @@ export class TreeStore {
     await this.#load(path, this.model.lastName(path));
   }
 
-  /** Reads everything on the screen again. */
+  /** Refetches the children of all expanded nodes and, in the live tree, the node details. */
   reread(): void {
     this.#generation += 1;
     this.#look();
@@ -171,8 +174,8 @@ export class TreeStore {
   }
 
   /**
-   * Remembers a change for each pending children request that it affects. The response may predate the change, so the
-   * change is applied again afterwards.
+   * Records a change on every in-flight request for children that it affects. The response may predate the change, so
+   * the change is applied again once the response has arrived.
    */
   #noteMissed(change: Missed): void {
     const parent = parentOf(change.path);
@@ -221,7 +224,7 @@ export class TreeStore {
   #show(stat: StatView, data: string): void {
     const queryKey = ['node', this.#focus];
     const now = this.#queries.getQueryData<NodeView>(queryKey);
-    // A response still in flight may predate this change and would overwrite it.
+    // Update the cache only if it has the node and no fetch is in flight: an older response would undo the update.
     if (now === undefined || this.#queries.isFetching({ queryKey }) > 0) return;
     const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
     if (!isSame || isNewerStat(now.stat, stat)) return;

@@ -13,7 +13,10 @@ export function watchVersion(): void {
   changes.onMissed(() => void isNewerServed());
 }
 
-/** Fetches the page's HTML, whose file names identify the server's build, and updates `isOutdated`. */
+/**
+ * Checks whether the server has a different build of the page, and updates `isOutdated`. It fetches the page's HTML, in
+ * which the script's file name identifies the build.
+ */
 export async function isNewerServed(): Promise<boolean> {
   const own = document.querySelector('script[type=module][src]')?.getAttribute('src');
   if (own === null || own === undefined) return false;

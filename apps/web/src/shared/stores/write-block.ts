@@ -9,7 +9,8 @@ type Block = Extract<Key, `write.${string}`>;
 export function writeBlockOf({ link, ensemble, guard }: Live): Block | null {
   if (link.state !== 'live') return 'write.noServer';
   if (guard?.doubt !== undefined) return 'write.otherTree';
-  // Do not compare `unlockedUntilMs` with the clock. The server sends an update as soon as the unlock has expired.
+  // If `unlockedUntilMs` is set, writes are temporarily unlocked. There is no need to compare it with the clock,
+  // because the server sends an update as soon as that time has passed.
   if (guard?.mode === 'locked' && guard.unlockedUntilMs === null) return 'write.locked';
   if (ensemble === null) return 'write.noSession';
   return ofStanding(ensemble) ?? (ensemble.client.state === 'connected' ? null : 'write.noSession');

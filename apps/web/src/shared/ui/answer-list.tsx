@@ -24,12 +24,12 @@ export function AnswerList({ title, caption, none, children }: AnswerListProps) 
 
 export interface AnswerRowProps {
   readonly name: string;
-  /** A session's role in its application, such as "broker 3"; shown instead of the name. */
+  /** The session's role in its application, such as Kafka's "broker 3". Shown instead of `name`. */
   readonly role?: string | undefined;
   readonly aside?: string | null;
   /** Length of the bar, 0 to 1. */
   readonly share: number;
-  /** Word that marks the row as a problem. */
+  /** Short label that flags the row as a problem; shown after the name. */
   readonly problem?: string | null;
   readonly onPick: () => void;
   /** The formatted value of the row. */
@@ -58,7 +58,7 @@ export function AnswerRow({ name, role, aside = null, share, problem = null, ...
   );
 }
 
-/** Shows the name of a row. If a path is too long, its parent part is truncated and its last segment stays visible. */
+/** Shows a row's name. If the name is a long path, the parent path is truncated so that the last segment is visible. */
 function Name({ children: name }: { readonly children: string }) {
   const slash = name.lastIndexOf('/');
   if (slash <= 0) return <span className="mono">{name}</span>;

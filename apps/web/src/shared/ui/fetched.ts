@@ -2,14 +2,14 @@ import { withWords } from '../i18n/language.ts';
 import { live } from '../stores/live.ts';
 import { isNewerServed } from '../stores/version.ts';
 
-/** Pause between two attempts, ms. */
+/** Pause between two attempts to load a module, ms. */
 const AGAIN_MS = 1_000;
 /** Maximum number of attempts while the server is reachable; after that the file is assumed to be missing. */
 const TRIES = 3;
 
 /**
- * Lazily loads a module and its translations. While the server is unreachable, it retries and the current screen stays
- * visible. Rejects if the server now runs another version, because that version no longer serves this module.
+ * Lazily loads a module and its translations. Keeps retrying while the server is unreachable; the current screen stays
+ * visible meanwhile. Rejects if the server now runs another version, which no longer serves this module.
  */
 export async function fetched<T>(load: () => Promise<T>, againMs = AGAIN_MS): Promise<T> {
   for (let tries = 1; ; ) {

@@ -3,7 +3,10 @@ import css from './glyph.module.css';
 
 export type GlyphKind = ModeView | 'syncing' | 'paused' | 'isolated' | 'unreachable' | 'down' | 'unknown';
 
-/** The icon of a role on a 16 px grid. Each role has its own shape, so that colour is not needed to tell them apart. */
+/**
+ * The icon of a member's role or state, on a 16 px grid. Each has its own shape, so that colour is not needed to tell
+ * them apart.
+ */
 export function Glyph({ kind, size = 16 }: { readonly kind: GlyphKind; readonly size?: number }) {
   return (
     <svg
@@ -18,7 +21,7 @@ export function Glyph({ kind, size = 16 }: { readonly kind: GlyphKind; readonly 
   );
 }
 
-/** The same icon for use inside another SVG, centred at `x`, `y` and scaled to `size` px. */
+/** Draws the icon of a member's role or state inside another SVG, centred at `x`, `y` and scaled to `size` px. */
 export function GlyphMark(props: { kind: GlyphKind; x: number; y: number; size: number }) {
   const { kind, x, y, size } = props;
   return (

@@ -4,7 +4,10 @@ import { Button, type ButtonProps } from './button.tsx';
 /** How long the button ignores clicks after it appears, ms; longer than a double click. */
 const SETTLE_MS = 500;
 
-/** Confirms a dangerous action. Ignores the second click of a double click that opened the dialog. */
+/**
+ * A button that confirms a dangerous action. It is disabled briefly after it appears, so that a double click that opens
+ * the dialog cannot also confirm it.
+ */
 export function IntentButton({ disabled, ...rest }: ButtonProps) {
   const [isSettled, setSettled] = useState(false);
   useEffect(() => {

@@ -4,7 +4,7 @@ import { isTyping } from './is-typing.ts';
 
 const letterKeys = keptChoice('vivarium.letterKeys', ['on', 'off']);
 
-/** Returns whether single-letter shortcuts are active. They are not while the user is typing or has turned them off. */
+/** Returns whether single-letter shortcuts apply: the user has them turned on and is not typing in a field. */
 export function takesLetters(target: EventTarget | null): boolean {
   return letterKeys.get() === 'on' && !isTyping(target);
 }

@@ -5,7 +5,7 @@ import { shortPath, visible } from '../path.ts';
 import { here } from '../wire/address.ts';
 import css from './links.module.css';
 
-/** A path as a link to its node. Long paths are shortened in the middle, and wrap after a slash. */
+/** Shows a path as a link to its znode. A long path is shortened in the middle and may wrap after a slash. */
 export function PathLink({ path }: { readonly path: string }) {
   return (
     <Link
@@ -42,7 +42,8 @@ export function SessionName({
   readonly children?: ReactNode;
 }) {
   const known = useSessionRoles().get(session);
-  // Omit the role of a group member: it is only the node's name, which is already shown beside this link.
+  // Do not show the role if it is `member` (of a group). Its text is just the name of the member's znode, which is
+  // already shown next to this link.
   const role = known?.role === 'member' ? undefined : known?.text;
   return (
     <Link

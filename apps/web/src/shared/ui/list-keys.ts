@@ -2,7 +2,7 @@ import { type RefObject, useEffect } from 'react';
 import { isTyping } from './is-typing.ts';
 import { takesLetters } from './letter-keys.ts';
 
-/** Marks buttons that the arrow keys reach. */
+/** Attribute that marks a button as a list row, so that the arrow keys can focus it. */
 export const ROW_MARK = { 'data-list-row': '' } as const;
 
 /**
@@ -48,7 +48,7 @@ function focusNext(list: HTMLElement | null, step: 1 | -1): void {
     rows[0]?.focus();
     return;
   }
-  // The focus may be between rows, such as on the heading of a group.
+  // Use document order, because the focused element may not be a row. It could be a group heading, for example.
   const wanted = step > 0 ? Node.DOCUMENT_POSITION_FOLLOWING : Node.DOCUMENT_POSITION_PRECEDING;
   const others = rows.filter((row) => (from.compareDocumentPosition(row) & wanted) !== 0);
   others.at(step > 0 ? 0 : -1)?.focus();

@@ -11,7 +11,7 @@ export interface PartProps {
   readonly children: ReactNode;
 }
 
-/** Boundary for a part whose code loads on first use. If loading fails, only this part shows an error. */
+/** Loading and error boundary for a lazily loaded component. If loading fails, the rest of the page keeps working. */
 export function Part({ fallback, takesKeys = false, children }: PartProps) {
   return (
     <Catch fallback={<Missing>{fallback}</Missing>}>

@@ -6,7 +6,7 @@ export function saveText(name: string, text: string, type: string): void {
   setTimeout(() => URL.revokeObjectURL(url), 0);
 }
 
-/** Downloads a URL under a name. */
+/** Downloads `url` and saves it as a file called `name`. */
 export function saveFrom(url: string, name: string): void {
   const link = document.createElement('a');
   link.href = url;

@@ -8,7 +8,7 @@ export interface ScrollerProps extends HTMLAttributes<HTMLElement> {
   readonly children: ReactNode;
 }
 
-/** Scrolls wide content by touch and keyboard, and fades at sides with hidden content. */
+/** A box that scrolls wide content by touch or keyboard. An edge fades out if there is more content on that side. */
 export function Scroller({ className, children, ...rest }: ScrollerProps) {
   const box = useRef<HTMLElement>(null);
   useScrollEdges(box);

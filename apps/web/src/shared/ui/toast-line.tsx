@@ -5,7 +5,7 @@ import { Button } from './button.tsx';
 import { toast } from './toast.ts';
 import css from './toast-line.module.css';
 
-/** Shows the latest message and its action. */
+/** Shows the latest toast message, with a button for its action if it has one. */
 export function ToastLine() {
   const t = useTranslate();
   const said = useStore(toast, (now) => now);

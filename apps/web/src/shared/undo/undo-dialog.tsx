@@ -18,7 +18,7 @@ export interface UndoDialogProps {
   readonly onClose: () => void;
 }
 
-/** Lists the writes of an undo with the versions they expect, and sends them after confirmation. */
+/** Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. */
 export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
   const ut = useUndoTexts();
   const { data, error } = useQuery({

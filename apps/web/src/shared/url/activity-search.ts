@@ -18,14 +18,14 @@ export interface ActivitySearch {
   path?: string;
   /** Alias of the session to filter by. The URL never holds the session id, because that is a credential. */
   session?: string;
-  /** Beginning of a client's address. */
+  /** Filter by client address: `host:port`, a host, or a network prefix such as `10.0.2.`. */
   client?: string;
   who?: string;
   kind?: ActivityKind;
   sel?: string;
 }
 
-/** Minimum length of a linked time range, ms. */
+/** Minimum length of the time range in a link to the Activity page, ms. */
 const LEAST_MS = 120_000;
 
 export function validateActivitySearch(search: Record<string, unknown>): ActivitySearch {

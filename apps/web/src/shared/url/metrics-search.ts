@@ -13,7 +13,7 @@ export interface MetricsSearch {
    * whole page to the past.
    */
   cursor?: string;
-  /** One line for the ensemble instead of one for each member. */
+  /** If set, charts draw one line for the whole ensemble instead of one for each member. */
   by?: 'ensemble';
 }
 

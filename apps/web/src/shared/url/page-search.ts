@@ -149,7 +149,7 @@ export function validateAuditSearch(search: Record<string, unknown>): AuditSearc
   return texts(search, 'actor', 'path', 'op', 'kind', 'from', 'to', 'seq');
 }
 
-/** Returns those values that are non-empty text. */
+/** Returns the query parameters named in `keys` whose values are non-empty strings. */
 function texts<K extends string>(search: Record<string, unknown>, ...keys: readonly K[]) {
   const found: { [N in K]?: string } = {};
   for (const key of keys) {
@@ -174,7 +174,7 @@ export function validateRecipeSearch(search: Record<string, unknown>): RecipeSea
   };
 }
 
-/** State of the Kafka page: root of the registry, view and topic. */
+/** URL state of the Kafka page: Kafka's root znode, the selected view and the selected topic. */
 export interface KafkaSearch extends MomentSearch {
   root?: string;
   view?: 'brokers' | 'topics' | 'admin';

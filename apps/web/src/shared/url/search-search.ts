@@ -1,4 +1,4 @@
-/** State of the Search page. */
+/** URL parameters of the Search page. */
 export interface SearchSearch {
   q?: string;
   /** Whether to search znode names or data; both if omitted. */

@@ -19,8 +19,8 @@ export const isHome: boolean = shown === null;
 export const here: string = shown ?? FIRST;
 
 /**
- * Returns a browser storage key scoped to this ensemble. Keys of `local` have no suffix, so that values stored by
- * earlier releases are still found.
+ * Returns a browser storage key scoped to this ensemble. For the default ensemble, `local`, the key is unchanged, so
+ * that values stored by earlier releases are still found.
  */
 export function keyHere(key: string): string {
   return here === FIRST ? key : `${key}@${here}`;

@@ -6,7 +6,7 @@ export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Encodes base64 in chunks that fit on the call stack. */
+/** Encodes bytes as base64. Converts them in chunks, because too many call arguments overflow the stack. */
 export function base64OfBytes(bytes: Uint8Array): string {
   let binary = '';
   for (let from = 0; from < bytes.length; from += 8_192) {

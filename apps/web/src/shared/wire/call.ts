@@ -8,7 +8,7 @@ export class ApiFault extends Error {
   /** Whether a retry may succeed: the server was busy (429), failed (5xx) or was not reached. */
   readonly isPassing: boolean;
 
-  /** @param status HTTP status of the response, if the response contains a fault */
+  /** @param status HTTP status of the error response that contained `fault`; omitted if there was no such response */
   constructor(fault: Fault, status?: number) {
     super(`${fault.code}: ${fault.meaning}`);
     this.fault = fault;

@@ -13,7 +13,7 @@ export function forgetKey(): void {
   try {
     localStorage.removeItem(KEY_STORED);
   } catch {
-    // Storage may be forbidden; then there is no stored key.
+    // If the browser blocks storage, there is no key to remove.
   }
 }
 

@@ -170,7 +170,7 @@ describe('charts', () => {
     expect(scale('outstanding', 0)?.ticks).toEqual([0, 1, 2]);
     expect(scale('outstanding', 19)?.ticks).toEqual([0, 10, 20]);
     expect(scale('znodes', 46_000)).toMatchObject({ low: 43_500, high: 46_500 });
-    // A limit close to the values is drawn; a distant one would flatten the curve.
+    // The y-axis includes a metric's limit only if the values are near it. A distant limit would flatten the curve.
     expect(scale('openFiles', 1_000, 4_000)?.high).toBeGreaterThan(4_000);
     expect(scale('openFiles', 100, 20_000)?.high).toBeLessThan(300);
   });

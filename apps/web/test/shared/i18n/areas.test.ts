@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Catalogue } from '../../../src/shared/i18n/message.ts';
 
 const SRC = new URL('../../../src/', import.meta.url);
-/** The English catalogues; the Chinese ones are in the same folders. */
+/** Files with the English UI texts. Each has its Chinese translation in the same folder. */
 const CATALOGUES = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((file) =>
   /(^|[/-])en\.ts$/.test(file),
 );

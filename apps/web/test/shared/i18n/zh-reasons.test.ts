@@ -6,7 +6,7 @@ import { zhReasons } from '../../../src/shared/i18n/zh-reasons.ts';
 const reasons = Object.entries(RELEASED_TEXTS).flatMap(([code, texts]) =>
   texts.map(([facts]) => ({ code, ...facts }) as Reason),
 );
-/** Returns the numbers, addresses, paths and zxids of a reason. */
+/** Returns the details in a `Reason` that its translation must contain: numbers, addresses, paths and zxids. */
 const factsIn = (reason: Reason): string[] =>
   Object.entries(reason).flatMap(([name, value]) =>
     ['code', 'why', 'action', 'expected', 'error', 'errno'].includes(name) || value === null

@@ -51,7 +51,7 @@ it('a child created while its folder loads keeps its stat', async () => {
   const opened = store.open('/');
   changes.tell({ kind: 'znode', change: 'created', path: '/worker', stat: null });
   changes.tell({ kind: 'znode', change: 'stat', path: '/worker', stat });
-  // This page of children was read before the new child existed.
+  // Simulate a listing of the children that was read before `/worker` was created.
   read.resolve({ path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 });
   await opened;
   expect(store.model.rows().at(-1)).toMatchObject({ path: '/worker', stat });

@@ -64,13 +64,13 @@ export class Dissent {
     this.askAtMs = null;
   }
 
-  /** Records a notification of another member. `round` is our own round. */
+  /** Records which leader the member `sid` supports. `round` is our own election round. */
   heard(sid: number, { leader, state, round: theirs }: Notification, round: number): void {
     if (!this.verifier.voters.has(sid) || (state === 'looking' && theirs < round)) return;
     this.supported.set(sid, leader);
   }
 
-  /** Makes a leader give up if it has no quorum in its epoch and cannot get one. */
+  /** Makes a newly elected leader give up if it can no longer gather a quorum of followers. */
   judge(leader: Leading, nowMs: number): void {
     if (leader.phase === 'broadcast') return;
     const learners = new Set(leader.traffic().map(({ sid }) => sid));

@@ -40,7 +40,7 @@ export interface Candidate {
 /** Network operations that an election needs to reach the other members. */
 export interface ElectionLinks {
   send(sid: number, notification: Notification): void;
-  /** False if all queued notifications are still unsent; redialling is then more useful than resending. */
+  /** False if notifications are queued and none has been sent. The election then reconnects instead of resending. */
   haveDelivered(): boolean;
   dialAll(): void;
   /** Reconnects to a member if its connection has been silent for too long. */
@@ -194,8 +194,10 @@ export class Election {
 
   /**
    * Handles a notification from a member that has a leader. We join that leader if a quorum follows it and the leader
-   * itself reports LEADING. A quorum of the committed configuration is enough: the leader may not know the proposed
-   * configuration that we hold, so it might never have a quorum there.
+   * itself reports LEADING.
+   *
+   * During a reconfig, only a quorum of the committed configuration is required. The leader may not know the proposed
+   * configuration that we hold, so it might never get a quorum of that configuration.
    */
   private receiveSettled(sid: number, notification: Notification): ElectionOutcome | null {
     const vote: CastVote = { ...notification };

@@ -1,7 +1,7 @@
 import { ByteReader, ByteWriter, isEpoch, JuteError, type Zxid } from '@vivarium/jute';
 import type { Vote } from './vote.ts';
 
-/** State of a member on the election port. The index is the number on the wire. */
+/** Member states in election notifications. The array index is the number sent on the wire. */
 const PEER_STATES = ['looking', 'following', 'leading', 'observing'] as const;
 export type PeerState = (typeof PEER_STATES)[number];
 
@@ -12,7 +12,7 @@ export interface Notification extends Vote {
   readonly round: number;
   /** Version of the message format: 2 includes the configuration, 1 and 0 do not. */
   readonly version: number;
-  /** The sender's configuration as text; empty below version 2. */
+  /** The sender's configuration as text; empty if the message's `version` is below 2. */
   readonly config: string;
 }
 
@@ -22,7 +22,7 @@ export const NOTIFICATION_BYTES_MAX = 524_288;
 const BYTES_WITHOUT_PEER_EPOCH = 28;
 const BYTES_WITHOUT_VERSION = 40;
 const TWO_32 = 4294967296;
-/** Largest accepted round: far enough below 2^53 that counting up stays exact. */
+/** Largest accepted election round. It is far enough below 2^53 that incrementing it never loses precision. */
 const ROUND_MAX = 2 ** 48;
 
 export function writeNotification(notification: Notification): Uint8Array {

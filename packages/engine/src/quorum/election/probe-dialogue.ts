@@ -9,8 +9,8 @@ import {
 } from './notification.ts';
 
 /**
- * Protocol version that starts an election port handshake containing a single address. Old servers sent their sid in
- * this field. Source: Apache's QuorumCnxManager.
+ * Protocol version at the start of an election port handshake. This value means that the handshake contains a single
+ * address. Old servers sent their sid in this field. Source: Apache's QuorumCnxManager.
  */
 const ONE_ADDRESS = -65536;
 const LENGTH_BYTES = 4;
@@ -18,8 +18,8 @@ const LENGTH_BYTES = 4;
 const NOBODY = -(2 ** 63);
 const PLAIN_VERSION = 1;
 /**
- * Padding after a message that contains no configuration. An unpadded message would have 40 bytes, the size used by
- * servers before 3.4.6.
+ * Padding after an election message that contains no configuration. Without padding the message would be 40 bytes long,
+ * and the receiver would take it for the format of servers before 3.4.6.
  */
 const FILLER_BYTES = 4;
 
@@ -52,12 +52,15 @@ export class ProbeDialogue {
     this.asked = questionWith('');
   }
 
-  /** A message that the member answers with a notification. It may be sent repeatedly. */
+  /** The message that asks the member for its vote. It may be sent repeatedly. */
   get question(): Uint8Array {
     return this.asked;
   }
 
-  /** Returns the notifications that are complete. Throws JuteError for a malformed one. */
+  /**
+   * Buffers `bytes` and returns the notifications that have now fully arrived. Throws JuteError for a malformed
+   * notification.
+   */
   received(bytes: Uint8Array): Notification[] {
     this.carry.push(bytes);
     const heard: Notification[] = [];

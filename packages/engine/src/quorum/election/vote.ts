@@ -10,8 +10,8 @@ export interface Vote {
 }
 
 /**
- * Placeholder in the vote of a member that may not vote: Java's Long.MIN_VALUE. It is a power of two, so a JavaScript
- * number holds it exactly.
+ * Placeholder for every field in the `Vote` of a member that is not a voter. The value is Java's Long.MIN_VALUE, which
+ * a JavaScript number holds exactly because it is a power of two.
  */
 export const NEVER = -(2 ** 63);
 

@@ -1,6 +1,6 @@
 import type { StandingFault } from '@vivarium/timeline';
 
-/** Maximum number of faults of one kind. Only forged ids and addresses could exceed this. */
+/** Maximum number of tracked faults of one kind. Only a peer that forges ids or addresses could cause more. */
 const FAULTS_MAX = 64;
 
 interface Report<Fault> {
@@ -18,7 +18,7 @@ export class RepeatedFaults<Key, Fault extends StandingFault> {
   private readonly spanMs: number;
   private readonly reports = new Map<Key, Report<Fault>>();
 
-  /** @param least number of reports that make a fault active */
+  /** @param least number of reports after which a fault is no longer considered transient */
   constructor(least: number, spanMs: number) {
     this.least = least;
     this.spanMs = spanMs;

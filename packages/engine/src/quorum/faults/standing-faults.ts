@@ -5,9 +5,11 @@ import { firstDifference } from './server-lines.ts';
 
 /** Maximum number of members whose server lists are stored. Only forged server ids could exceed this. */
 const LISTS_MAX = 64;
-/** Maximum length of a server list; no real list is longer. */
+/** Maximum length of the server list that another member sends, in characters. No real list is longer. */
 const LIST_CHARS_MAX = 64 * 1024;
-/** Number of duplicate links (a new link with the server id of an open link) after which a fault is reported. */
+/**
+ * A fault is reported after this many new connections have used the server id of a member that is already connected.
+ */
 const CLAIMS = 3;
 /** Window for counting duplicate uses of a server id. The fault clears this long after the last duplicate. */
 const CLAIM_SPAN_MS = 30_000;
@@ -66,17 +68,21 @@ export class StandingFaults {
     if (fault !== null || (known !== undefined && known.fault !== null)) this.settle();
   }
 
-  /** Call when a new connection presents our own server id, or that of a member that is already connected. */
+  /** Call when a new connection uses a server id that is already taken, by this member or by a connected member. */
   claimed(sid: number, address: string | null, nowMs: number): void {
     if (!this.membership.members.has(sid)) return;
     // Two servers with the same id connect alternately. Keep the address reported first, so that the fault is stable.
     const fault = this.twice.get(sid) ?? ({ kind: 'sidTwice', sid, address } as const);
-    // If the id is our own, one connection proves the duplicate. For any other id, the fault needs `CLAIMS` reports.
+    // If `sid` is our own id, two servers certainly share it, so report the fault at once. Any other id is reported
+    // only after `CLAIMS` duplicate connections.
     this.twice.report(sid, fault, nowMs, sid === this.self);
     this.settle();
   }
 
-  /** Call when the certificate or the login of a connection with a member fails, or succeeds again. */
+  /**
+   * Call after each certificate or login check on a connection with the member at address `at`. `reason` says why the
+   * check failed; it is null if the check passed.
+   */
   checked(at: string, reason: Reason | null, nowMs: number): void {
     if (reason === null) this.refused.forget(at);
     else {
@@ -94,7 +100,7 @@ export class StandingFaults {
   }
 
   private compared(sid: number, text: string): StandingFault | null {
-    // Skip servers outside a dynamic ensemble: before joining or after leaving, their lists are expected to differ.
+    // With dynamic reconfiguration, skip non-members. A server that has left or not yet joined has a different list.
     if (this.membership.version > 0 && !this.membership.members.has(sid)) return null;
     const difference = firstDifference(this.membership, text);
     return difference === null ? null : { kind: 'listsDiffer', by: sid, ...difference };

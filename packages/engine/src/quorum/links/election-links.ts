@@ -11,12 +11,12 @@ import type { MemberAddress, Membership } from '../membership.ts';
 import { Carry } from './carry.ts';
 
 /**
- * Protocol versions that start an election port handshake with one or with several addresses. They are negative because
- * very old servers sent their sid here.
+ * Protocol versions at the start of an election port handshake; the version says whether one address or several follow.
+ * They are negative so that they differ from the sid that very old servers send in this position.
  */
 const ONE_ADDRESS = -65536;
 const SEVERAL_ADDRESSES = -65535;
-/** Longest address text. Source: Apache's QuorumCnxManager. */
+/** Maximum length of the address in an election port handshake. Source: Apache's QuorumCnxManager. */
 const ADDRESS_BYTES_MAX = 2048;
 const LENGTH_BYTES = 4;
 /** Maximum number of links whose other end has not identified itself. Above this the oldest is closed. */
@@ -39,7 +39,7 @@ interface ElectionLink {
   sid: number | null;
   readonly dialled: boolean;
   open: boolean;
-  /** Bytes of an incomplete greeting or message. */
+  /** Received bytes of a handshake or message that is not complete yet. */
   readonly carry: Carry;
   /** When the link opened or last received something, monotonic ms. */
   heardMs: number;
@@ -293,7 +293,7 @@ export class ElectionLinks {
     }
   }
 
-  /** Remembers a member outside the configuration, and removes the oldest if there are too many. */
+  /** Stores the address of a server that is not in our configuration. Evicts the oldest entry if there are too many. */
   private remember(sid: number, address: Address | null): void {
     const known = this.strangers.get(sid) ?? null;
     this.strangers.delete(sid);

@@ -2,7 +2,7 @@ import { because, type Reason } from '@vivarium/timeline';
 import type { LinkId, MemberPortName } from '../../ports/input.ts';
 import type { LinkOrder } from '../../ports/outbox.ts';
 
-/** Longest wait for a connection to a leader. Source: Apache's cnxTimeout. */
+/** Timeout for connecting to a leader. Source: Apache's cnxTimeout. */
 const DIAL_TIMEOUT_MS = 5000;
 
 /** Queues the commands that open and close connections to other members. */

@@ -7,12 +7,12 @@ const NULL = -1;
 const AUTHINFO_MAX = 1024;
 const AUTHINFO_BYTES_MAX = 1024 * 1024;
 const FIRST_CAPACITY_BYTES = 4096;
-/** Free an emptied buffer that is larger than this. */
+/** When the buffer becomes empty, it is freed if it is larger than this. */
 const KEPT_CAPACITY_BYTES = 1024 * 1024;
 
 /**
- * Splits the stream of the quorum port, which has no frame lengths, into packets. During a snapshot,
- * `takeRaw` returns its bytes instead.
+ * Splits the byte stream of the quorum port into packets. The protocol has no length prefixes. A snapshot is not sent
+ * as a packet, so read its bytes with `takeRaw`.
  */
 export class PacketStream {
   private bytes: Uint8Array = new Uint8Array(0);
@@ -49,8 +49,9 @@ export class PacketStream {
   }
 
   /**
-   * Returns the next complete packet with a copy of its data; null if more bytes are needed. Throws JuteError
-   * if it is malformed.
+   * Returns the next complete packet with a copy of its data; null if more bytes are needed.
+   *
+   * @throws JuteError if the packet is malformed
    */
   next(): QuorumPacket | null {
     const length = this.packetLength();
@@ -93,7 +94,7 @@ export class PacketStream {
     reader.offset = start + idsAt;
     const ids = reader.i32();
     if (ids < NULL || ids > AUTHINFO_MAX) throw new JuteError('length', `${ids} ids in a packet`, idsAt);
-    // Each id consists of two texts, scheme and id.
+    // Each auth identity consists of two strings: its scheme and its id.
     let left = AUTHINFO_BYTES_MAX;
     for (let texts = ids * 2; texts > 0; texts--) {
       if (reader.remaining() < 4) return null;

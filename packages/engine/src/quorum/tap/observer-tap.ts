@@ -26,8 +26,9 @@ const LINK = 1;
 const ACTIVATION_BYTES = 8;
 const SECOND_MS = 1_000;
 /**
- * The leader pings every half tick, but its tickTime is unknown here. So the tap tolerates silence for this many
- * measured ping intervals, within the bounds below. The upper bound applies until an interval has been measured.
+ * Number of ping intervals for which the leader may be silent before this observer gives up. The leader pings every
+ * half tick, but its tickTime is unknown here, so the interval is measured. The resulting timeout is clamped to the
+ * bounds below. Until an interval has been measured, the upper bound applies.
  */
 const SILENT_PINGS = 3;
 const SILENCE_MIN_S = 6;
@@ -38,7 +39,7 @@ export interface TapPorts {
   send(bytes: Uint8Array): void;
   /** Receives a committed transaction: header, txn, optional digest. The receiver may keep the bytes. */
   committed(zxid: Zxid, entry: Uint8Array): void;
-  /** Returns why a snapshot transfer (SNAP) is refused now, as a Reason or English text; null if it is allowed. */
+  /** Decides whether to refuse a snapshot transfer (SNAP). Returns the reason for refusing, or null to allow it. */
   refusal(): Reason | string | null;
   /** Called when a snapshot transfer starts, with its zxid. */
   copying(zxid: Zxid): void;

@@ -1,6 +1,6 @@
 import type { QuorumVerifier } from './verifier.ts';
 
-/** Requires more than half of the voters. */
+/** Quorum rule that requires more than half of the voters. */
 export class MajorityVerifier implements QuorumVerifier {
   readonly voters: ReadonlySet<number>;
 

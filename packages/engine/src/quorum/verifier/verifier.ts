@@ -2,7 +2,7 @@
 export interface QuorumVerifier {
   /** Server ids whose votes and acknowledgements count. */
   readonly voters: ReadonlySet<number>;
-  /** Returns the weight of a voter; 0 if it can never lead. Always 1 under a plain majority. */
+  /** Returns a voter's weight, which is always 1 with majority quorums. A voter with weight 0 can never lead. */
   weight(sid: number): number;
   /** True if these server ids are a quorum. Ignores non-voters. */
   isQuorum(sids: Iterable<number>): boolean;

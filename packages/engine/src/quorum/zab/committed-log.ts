@@ -5,7 +5,7 @@ import type { LoggedEntry } from '../../ports/logged-entry.ts';
 /** Most entries to keep. Source: Apache's commitLogCount. */
 const COMMITTED_LOG_MAX = 500;
 
-/** Cache of the latest committed transactions, oldest first, to synchronize briefly disconnected learners. */
+/** Cache of the latest committed transactions, oldest first. Used to sync learners that were briefly disconnected. */
 export class CommittedLog {
   private readonly entries = new Fifo<LoggedEntry>();
 

@@ -6,7 +6,7 @@ import type { QuorumIdentity } from './role-ports.ts';
 /** Maximum number of non-voting learners. */
 const LEARNERS_MAX = 1024;
 
-/** LearnerInfo of servers before 3.5: a server id and a protocol version, without a version of the configuration. */
+/** Size of LearnerInfo before 3.5. It has a server id and a protocol version, but no configuration version. */
 const OLD_INFO_BYTES = 12;
 
 /**

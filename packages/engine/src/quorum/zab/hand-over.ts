@@ -83,7 +83,7 @@ export class HandOver {
     if (!this.isPossible || proposals.size > 0) return;
     if (successor.acceptsHandOver) {
       const named = handOverPacket(successor.sid, lastCommitted);
-      // Notify the successor first, so that it is listening when the others connect.
+      // Notify the next leader first, so that it is already listening when the other learners connect to it.
       const others = [...handlers.values()].filter((each) => each !== successor);
       for (const each of [successor, ...others])
         if (each.phase === 'active' && each.acceptsHandOver) each.send(named);

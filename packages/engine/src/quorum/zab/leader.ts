@@ -36,7 +36,7 @@ import { isInSync, noteLeaving, successorIn } from './successor.ts';
 import { SyncBarriers } from './sync-barriers.ts';
 import { planSync } from './sync-plan.ts';
 
-/** Maximum number of links that have sent nothing yet. At this limit, a new link closes the oldest of them. */
+/** Maximum number of learner connections that have sent nothing yet. Beyond this limit, the oldest is closed. */
 const SILENT_LINKS_MAX = 64;
 /** Maximum bytes queued for one learner. Above this, the learner is disconnected and has to synchronize again. */
 const HELD_BYTES_MAX = 256 * 1024 * 1024;
@@ -340,7 +340,7 @@ export class Leader {
     // Wait for the ACK of NEWLEADER. Followers older than 3.9.3 may first ACK proposals sent during synchronization.
     if (each.zxid !== makeZxid(this.epoch, 0)) return;
     handler.phase = 'synced';
-    // Close this learner's other links only now, so that merely claiming its sid cannot close a working link.
+    // Close the learner's older links only after this ACK. Otherwise anyone could disconnect it by claiming its sid.
     for (const other of [...this.handlers.values()])
       if (other !== handler && other.sid === handler.sid) this.drop(other, { code: 'learnerReturned' });
     this.ports.note({ type: 'learnerSynced', learner: handler.sid });
@@ -358,7 +358,7 @@ export class Leader {
     this.replica.startEpoch(makeZxid(this.epoch, 0));
     this.ports.note({ type: 'epochEstablished', epoch: this.epoch });
     for (const handler of this.handlers.values()) if (handler.phase === 'synced') this.activate(handler);
-    // Do this last: if the latest configuration does not let this member lead, it steps down.
+    // Do this last, because activating the latest configuration can make this member step down.
     this.ports.reconfiguration?.activateLatest();
   }
 
@@ -392,7 +392,7 @@ export class Leader {
   }
 
   private pinged(handler: LearnerHandler, data: Uint8Array | null, turn: Turn): void {
-    // Ignore a ping reply that we did not ask for; it would count as the reply to a later ping.
+    // Do not count a ping reply that we did not ask for; it would be mistaken for the reply to a later ping.
     if (handler.pingsAnswered < handler.pingsSent) handler.pingsAnswered++;
     this.requests.touched(data, turn);
     this.considerBarriers();

@@ -78,7 +78,7 @@ export class LearnerHandler {
   heldBytes = 0;
   /** Number of unanswered `sync` requests from this learner's clients. */
   syncs = 0;
-  /** Forwarded requests that wait for an unanswered `sync` or for a leader hand-over, oldest first. */
+  /** Forwarded requests on hold, oldest first. They wait until a `sync` is answered or a leader hand-over ends. */
   private readonly waiting = new Fifo<QuorumPacket>();
   waitingBytes = 0;
   private readonly ports: RolePorts;
@@ -124,7 +124,7 @@ export class LearnerHandler {
     return { link, sid, establishedMs, ...packets };
   }
 
-  /** True if a request that arrives now has to wait for earlier ones. */
+  /** True if a request that this learner forwards now must be queued behind its earlier requests. */
   waits(isSync: boolean): boolean {
     return this.waiting.length > 0 || (this.syncs > 0 && !isSync);
   }
@@ -275,7 +275,7 @@ export class LearnerHandler {
   }
 }
 
-/** Returns how many learners are connected and in sync, and the observers among them. */
+/** Counts the connected learners, the synced followers and the synced observers. Also lists those observers. */
 export function countLearners(
   handlers: Iterable<LearnerHandler>,
 ): Pick<LeadingView, 'learners' | 'syncedFollowers' | 'syncedObservers' | 'observers'> {

@@ -36,9 +36,9 @@ export class LearnerRequests {
   }
 
   /**
-   * Handles a request or queues it. A learner must get answers in the order of its requests, because an Apache follower
-   * treats every answer as the answer to its oldest request. So while a sync is unanswered, only another sync may
-   * start. Source: Apache's CommitProcessor, queuedWriteRequests.
+   * Handles a learner's request, or queues it. An Apache follower matches each answer to its oldest request, so answers
+   * must keep the order of the requests. While a learner's sync is unanswered, its other requests therefore wait,
+   * unless they are syncs too. Source: Apache's CommitProcessor, queuedWriteRequests.
    */
   take(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
     if (this.isHeld || handler.waits(isSync(each))) handler.wait(each);

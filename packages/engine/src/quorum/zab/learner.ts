@@ -56,7 +56,7 @@ export type LearnerPhase =
   | 'waiting'
   | 'serving';
 
-/** Receives a snapshot and the signature after it. */
+/** Consumes the bytes of the leader's snapshot, including the signature string that follows it. */
 export interface SnapshotSink {
   /** Consumes snapshot bytes. Returns the bytes after the snapshot's end, or null if the snapshot is incomplete. */
   push(bytes: Uint8Array): Uint8Array | null;
@@ -64,11 +64,11 @@ export interface SnapshotSink {
 
 /** Callbacks that a learner needs in addition to `RolePorts`. */
 export interface LearnerPorts extends RolePorts {
-  /** The protocol version to send: LEARNER_VERSION if this learner supports hand-overs (`succeededBy`). */
+  /** The protocol version to send to the leader. `LEARNER_VERSION` announces support for leadership hand-over. */
   readonly learnerVersion: number;
   /** Starts receiving the leader's snapshot at `zxid`, which replaces our tree once it is complete. */
   receiveSnapshot(zxid: Zxid): SnapshotSink;
-  /** Replaces our tree by the received one and makes it durable. */
+  /** Replaces our tree with the received snapshot and writes it to disk. Returns the id of the disk request. */
   installSnapshot(): Ticket;
   readonly change: {
     /**
@@ -89,8 +89,8 @@ const NO_BYTES = new Uint8Array(0);
 const DESIGNATED_BYTES = 8;
 
 /**
- * A follower or observer. It synchronizes with the leader's history, makes that durable, and then logs,
- * acknowledges and applies what the leader sends. Any violation of the protocol ends the attempt.
+ * A follower or observer. It synchronizes with the leader's history and makes that history durable. Then it logs,
+ * acknowledges and applies what the leader sends. On any protocol violation, it stops following.
  */
 export class Learner {
   phase: LearnerPhase = 'greeting';
@@ -181,7 +181,7 @@ export class Learner {
 
   tick(turn: Turn): void {
     const { tickTimeMs, initLimitTicks, syncLimitTicks } = this.ports.identity.times;
-    // Do not count the time spent waiting for our own disk towards the leader's timeout.
+    // Time spent waiting for our own disk must not count as silence of the leader.
     if (this.isBusy) this.heardMs = turn.at.monotonicMs;
     const isSettled = this.phase === 'waiting' || this.phase === 'serving';
     const ticks = isSettled ? syncLimitTicks : initLimitTicks;
@@ -226,7 +226,7 @@ export class Learner {
     if (this.epoch < accepted) {
       this.giveUp({ code: 'epochTooLow', epoch: this.epoch, accepted });
     } else if (this.epoch === accepted) {
-      // We have accepted this epoch before. Reply with -1, so that our acceptance is not counted twice.
+      // We have accepted this epoch before. Send -1 in ACKEPOCH, so that the leader does not count us twice.
       this.ackEpochBody = -1;
       this.acknowledgeEpoch();
     } else {
@@ -280,8 +280,8 @@ export class Learner {
   }
 
   /**
-   * Called after a truncation or snapshot installation. If our files could not restore the state at `cutAt`, the log is
-   * unchanged and this learner gives up; Apache's learner exits the process in that case.
+   * Called after a truncation or snapshot installation. If our files did not reach back to `cutAt`, the log was not
+   * truncated and this learner stops following. Apache's learner exits the process in that case.
    */
   private replaced(turn: Turn): void {
     const { lastLogged } = this.replica;
@@ -368,7 +368,7 @@ export class Learner {
     this.replica.commit(zxid, turn);
   }
 
-  /** Commits a new configuration. `designated` begins with the id of the next leader. */
+  /** Commits a new configuration. The first 8 bytes of `designated` hold the server id of the next leader. */
   private reconfigured(zxid: Zxid, entry: Uint8Array, designated: Uint8Array | null, turn: Turn): void {
     const next = zxid <= this.replica.lastApplied ? null : reconfigurationIn(entry);
     const leader = new ByteReader(designated ?? NO_BYTES).i64();

@@ -11,8 +11,8 @@ import {
 /** The learner protocol version of every Apache release since 3.4. */
 export const PROTOCOL_VERSION = 0x10000;
 /**
- * The version that our learners send, which tells a leader that they understand `handOver`. Apache's leaders treat
- * every version from 0x10000 on alike.
+ * Protocol version that our learners send. It signals that they understand our `handOver` packet. Apache's leaders do
+ * not distinguish it from 0x10000.
  */
 export const LEARNER_VERSION = 0x10001;
 /** Marker that a leader sends after the snapshot in a SNAP sync. */
@@ -46,7 +46,7 @@ function encodedText(text: string): Uint8Array {
 
 const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, type]) => [type, name]));
 
-/** Returns the name of a packet for events and errors. */
+/** Returns the name of a packet type, for use in events and error messages. */
 export function packetName(type: number): string {
   return NAMES.get(type) ?? `packet ${type}`;
 }

@@ -11,7 +11,7 @@ interface Outstanding extends LoggedEntry {
 
 /** Proposals of a leader that are not committed yet, in zxid order and without a gap. */
 export class Proposals {
-  /** Sizes of proposals in bytes; -1 before the first. */
+  /** Last, minimum and maximum proposal size in bytes; -1 until the first proposal. */
   readonly bytes = { last: -1, min: -1, max: -1 };
   private readonly queue = new Fifo<Outstanding>();
   private readonly verifier: QuorumVerifier;

@@ -7,7 +7,7 @@ import type { QuorumVerifier } from '../verifier/verifier.ts';
 /** Timing settings of the quorum protocol: tickTime, initLimit and syncLimit. */
 export interface QuorumTimes {
   readonly tickTimeMs: number;
-  /** Limit for discovery and synchronization, in ticks. */
+  /** Time limit for Zab's discovery and synchronization phases, in ticks. */
   readonly initLimitTicks: number;
   /** How long a synchronized learner may be silent, and how long a leader may lack a quorum, in ticks. */
   readonly syncLimitTicks: number;
@@ -19,7 +19,7 @@ export interface QuorumIdentity {
   readonly verifier: QuorumVerifier;
   /** Voters of the committed configuration. `verifier.voters` also includes those of a proposed one. */
   readonly voters: ReadonlySet<number>;
-  /** Verifier for the committed configuration alone. Default: `verifier`. */
+  /** Quorum verifier that ignores any proposed configuration and uses only the committed one. Default: `verifier`. */
   readonly inForce?: QuorumVerifier;
   /** The configuration as text, and its version (0 unless reconfiguration is on). */
   readonly configText: string;
@@ -45,7 +45,8 @@ export interface SnapshotStream {
 export interface ReconfigurationPorts {
   /**
    * Called by a leader before it synchronizes learners. If reconfig is enabled and the configuration has no version
-   * yet, assigns one. The configuration then takes priority over those of servers that were never part of the ensemble.
+   * yet, assigns a version. With a version, our configuration wins over that of any server that was never in the
+   * ensemble.
    */
   establish(epoch: number): void;
   /** Returns the configuration text to send in NEWLEADER. */
@@ -54,7 +55,7 @@ export interface ReconfigurationPorts {
   activateLatest(): void;
   /** Records a configuration that is proposed but not committed yet. */
   propose(next: Membership): void;
-  /** Puts a configuration into force. `leader` is the next leader; null if there is no designated one. */
+  /** Makes `next` the active configuration. `leader` is the designated next leader; null if there is none. */
   activate(next: Membership, leader: number | null): void;
 }
 
@@ -77,10 +78,10 @@ export interface RolePorts {
   /** If `isHeld` is true, starts queuing the writes of our clients. If false, sends the queued writes. */
   holdWrites(isHeld: boolean): void;
   /**
-   * Stops leading or following because of a hand-over to `leader`, and keeps the clients connected. `isTold` is false
-   * if that successor was not notified. In that case it becomes leader only by winning an election.
+   * Stops leading or following because leadership is handed over to `leader`. Clients stay connected. If `isTold` is
+   * false, `leader` was not notified of the hand-over and must win an election to become leader.
    */
   succeededBy(leader: number, isTold: boolean): void;
-  /** Reports an event with its cause. */
+  /** Reports a step of election, discovery or synchronization to the member. */
   note(event: EnsembleEventBody): void;
 }

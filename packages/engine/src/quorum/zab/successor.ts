@@ -2,7 +2,7 @@ import type { Membership } from '../membership.ts';
 import { verifierOf } from '../membership.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 
-/** Returns the followers in sync that vote in this configuration. */
+/** Returns the followers that are in sync and are voters in the given configuration. */
 function votersAmong(handlers: Iterable<LearnerHandler>, { members }: Membership): LearnerHandler[] {
   return [...handlers].filter(
     (each) => each.phase === 'active' && each.acknowledges && members.get(each.sid)?.role === 'participant',

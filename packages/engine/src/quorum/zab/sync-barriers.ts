@@ -28,7 +28,10 @@ export class SyncBarriers {
     this.barriers.push(barrier);
   }
 
-  /** Pings a newly active learner for each pending `sync`, because the learners pinged earlier may be gone. */
+  /**
+   * Call when a learner becomes active. Pings it once for each pending `sync`, because the learners that were pinged
+   * earlier may have disconnected.
+   */
   joined(handler: LearnerHandler, lastProposed: Zxid): void {
     for (const barrier of this.barriers) ask(barrier, handler, lastProposed);
   }

@@ -59,7 +59,7 @@ function joinHistories(older: readonly Zxid[], newer: readonly Zxid[], max: Zxid
   return last < first && follows(last, first) ? [...older, ...newer] : null;
 }
 
-/** True if `after` directly follows `before`: the next counter, or the first transaction of a later epoch. */
+/** True if `after` can directly follow `before`: it is the next zxid, or the first transaction of a later epoch. */
 function follows(before: Zxid, after: Zxid): boolean {
   return after === before + 1 || (epochOf(after) > epochOf(before) && counterOf(after) === 1);
 }

@@ -128,7 +128,7 @@ class CycleCheck {
       const { writer, readers } = version;
       if (writer !== null) for (const reader of readers) this.graph.before(writer, reader);
       if (before !== null) this.relatePair(before, version);
-      // Keep a version even if its writer is unknown: `relatePair` then uses its readers instead.
+      // Link the next version to this one. If this version's writer is unknown, `relatePair` uses only its readers.
       before = version;
     }
   }

@@ -34,7 +34,8 @@ export class OrderGraph {
   }
 
   /**
-   * Finds a cycle. Every remaining node has a remaining predecessor, so walking backwards ends in a cycle.
+   * Returns a cycle among the nodes that the topological sort could not remove (`into[node] > 0`). Each of these nodes
+   * has a predecessor among them, so following predecessors must lead into a cycle.
    */
   private walk(into: Uint32Array): number[] {
     const from = new Map<number, number>();

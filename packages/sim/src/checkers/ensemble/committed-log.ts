@@ -21,7 +21,7 @@ import { type Logged, MemberLog, placeAfter } from './member-log.ts';
 export class CommittedLog {
   readonly logs = new Map<number, MemberLog>();
   private readonly history: Logged[] = [];
-  /** For each entry of the history, the lowest epoch in which a member delivered it. */
+  /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */
   private readonly deliveredIn: number[] = [];
   private readonly places = new Map<Zxid, number>();
   private readonly judge: Judge;
@@ -40,7 +40,7 @@ export class CommittedLog {
     return this.history.at(-1);
   }
 
-  /** Returns the entries that were added since the history had this length. */
+  /** Returns the committed entries that follow the first `length` entries. */
   since(length: number): readonly Logged[] {
     return this.history.slice(length);
   }
@@ -74,8 +74,8 @@ export class CommittedLog {
   }
 
   /**
-   * Records what a member serving in `epoch` has delivered: everything up to the zxid `applied`. `order` lists the
-   * zxids that it applied while serving.
+   * Records that a member serving in `epoch` has delivered (applied) all transactions up to the zxid `applied`. `order`
+   * lists the zxids that the member applied while serving.
    */
   delivered(sid: number, epoch: number, applied: Zxid, order: readonly Zxid[]): void {
     const log = this.log(sid);
@@ -174,8 +174,8 @@ export class CommittedLog {
   }
 
   /**
-   * Call when a log may have lost its end. The newest delivered transaction must still be on the disks of a
-   * quorum.
+   * Checks that a quorum still has the newest committed transaction on disk. Call this whenever a member may have lost
+   * the end of its log.
    */
   checkHeld(quorum: (logged: Logged) => number, holders: (logged: Logged) => number): void {
     const { last } = this;
@@ -225,7 +225,7 @@ export class CommittedLog {
     log.compared = applied;
   }
 
-  /** Reports entries of the history before `zxid` that the member skipped. */
+  /** Reports a violation for each committed entry before `zxid` that the member skipped. */
   private passOver(sid: number, from: number, zxid: Zxid): number {
     let place = from;
     for (let each = this.history[place]; each !== undefined && each.zxid < zxid; ) {

@@ -43,14 +43,14 @@ export class Electorate {
     const { body } = readEntry(new ByteReader(entry));
     if (body.type !== OpCode.reconfig) return;
     const term = readTerm(zxid, body.data);
-    // If a leader has already announced this configuration, `terms` has it. Replace it, so that it starts at this zxid.
+    // If a leader has already announced this configuration, replace that entry with one that starts at this zxid.
     if (term.version === this.latest.version) this.terms.pop();
     this.terms.push(term);
   }
 
   /**
-   * Call when a new leader announces a configuration. It applies from `zxid` on if it is newer than the current one and
-   * `acks` contains a majority of both the old and the new voters.
+   * Call when a new leader announces a configuration. The configuration applies from `zxid` on, provided that it is
+   * newer than the latest known one and `acks` contains a majority of both the old and the new voters.
    */
   announced(zxid: Zxid, configuration: Uint8Array | null, acks: ReadonlySet<number>): void {
     if (!this.isChanging) return;

@@ -8,27 +8,29 @@ import { LinkWatch, type Surroundings } from './link-watch.ts';
 import { type Logged, readRecords } from './member-log.ts';
 import { checkTypes, type Part } from './type-ok.ts';
 
-/** The effects of one step of a member. */
+/** What a member did while it handled one input (one simulation step). */
 export interface Step {
   readonly sid: number;
   /** The member's quorum state if its role may have changed in this step; null otherwise. */
   readonly view: QuorumView | null;
   readonly applied: Zxid;
-  /** Records that the member appended to its log. */
+  /** The log records that the member appended in this step. */
   readonly appended: readonly Uint8Array[];
   /** Zxids of the transactions that the member applied, in order. */
   readonly committed: readonly Zxid[];
-  /** Zxid of a snapshot that the member started to write while not serving; null if none. */
+  /**
+   * Zxid of a snapshot that the member started to write in this step while it was not serving clients; otherwise null.
+   */
   readonly storing: Zxid | null;
-  /** Last zxid of the member's log that is on disk. */
+  /** Zxid of the last log entry that the member has flushed to disk. */
   readonly flushed: Zxid;
   /** Zxid of a snapshot that the member finished writing; null if none. */
   readonly stored: Zxid | null;
 }
 
 /**
- * Observes the roles of members, what they log and deliver, and the links between them. Uses only what is visible from
- * outside a member: its reported quorum state, its disk commands and its network traffic.
+ * Observes the roles of members, the transactions that they log and apply, and the links between them. Uses only what
+ * is visible from outside a member: its reported quorum state, its disk commands and its network traffic.
  */
 export class EnsembleChecks {
   readonly log: CommittedLog;
@@ -94,16 +96,16 @@ export class EnsembleChecks {
     if (view !== null) this.look(sid, view);
     const part = this.parts.get(sid);
     if (step.storing !== null && this.treeSent.get(sid) === step.storing) {
-      // The member is storing the snapshot that its leader sent, which a learner does at once. A snapshot of the
-      // learner's own tree would have a different zxid.
+      // The zxid shows that the member is storing the snapshot from its leader, not a snapshot of its own tree. A
+      // learner stores the leader's snapshot as soon as it arrives.
       this.treeSent.delete(sid);
       this.log.replaced(sid, step.storing);
       this.treeTaken(sid, step.storing);
     }
     const hasBegun = before?.isServing !== true || before.epoch !== part?.epoch;
     const { length } = this.log;
-    // Record a new leader's deliveries before its proposals: after a hand-over, it proposes the pending client writes
-    // in the same step in which it begins to serve.
+    // Record the transactions that a new leader applied before recording its proposals. After a hand-over, it starts to
+    // serve and proposes the pending client writes in the same simulation step.
     if (part?.isLeading === true && hasBegun) this.log.delivered(sid, part.epoch, applied, step.committed);
     const began = this.append(step, before);
     if (part?.isServing !== true) return;
@@ -203,7 +205,7 @@ export class EnsembleChecks {
     this.judge.report('I12', `follower ${sid} logged ${hex64(logged.zxid)} otherwise than leader ${leader}`);
   }
 
-  /** Returns the leader that this member follows, if it still leads that epoch. */
+  /** Returns the member's leader if that server still leads the member's epoch; otherwise null. */
   private leaderOfPart(part: Part): number | null {
     const { leader, epoch } = part;
     const other = leader === null ? undefined : this.parts.get(leader);
@@ -276,7 +278,7 @@ export class EnsembleChecks {
     if (follows !== null) this.checkPrefix(sid, follows);
   }
 
-  /** Checks that the last delivered transaction is on the disks of a quorum. */
+  /** Checks that a quorum has the newest committed transaction on disk. */
   private checkQuorum(sid: number): void {
     const { last } = this.log;
     if (last === undefined) return;
@@ -289,7 +291,7 @@ export class EnsembleChecks {
     );
   }
 
-  /** Checks that a learner delivers only transactions that its leader has committed. */
+  /** Checks that a learner applies only transactions that its leader has committed. */
   private checkCommits(sid: number, committed: readonly Zxid[]): void {
     const told = this.commits.get(sid) ?? 0;
     for (const zxid of committed) {

@@ -6,7 +6,7 @@ import { type Packet, QuorumPackets } from './quorum-packets.ts';
 export interface Surroundings {
   /** True if this server may connect to a leader in this role: as an observer if `isObserver`, else as a follower. */
   mayGreet(sid: number, isObserver: boolean): boolean;
-  /** Last zxid of the member's log that is on disk. */
+  /** Returns the last zxid that this member has flushed to its log on disk. */
   flushed(sid: number): Zxid;
   /** The epoch in the member's acceptedEpoch file. */
   acceptedOnDisk(sid: number): number;
@@ -30,7 +30,7 @@ type Flag =
   | 'ackInconsistent'
   | 'messageIllegal';
 
-/** Size of the next leader's id in a packet that commits a new configuration. */
+/** Size of the designated leader's server id in a COMMITANDACTIVATE or INFORMANDACTIVATE packet. */
 const LEADER_BYTES = 8;
 
 /** Converts COMMITANDACTIVATE to a plain COMMIT, and INFORMANDACTIVATE to a plain INFORM. */
@@ -59,9 +59,9 @@ class Lane {
 const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, type]) => [type, name]));
 
 /**
- * Checks one connection to a quorum port from its first packet to its end. Each packet is checked when it is sent,
- * against what its sender has received so far. Each violation of I10 is labelled with one of the five error flags of
- * Zab's TLA+ specification, such as `messageIllegal`.
+ * Checks the order of the packets on one connection between a learner and the leader. Each packet is checked when it is
+ * sent, against what its sender has received so far. An unexpected packet violates invariant I10. The violation is
+ * labelled with one of the five error flags of Zab's TLA+ specification, such as `messageIllegal`.
  */
 export class LinkWatch {
   private readonly learner: number;

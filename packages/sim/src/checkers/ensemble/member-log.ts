@@ -3,12 +3,14 @@ import { ByteReader, type Zxid } from '@vivarium/jute';
 /** A transaction as a member logged it. */
 export interface Logged {
   readonly zxid: Zxid;
-  /** Checksum of the record; equal for equal bytes. */
+  /** Checksum of the log record, used to compare the records of different members. */
   readonly sum: number;
   readonly entry: Uint8Array;
 }
 
-/** Splits appended bytes into records of checksum, length, entry and end mark. */
+/**
+ * Parses bytes that were appended to a transaction log. Each record has a checksum, a length, an entry and an end mark.
+ */
 export function readRecords(records: Uint8Array): Logged[] {
   const bytes = records.slice();
   const reader = new ByteReader(bytes);
@@ -27,16 +29,19 @@ export function readRecords(records: Uint8Array): Logged[] {
 /** The log of one member, ordered by zxid. Also tracks how far it has been compared with the committed history. */
 export class MemberLog {
   readonly entries: Logged[] = [];
-  /** Zxids of the snapshots received from leaders. After each, the log may have a gap or uncommitted entries. */
+  /**
+   * Zxids of the snapshots that this member received from leaders. At each of these zxids, the log may have a gap or
+   * uncommitted entries.
+   */
   private readonly bases: Zxid[] = [];
   /**
-   * Log entries whose zxid is above that of the newest received snapshot, and that are not truncated yet. If the member
-   * restarts before the truncation, it finds them on disk.
+   * Log entries after the zxid of the last snapshot received from a leader. They stay on disk until the log is
+   * truncated, so the member recovers them if it restarts before that.
    */
   private excess: readonly Logged[] = [];
-  /** Last zxid up to which the log equals the agreed history. */
+  /** Highest zxid up to which this log is known to equal the ensemble's committed history. */
   compared = 0 as Zxid;
-  /** Last delivered zxid while the member serves; null otherwise. */
+  /** Zxid of the last transaction that the member applied; null while the member is not serving clients. */
   delivered: Zxid | null = null;
 
   /** Zxid of the last snapshot received from a leader. */
@@ -65,8 +70,8 @@ export class MemberLog {
   }
 
   /**
-   * Resets the log to what a restart recovered: a snapshot at `tree` and entries up to `lastZxid`. Writes that the
-   * member had requested may not have reached the disk.
+   * Resets the log to the state recovered after a restart: a snapshot at zxid `tree` and entries up to `lastZxid`. This
+   * state may lack the last writes of the member, if they had not reached the disk.
    */
   recovered(lastZxid: Zxid, tree: Zxid): void {
     this.entries.push(...this.excess);

@@ -13,8 +13,8 @@ export interface Packet {
 const SIGNATURE = [0, 0, 0, 10, ...new TextEncoder().encode('BenWasHere')];
 
 /**
- * Splits one direction of a quorum connection into packets. Skips the content of a snapshot up to its signature. It
- * does not reuse the engine's parser, because the engine is the code under test.
+ * Splits one direction of a quorum connection into packets. A snapshot is skipped up to its end marker, `SIGNATURE`.
+ * This class does not reuse the engine's parser, because the engine is the code under test.
  */
 export class QuorumPackets {
   private held: Uint8Array = new Uint8Array(0);

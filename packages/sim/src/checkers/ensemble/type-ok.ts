@@ -11,7 +11,7 @@ export interface Part {
   readonly leader: number | null;
 }
 
-/** Checks TypeOK: the values that a member reports are consistent, and its epochs never decrease. */
+/** Checks invariant I15 (TypeOK): the values that a member reports are consistent, and its epochs never decrease. */
 export function checkTypes(sid: number, view: QuorumView, before: Part | undefined, judge: Judge): void {
   judge.looked('I15');
   const { state, phase, serving, epoch, acceptedEpoch, leader, leading } = view;

@@ -6,7 +6,7 @@ import type { Operation } from '../../history/history.ts';
 export type RegisterState = { readonly version: number; readonly value: string } | null;
 
 type RegisterCall = Exclude<OneCall | ReadCall, { type: 'getChildren' }>;
-/** Calls that neither read nor change a register. */
+/** Calls that neither read nor change a znode's data or data version (the register that is checked). */
 const ELSE: ReadonlySet<Call['type']> = new Set([
   'sync',
   'closeSession',
@@ -24,7 +24,10 @@ export interface RegisterOperation {
   readonly parts: readonly { readonly call: RegisterCall; readonly outcome: Outcome | null }[];
 }
 
-/** Returns the state after an operation, or undefined if it could not have had this result. */
+/**
+ * Returns the register's state after an operation. Returns undefined if the operation's recorded result is impossible
+ * in `state`.
+ */
 export function step(state: RegisterState, operation: RegisterOperation): RegisterState | undefined {
   let at: RegisterState | undefined = state;
   for (const { call, outcome } of operation.parts) {
@@ -96,7 +99,8 @@ function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
   if (!mattersTo(call, reply)) return byPath;
   const results = reply?.result.type === 'multi' ? reply.result.results : null;
   const calls = call.type === 'multi' ? call.ops : [call as RegisterCall];
-  // A failed multi had no effect, and why it failed may depend on several znodes.
+  // Skip a failed multi. It changed nothing, and its failure may depend on several znodes, so it cannot be checked
+  // against one znode's history.
   if (results?.some((each) => each.err !== ErrorCode.ok)) return byPath;
   for (const [at, part] of calls.entries()) {
     if (!isRegister(part.path)) continue;

@@ -49,7 +49,7 @@ export function search(history: readonly RegisterOperation[], stepsMax: number):
       continue;
     }
     if (mark !== null && !mark.isStart) {
-      // No remaining answered operation fits before this end mark, so try those with an unknown result.
+      // None of the remaining answered operations can be linearized next, so try the operations with an unknown result.
       mark = unknown.next;
       if (mark !== null) continue;
     }
@@ -68,7 +68,10 @@ function isAnswered(operation: RegisterOperation): boolean {
   return Number.isFinite(operation.returnedUs);
 }
 
-/** True if `mark`'s operation, whose result is unknown, was invoked before the first remaining operation returned. */
+/**
+ * For an operation with an unknown result (`mark`): true if it was invoked before any of the remaining operations in
+ * the list `head` returned.
+ */
 function mayHaveBegun(mark: Mark, head: Mark): boolean {
   for (let each = head.next; each !== null; each = each.next) {
     if (!each.isStart) return mark.operation.invokedUs <= each.operation.returnedUs;
@@ -77,8 +80,8 @@ function mayHaveBegun(mark: Mark, head: Mark): boolean {
 }
 
 /**
- * Builds a linked list sorted by time. If `answered`, it has the start and end marks of the answered operations;
- * otherwise the start marks of the unanswered ones.
+ * Builds a linked list sorted by time. If `answered` is true, the list contains the start and the end of each answered
+ * operation. Otherwise it contains the start of each unanswered operation.
  */
 function listOf(history: readonly RegisterOperation[], answered: boolean): Mark {
   const marks: { atUs: number; mark: Mark }[] = [];

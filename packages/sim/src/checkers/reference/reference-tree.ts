@@ -42,7 +42,7 @@ export class ReferenceTree {
 
   constructor() {
     const root = bare();
-    // The initial child `zookeeper` does not count as created, so the root's cversion (`made + removed`) starts at -1.
+    // cversion is computed as `made + removed`, and the root's must start at -1 despite its built-in child.
     root.removed = -1;
     root.children.add('zookeeper');
     this.nodes.set('', root);

@@ -4,7 +4,7 @@ import { type Change, parentOf } from '../reference/reference-tree.ts';
 export interface Effect {
   readonly zxid: Zxid;
   readonly type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';
-  /** The only client that the znode's ACL allows to get the watch event; null if all may. */
+  /** If the znode's ACL lets only one client receive the watch event, that client's number; otherwise null. */
   readonly ownedBy: number | null;
 }
 
@@ -13,7 +13,7 @@ export interface Told {
   readonly zxid: Zxid;
   readonly type: EventType;
   readonly path: string;
-  /** The only client that the znode's ACL allows to get the watch event; null if all may. */
+  /** If the znode's ACL lets only one client receive the watch event, that client's number; otherwise null. */
   readonly ownedBy: number | null;
 }
 
@@ -23,7 +23,7 @@ const EVENTS = {
   dataChanged: EventType.nodeDataChanged,
 } as const;
 
-/** All changes that watches can report, by path, oldest first. */
+/** Records all znode changes that can trigger a watch. They are indexed by path, oldest first. */
 export class Effects {
   private readonly data = new Map<string, Effect[]>();
   private readonly children = new Map<string, Effect[]>();
@@ -34,7 +34,8 @@ export class Effects {
       push(this.data, path, { zxid, type, ownedBy });
       this.all.push({ zxid, type: EVENTS[type], path, ownedBy });
       if (type === 'dataChanged') continue;
-      // Any client may get the parent's event, because the workload's parent nodes are readable by all.
+      // Every client may get the parent's `childrenChanged` event, because all parent nodes in the workload are
+      // readable by everyone.
       const parent = parentOf(path) || '/';
       push(this.children, parent, { zxid, type: 'childrenChanged', ownedBy: null });
       this.all.push({ zxid, type: EventType.nodeChildrenChanged, path: parent, ownedBy: null });
@@ -42,7 +43,7 @@ export class Effects {
     }
   }
 
-  /** Returns the first effect after `zxid` that a watch of this kind on the path reports. */
+  /** Returns the first change after `zxid` that would trigger a watch of this kind on `path`. */
   next(kind: 'data' | 'children', path: string, zxid: Zxid): Effect | null {
     const effects = this[kind].get(path) ?? [];
     return effects[placeAfter(effects, zxid)] ?? null;

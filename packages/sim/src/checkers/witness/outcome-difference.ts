@@ -8,12 +8,12 @@ export interface Difference {
 }
 
 /**
- * Returns how a reply differs from the expected one and which invariant that violates; null if they are
- * equal.
+ * Compares a reply with the expected reply. Returns the difference and the violated invariant, or null if the replies
+ * are equal.
  */
 export function outcomeDifference(expected: Outcome, found: Outcome): Difference | null {
   if (expected.err !== found.err) {
-    // If either error is -102 (no permission), the difference concerns ACLs and violates I30.
+    // If either error is -102 (NOAUTH), report the invariant about ACLs (I30) instead of the general one (I17).
     const invariant = expected.err === -102 || found.err === -102 ? 'I30' : 'I17';
     return { invariant, message: `error ${found.err} instead of ${expected.err}` };
   }

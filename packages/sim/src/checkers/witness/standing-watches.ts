@@ -20,7 +20,7 @@ export class StandingWatches {
   private readonly effects: Effects;
   private readonly report: (message: string) => void;
   private readonly watches = new Map<string, Standing>();
-  /** Changes that still have to be reported, oldest first. */
+  /** Changes for which the client should still receive a watch event, oldest first. */
   private due: Told[] = [];
   /** Last zxid whose changes were processed. */
   private seen = 0 as Zxid;
@@ -31,7 +31,7 @@ export class StandingWatches {
     this.report = report;
   }
 
-  /** Adds a watch at `zxid`. Setting it again has no effect. */
+  /** Records a watch that was set at `zxid`. Setting the same watch again has no effect. */
   add({ path, isRecursive }: AddWatchCall, zxid: Zxid): void {
     const key = `${isRecursive} ${path}`;
     const watch = this.watches.get(key) ?? { path, isRecursive, since: null };
@@ -39,7 +39,7 @@ export class StandingWatches {
     this.watches.set(key, watch);
   }
 
-  /** Call when a reply shows the state at `zxid`. */
+  /** Call when a reply shows the state at `zxid`. Reports a violation if a watch event up to that zxid is missing. */
   shown(zxid: Zxid): void {
     this.lookUpTo(zxid);
     const [late] = this.due;
@@ -52,7 +52,10 @@ export class StandingWatches {
     }
   }
 
-  /** Call for each event. Returns true if a persistent or recursive watch had to report it. */
+  /**
+   * Call for each watch event that the client receives. Returns true if the event was expected from a persistent or
+   * recursive watch.
+   */
   told(type: number, path: string, zxid: Zxid): boolean {
     this.lookUpTo(zxid);
     const at = this.due.findIndex((each) => each.zxid === zxid && each.type === type && each.path === path);

@@ -5,8 +5,8 @@ import type { Judge } from '../judge.ts';
 import { name } from './real-time.ts';
 
 /**
- * Checks I19 for ensembles: a read after a `sync` of its session shows everything that was acknowledged to
- * any client before the sync was requested.
+ * Checks invariant I19 for ensembles. If a session syncs and then reads, the read must reflect everything that was
+ * acknowledged to any client before the sync was requested.
  */
 export function checkSyncedReads(operations: readonly Operation[], judge: Judge): void {
   const answered = operations.filter(({ reply }) => reply !== null);
@@ -36,10 +36,10 @@ export function checkSyncedReads(operations: readonly Operation[], judge: Judge)
   }
 }
 
-/** Maximum number of requests from a sync to a read for `syncedReads` to combine the two. */
+/** `syncedReads` combines a read with a sync only if the read was sent at most this many requests after the sync. */
 const NEAR = 8;
 
-/** Combines each read with the sync before it, as one operation that starts when the sync was requested. */
+/** Returns the reads that follow a sync in the same session. Each read's start time is set to that of its sync. */
 export function syncedReads(operations: readonly Operation[]): Operation[] {
   const syncs = new Map<SessionId, Operation>();
   const found: Operation[] = [];

@@ -11,8 +11,9 @@ interface Armed {
   /** True if the watch was set while the znode did not exist. */
   readonly isExists: boolean;
   /**
-   * True if the client holds both a data watch and an exists watch on the path. This happens if an ACL hid the event
-   * that fired the earlier watch. A member restores the two watches separately, as Apache does, so each may fire.
+   * True if the client holds both a data watch and an exists watch on the path. This happens if the first watch fired
+   * but an ACL kept its event from the client. After a reconnect, a member restores the two watches separately, as
+   * Apache does, so both may fire.
    */
   readonly isInBothLists: boolean;
   /** The watch reports only changes after this zxid. */
@@ -29,9 +30,9 @@ interface Armed {
 }
 
 /**
- * Checks the watches of one session; for persistent and recursive ones see StandingWatches. A one-shot watch
- * fires once, with the zxid of the first change after it was set, and before any reply that shows a later
- * state. After a reconnect, missed events arrive before the watches are restored.
+ * Checks the one-shot watches of one session; for persistent and recursive watches see StandingWatches. A one-shot
+ * watch must fire once, with the zxid of the first change after it was set. Its event must arrive before any reply that
+ * shows a later state. After a reconnect, missed events must arrive before the watches are restored.
  */
 export function checkWatches(session: SessionRecord, effects: Effects, judge: Judge): void {
   new WatchChecker(session, effects, judge).run();
@@ -86,7 +87,8 @@ class WatchChecker {
     if (reply.err !== ErrorCode.ok && !isExists) return;
     const kind = call.type === 'getChildren' ? 'children' : 'data';
     const key = `${kind} ${call.path}`;
-    // Setting a watch again has no effect, unless the old watch is not restored yet or may have fired (`isVague`).
+    // Setting the same watch twice has no effect, so keep the earlier one. Replace it only if it has not been restored
+    // since a reconnect, or if it may already have fired (`isVague`).
     const before = this.armed.get(key);
     if (before?.isCurrent === true && !before.isVague) return;
     const due = this.effects.next(kind, call.path, zxid);
@@ -128,7 +130,7 @@ class WatchChecker {
     return type === EventType.nodeDeleted ? ['data', 'children'] : ['data'];
   }
 
-  /** Checks a reply that shows the state at `zxid`: all changes up to it must have been reported. */
+  /** Called for a reply that shows the state at `zxid`. Checks that watches have reported all changes up to `zxid`. */
   private checkOverdue(zxid: Zxid): void {
     for (const [key, armed] of this.armed) {
       if (!armed.isCurrent || armed.isVague || armed.due === null || armed.due.zxid > zxid) continue;

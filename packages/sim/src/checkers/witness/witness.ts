@@ -38,14 +38,14 @@ export interface Testimony {
 const UNLOGGED: ReadonlySet<number> = new Set([ErrorCode.sessionExpired, ErrorCode.sessionMoved]);
 
 /**
- * Checks a run against its final committed log, which gives the order of the writes. Executes each write on the
- * reference tree and compares the result with the members' log entries, replies and tree hashes. Returns the events
+ * Checks a simulation run against its final committed log, which gives the order of the writes. Executes each write on
+ * the reference tree and compares the result with the members' log entries, replies and tree hashes. Returns the events
  * that watches should have reported.
  *
- * 1. Only the log determines the order. A reply whose zxid is not in the log, or belongs to another request,
- *    is a lost write.
- * 2. A request without a reply took effect exactly if it is in the log.
- * 3. A read must show the tree at the zxid in its header.
+ * 1. Only the log determines the order. A write is lost if its reply's zxid is missing from the log or belongs to
+ *    another request.
+ * 2. A request without a reply took effect if and only if it is in the log.
+ * 3. A read must show the tree at the zxid in its reply header.
  */
 export function witness(testimony: Testimony): Effects {
   return new Witness(testimony).run();
@@ -87,7 +87,7 @@ class Witness {
     return this.effects;
   }
 
-  /** Compares the unchecked reads and members' tree hashes up to `zxid` with the reference tree. */
+  /** Checks the remaining reads and the members' tree hashes, up to `zxid`, against the reference tree. */
   private checkStateUpTo(zxid: number): void {
     for (let each = this.reads[this.nextRead]; each !== undefined; each = this.reads[this.nextRead]) {
       if (zxidOf(each) > zxid) break;
@@ -133,10 +133,10 @@ class Witness {
       if (operation !== undefined) this.applied.add(operation);
       return;
     }
-    // A closeSession for an expired session fails, like any other request.
+    // If the session had already expired, its closeSession is logged as an error. That is not a violation.
     if (operation?.call.type === 'closeSession' && body.type === OpCode.error) return;
     if (operation === undefined || !isWrite(operation.call)) {
-      // The member's own transactions, such as deleting containers, have no session.
+      // Transactions that a server starts itself, such as deleting a container, have session id 0.
       if (body.type === OpCode.deleteContainer) this.sweep(body.path, zxid);
       else if (sessionId !== 0n && !this.isOfOperator(sessionId, body.type))
         this.report(
@@ -151,8 +151,8 @@ class Witness {
   }
 
   /**
-   * True if the simulated administrator caused the transaction: it is a reconfig or an error, and no client used its
-   * session.
+   * Whether the transaction came from the simulated administrator. This is assumed for a reconfig or error transaction
+   * whose session belongs to none of the simulated clients.
    */
   private isOfOperator(session: SessionId, type: number): boolean {
     const mayBe = type === OpCode.reconfig || type === OpCode.error;
@@ -237,7 +237,7 @@ function zxidOf(operation: Operation): Zxid {
   return (operation.reply as Reply).zxid;
 }
 
-/** Returns the invariants, besides I17, that are violated if a reply of this kind is wrong. */
+/** Returns the invariants that a wrong reply of this kind violates, in addition to the general invariant I17. */
 function shownBy({ err, result }: Outcome): InvariantId[] {
   if (err === ErrorCode.noAuth) return ['I30'];
   if (result.type === 'multi') return ['I25'];

@@ -9,7 +9,7 @@ import { type AttentionTranslate, useAttentionTexts } from './en.ts';
 
 const conn = { conn: here } as const;
 
-/** Says what to do while too few voters answer. */
+/** Shows the user what to do when the ensemble has no quorum or cannot be reached. */
 export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const at = useAttentionTexts();
   const t = useTranslate();

@@ -10,7 +10,7 @@ export function toneOf({ code }: AttentionItem): 'bad' | 'warn' {
   return ['memberDown', 'sessionSilent', 'replicationQueue', 'shrunkIsr'].includes(code) ? 'bad' : 'warn';
 }
 
-/** Converts the problems that concern a znode path into the form that the Overview's plant drawing needs. */
+/** Converts each problem that concerns a znode path to a `Trouble`, which the Overview marks in its tree drawing. */
 export function troublesOf(items: readonly AttentionItem[], words: Words): Trouble[] {
   return items.flatMap((item) => troubleOf(item, words));
 }

@@ -8,7 +8,7 @@ import { PaceBars } from '../pace.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 
-/** Summarises routine writes: their number in the last minute, and the busiest paths. */
+/** Shows the number of writes in the last minute, and the busiest paths. */
 export function RoutineWrites({ outline }: { readonly outline: OutlineView }) {
   const et = useEventTexts();
   const language = useLanguage();

@@ -5,7 +5,10 @@ import { changes } from '../../../shared/stores/changes.ts';
 
 const notices = createStore<readonly NoticeView[] | null>(null);
 
-/** Returns the important events, newest first; null until they arrive. They are sent to pages that use `useOutline`. */
+/**
+ * Returns the ensemble's important events, newest first; null until they arrive. The server sends these events only to
+ * pages that also call `useOutline`.
+ */
 export function useNotices(): readonly NoticeView[] | null {
   useEffect(() => changes.on('notices', (change) => notices.set(change.notices)), []);
   return useStore(notices, (now) => now);

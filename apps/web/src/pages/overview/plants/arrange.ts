@@ -5,9 +5,9 @@ import { type Head, type LargePart, largePlants } from './large-plants.ts';
 import type { Need } from './small-columns.ts';
 import { GROUND, smallPlants } from './small-plants.ts';
 
-/** Width of an application's plant in a large tree, where subtrees are drawn instead of single znodes, px. */
+/** Width of the drawing of one top-level subtree, px. Applies to large trees, where single znodes are not drawn. */
 const PLANT_WIDTH = 170;
-/** Width of the patch of grass that represents all applications that do not fit into the drawing, px. */
+/** Width of the patch of grass that represents all top-level subtrees that do not fit into the drawing, px. */
 const GRASS_WIDTH = 94;
 const BLADES_MIN = 3;
 const BLADES_MAX = 9;
@@ -16,25 +16,28 @@ export interface Arrangement {
   readonly columns: readonly Column[];
   readonly stems: readonly Stem[];
   readonly marks: readonly (Mark | Head)[];
-  /** Applications that did not fit into the drawing. They are shown together as a patch of grass. */
+  /** Top-level subtrees that did not fit into the drawing. They are shown together as a patch of grass. */
   readonly others: { readonly count: number; readonly znodes: number | null };
 }
 
 export interface ArrangeOptions {
   readonly size: Size;
   readonly measure: MeasureText;
-  /** Largest width that each application's plant has needed so far. Used only when the tree is small. */
+  /** Largest width that the drawing of each top-level subtree has needed so far. Used only when the tree is small. */
   readonly widest: Map<string, Need>;
-  /** Paths that need attention. If not all applications fit, those that contain these paths are picked first. */
+  /** Paths that need attention. If not all top-level subtrees fit, those that contain such a path are preferred. */
   readonly troubled: readonly string[];
-  /** Recognised applications. If not all applications fit and their sizes are unknown, these are preferred. */
+  /**
+   * Top-level paths of recognised systems, such as Kafka. These subtrees are preferred if not all subtrees fit and
+   * their sizes are unknown.
+   */
   readonly recognised: readonly string[];
   readonly partsOf: (application: OutlineApplication) => readonly LargePart[];
 }
 
 /**
- * Lays out as many applications as fit, each as a plant. If the tree is small, a plant shows every znode; if it is
- * large, a plant shows only subtrees.
+ * Lays out as many top-level subtrees as fit, each drawn as a plant. If the tree is small, a plant shows every znode;
+ * if it is large, a plant shows only subtrees.
  */
 export function arrange(outline: OutlineView, options: ArrangeOptions): Arrangement {
   return (outline.nodes === null ? null : arrangeSmall(outline, options)) ?? arrangeLarge(outline, options);
@@ -49,7 +52,8 @@ function arrangeSmall(outline: OutlineView, options: ArrangeOptions): Arrangemen
     const roots = chosen.map(({ path }) => path);
     const drawn = smallPlants(outline.nodes ?? [], roots, room, measure, widest);
     if (drawn !== null) return withGrass(drawn, others, size);
-    // Give up if not even half of the applications fit. The caller then draws subtrees, so that more of them fit.
+    // Give up if not even half of the top-level subtrees fit. The caller then uses the more compact layout for large
+    // trees, which does not draw single znodes.
     if (count <= outline.applications.length / 2) return null;
   }
   return null;
@@ -82,7 +86,7 @@ function arrangeLarge(outline: OutlineView, options: ArrangeOptions): Arrangemen
 }
 
 /**
- * Picks the applications to draw: those with a problem, then the largest. The result is ordered by name, so that
+ * Picks the top-level subtrees to draw: those with a problem, then the largest. The result is ordered by name, so that
  * nothing moves when sizes change.
  */
 function choose(

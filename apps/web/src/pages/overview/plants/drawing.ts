@@ -1,6 +1,9 @@
 import type { NameSpot } from './free-space.ts';
 
-/** A column of the drawing. It holds one application's plant, with the label below. */
+/**
+ * A column of the Overview's tree drawing. It shows the subtree of one application (such as Kafka) as a plant, with a
+ * label below.
+ */
 export interface Column {
   readonly path: string;
   readonly x: number;
@@ -13,10 +16,10 @@ export interface Stem {
   readonly look: 'plain' | 'ephemeral' | 'closed' | 'bad';
 }
 
-/** A selectable point in the drawing: a znode, or a subtree of an application. */
+/** A selectable point in the Overview's tree drawing: a znode, or a subtree of an application such as Kafka. */
 export interface Mark {
   readonly path: string;
-  /** Root path of the application that this point belongs to. */
+  /** Root path of the application (a subtree such as Kafka's) that this point belongs to. */
   readonly plant: string;
   readonly x: number;
   readonly y: number;

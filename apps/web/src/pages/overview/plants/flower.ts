@@ -1,15 +1,18 @@
 /** A subtree of mostly ephemeral znodes (`isOfClients`) is drawn with one leaf per ephemeral, up to this limit. */
 const LEAVES_MAX = 13;
-/** Height of a leaf above its stalk, px. */
+/** Extra height of a subtree's flower drawing if its rays end in leaves instead of dots, px. */
 const LEAF_HEIGHT = 5;
-/** Write rate, per second, at which all tips of a flower are coloured as busy. */
+/**
+ * A subtree is drawn as a flower: a fan of rays, each ending in a dot or leaf (a `Tip`). The higher the subtree's write
+ * rate, the more dots are highlighted. At this rate, in writes per second, all of them are.
+ */
 const BUSY_PER_SECOND = 12;
 
 export interface Tip {
   readonly x: number;
   readonly y: number;
   readonly isBusy: boolean;
-  /** Rotation from vertical in degrees; used if the tip is drawn as a leaf. */
+  /** Rotation from vertical, in degrees. Used only if this end of a ray is drawn as a leaf. */
   readonly turn: number;
 }
 
@@ -28,8 +31,8 @@ export interface FlowerSize {
 }
 
 /**
- * Computes the flower that represents a subtree, centred on (0, 0). The number of its tips grows logarithmically with
- * the znode count. If `isOfClients` is true, there is one tip per znode, up to `LEAVES_MAX`.
+ * Computes the flower that represents a subtree: a fan of rays that start at (0, 0). The number of rays grows
+ * logarithmically with the znode count. If `isOfClients` is true, there is one ray per znode, up to `LEAVES_MAX`.
  */
 export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: FlowerSize): Flower {
   const fullness = Math.log10(Math.max(znodes, 2));
@@ -45,7 +48,7 @@ export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: Flower
     const length = height * (1 - 0.16 * Math.abs(angle / 1.35) + (at % 2 === 0 ? 0.07 : 0));
     const [x, y] = [round(Math.sin(angle) * length), round(-Math.cos(angle) * length)];
     rays += `M0 0Q${round(Math.sin(angle) * length * 0.35)} ${round(-length * 0.62)} ${x} ${y}`;
-    // Spread the busy tips over the whole flower.
+    // Highlight some of the ray ends to show write activity. Multiplying the index by 7 scatters the highlights.
     tips.push({ x, y, isBusy: (at * 7) % count < busy, turn: Math.round((angle * 180) / Math.PI) });
   }
   return { rays, tips, height: height * 1.07 + (isOfClients ? LEAF_HEIGHT : 0) };

@@ -2,7 +2,7 @@ const CELL = 32;
 /** Half the height of a label, px. */
 const HALF_LINE = 7;
 const STEP = 7;
-/** A label's area is modelled as a chain of discs. The first and last disc are centred this far from its ends, px. */
+/** Distance from each end of a label to the centre of the nearest disc, px. Collision checks use a chain of discs. */
 const INSET = 5;
 /** Line height of a label, px. */
 export const LINE = 12;
@@ -19,7 +19,7 @@ interface Disc {
   readonly owner: string | null;
 }
 
-/** Angle of slanted labels, degrees. Steeper labels let the leaves sit closer together. */
+/** Angle of slanted labels, degrees. The steeper the labels, the closer together znodes can be drawn. */
 export const RISE = 55;
 /** Width and height of a slanted label, as fractions of its length. */
 export const [RIGHT, UP] = [Math.cos((RISE * Math.PI) / 180), Math.sin((RISE * Math.PI) / 180)];

@@ -7,16 +7,16 @@ import { GROUND } from './small-plants.ts';
 const TOP = 74;
 /** Font size of a label's second line, relative to the first. */
 const SUB_SCALE = 11 / 12;
-/** Distance between a name and the stem or the edge of the column, px. */
+/** Minimum distance between a label and the stem or the edge of the plant's column, px. */
 const GAP = 4;
-/** Distance between a name and the edge of the drawing, px. */
+/** Minimum distance between a label and the edge of the drawing, px. */
 const EDGE = 4;
-/** Height of the drawing above which flowers are scaled up, px. */
+/** If the drawing is taller than this, its flowers (one per subtree) are scaled up, px. */
 const NATURAL_HEIGHT = 520;
 /** Height of a stem without flowers, as a share of the available height. */
 const BARE_SHARE = 0.15;
 
-/** A subtree of an application, drawn as one flower. */
+/** A subtree that the Overview draws as a flower. The flower's plant represents the enclosing main subtree. */
 export interface LargePart {
   readonly path: string;
   readonly text: string;
@@ -49,8 +49,8 @@ export interface LargePlants {
 }
 
 /**
- * Draws one stem for each application, and its subtrees as flowers: the largest on top, the others alternately left and
- * right. A stem's height is logarithmic in the znode count, so a small application is lower than a big one.
+ * Lays out the Overview's drawing of a large tree. Each main subtree is a stem, whose height is logarithmic in its
+ * znode count. The subtrees within it are flowers: the largest on top, the others alternately left and right.
  */
 export function largePlants(
   plants: readonly LargePlant[],
@@ -140,7 +140,7 @@ function withNames(
     const column = columns.find((each) => each.path === plant) as Column;
     const length = Math.max(measure(part.text), measure(part.sub) * SUB_SCALE);
     const half = length / 2 + GAP;
-    // Keep a label that is beside the stem from crossing it.
+    // If the flower is left or right of the stem, keep its label on that side.
     const stem = Math.round(column.x + column.width / 2);
     const [left, right] = [Math.max(EDGE, column.x), Math.min(width - EDGE, column.x + column.width)];
     const [from, to] = [x <= stem ? left : stem, x >= stem ? right : stem];

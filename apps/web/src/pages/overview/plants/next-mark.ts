@@ -1,8 +1,9 @@
 import type { Mark } from './drawing.ts';
 
 /**
- * Returns the path that an arrow key selects; null if there is none. Left and Right move to the root of the adjacent
- * plant, Up and Down move along the branches of the current plant.
+ * Returns the path that an arrow key selects in the tree drawing; null if there is none. The drawing shows each main
+ * subtree as a plant. Left and Right move to the root of the adjacent plant. Up and Down move along the branches of the
+ * current plant.
  */
 export function nextMark(marks: readonly Mark[], from: string, key: string): string | null {
   const at = marks.findIndex(({ path }) => path === from);
@@ -13,7 +14,7 @@ export function nextMark(marks: readonly Mark[], from: string, key: string): str
     return plants[plants.indexOf(current.plant) + (key === 'ArrowRight' ? 1 : -1)] ?? null;
   }
   if (key !== 'ArrowUp' && key !== 'ArrowDown') return null;
-  // `marks` lists the selectable points of a plant branch by branch, with parents before their children.
+  // `marks` holds the selectable points of the tree drawing, branch by branch, with parents before their children.
   const branches = marks.filter(({ plant }) => plant === current.plant);
   return branches[branches.indexOf(current) + (key === 'ArrowUp' ? 1 : -1)]?.path ?? null;
 }

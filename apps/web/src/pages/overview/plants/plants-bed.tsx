@@ -19,7 +19,7 @@ import tagsCss from './tags.module.css';
 import { OthersTag, Tag } from './tags.tsx';
 
 const FONT = '12px "Spline Sans Mono Variable", monospace';
-/** A written znode is circled in the drawing if the write is at most this old, ms. */
+/** How long a znode stays circled in the drawing after a write to it, ms. */
 const FRESH_MS = 1_200;
 const PART_CHARS_MAX = 12;
 const NOTHING: readonly PlantNode[] = [];
@@ -36,7 +36,7 @@ export interface PlantsBedProps {
   readonly onOpen: (path: string) => void;
 }
 
-/** Draws the applications as plants, each above its own label. */
+/** Draws each application's subtree (such as `/kafka`) as a plant, with a label below it. */
 export function PlantsBed(props: PlantsBedProps) {
   const { outline, troubles, describe, isMoving, nameOfPath } = props;
   const ct = useOverviewTexts();
@@ -45,7 +45,8 @@ export function PlantsBed(props: PlantsBedProps) {
   const widest = useRef(new Map<string, Need>());
   const partsOf = useParts(troubles);
   const isLarge = outline.nodes === null;
-  // Redraw a small tree only when its structure changes. A large tree shows sizes and rates, so always redraw it.
+  // A small znode tree is drawn node by node, so redraw it only when its structure changes. The drawing of a large tree
+  // shows sizes and write rates, so redraw it on every update.
   const shape = isLarge ? outline : shapeOf(outline);
   const recognised = outline.applications
     .filter((each) => describe(each).kind !== null)
@@ -135,7 +136,7 @@ function useActs(props: PlantsBedProps) {
   );
 }
 
-/** Returns a memoisation key that changes whenever a small tree must be redrawn. */
+/** Returns a memoisation key for a tree that is small enough to be drawn node by node. A new key forces a redraw. */
 function shapeOf({ nodes, applications }: OutlineView): string {
   const drawn = (nodes ?? NOTHING).map(
     ({ path, kind, holds, isClosed, children }) => `${path} ${kind} ${holds} ${isClosed} ${children}`,

@@ -15,7 +15,7 @@ export interface PlantsSceneProps {
   readonly stems: readonly Stem[];
   readonly marks: readonly (Mark | Head)[];
   readonly selected: string | null;
-  /** Whether the data is outdated. If so, the plants are drawn in grey. */
+  /** Whether the data is outdated. If so, the subtrees are drawn in grey. */
   readonly isFrozen: boolean;
   /** Accessible names by path. */
   readonly names: ReadonlyMap<string, string>;
@@ -23,7 +23,7 @@ export interface PlantsSceneProps {
   readonly onOpen: (path: string) => void;
 }
 
-/** Draws the plants. The whole drawing is one tab stop; the arrow keys move the focus within it. */
+/** Draws subtrees of znodes as plants. The whole drawing is one tab stop; the arrow keys move the focus within it. */
 export const PlantsScene = memo(function PlantsScene(props: PlantsSceneProps) {
   const { size, stems, marks, selected } = props;
   const [hovered, setHovered] = useState<string | null>(null);

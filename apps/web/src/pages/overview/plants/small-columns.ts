@@ -2,15 +2,15 @@ import type { MeasureText } from './drawing.ts';
 import { RIGHT } from './free-space.ts';
 import type { Twig } from './twig.ts';
 
-/** Maximum distance between the tips of sibling branches, px. */
+/** Maximum distance between sibling leaves in the drawing of a subtree, px. */
 const GAP_MAX = 34;
 const GAP_MIN = 12;
-/** Distance between adjacent tips with different parents, as a multiple of the sibling gap. */
+/** Distance between adjacent leaves with different parents, as a multiple of the normal gap between siblings. */
 const FAMILY_GAP = 1.8;
 const PAD = 6;
-/** Distance between unlabelled tips, as a multiple of the sibling gap. */
+/** Distance between unlabelled leaves of a drawn subtree, as a multiple of the normal gap between siblings. */
 const MUTE_GAP = 0.6;
-/** Width that the label of a plant needs, px. */
+/** Minimum width of a column, px: enough for the label of the subtree that is drawn in it. */
 const COLUMN_MIN = 96;
 
 interface Tip {
@@ -19,7 +19,7 @@ interface Tip {
   readonly slot: number;
 }
 
-/** Returns the ends of all branches from left to right. */
+/** Returns the tips (leaf nodes) of a drawn subtree, from left to right. */
 function tipsOf(plant: Twig): Tip[] {
   const tips: Tip[] = [];
   let slot = 0;
@@ -40,7 +40,10 @@ function tipsOf(plant: Twig): Tip[] {
 
 const lastSlot = (plant: Twig): number => tipsOf(plant).at(-1)?.slot ?? 0;
 
-/** Width that a plant needs: `slots` gaps between its branch tips, plus `room` px for labels beyond the last tip. */
+/**
+ * Width needed to draw a subtree. `slots` is the distance from its first to its last leaf, in gaps between siblings.
+ * `room` is the extra space for labels after the last leaf, px.
+ */
 export interface Need {
   readonly slots: number;
   readonly room: number;
@@ -57,7 +60,9 @@ export function needOf(plant: Twig, measure: MeasureText): Need {
   return { slots: lastSlot(plant), room };
 }
 
-/** Returns the widths of all plants, or null if they do not fit. */
+/**
+ * Returns the column width of each plant (the drawing of one subtree), or null if the columns do not fit in `width`.
+ */
 export function columnWidths(needs: readonly Need[], width: number): number[] | null {
   const needed = (gap: number): number[] =>
     needs.map(({ slots, room }) => Math.max(COLUMN_MIN, 2 * PAD + room + gap * (slots + 1)));
@@ -70,7 +75,7 @@ export function columnWidths(needs: readonly Need[], width: number): number[] | 
   return widths.map((each) => each + spare);
 }
 
-/** Returns the x of each tip within its column. */
+/** Returns the x position of each leaf of a drawn subtree, in px from the left edge of its column. */
 export function tipPlaces(plant: Twig, width: number, { slots, room }: Need): Map<Twig, number> {
   const free = width - 2 * PAD - room;
   return new Map(tipsOf(plant).map(({ twig, slot }) => [twig, PAD + ((slot + 0.5) * free) / (slots + 1)]));

@@ -12,7 +12,7 @@ import { FreeSpace, type NameSpot } from './free-space.ts';
 import { columnWidths, type Need, needOf, tipPlaces } from './small-columns.ts';
 import { type Twig, twigsOf } from './twig.ts';
 
-/** Room for the slanted names of the highest leaves, px. */
+/** Space at the top of the drawing for the slanted labels of the topmost znodes, px. */
 const TOP = 84;
 const LEVEL_MAX = 104;
 export const GROUND = 10;
@@ -35,8 +35,9 @@ interface Placed {
 }
 
 /**
- * Draws every znode of a small tree, one plant for each of `roots`. Returns null if the plants do not fit side by side.
- * `widest` stores each plant's largest width so far, so that plants do not move whenever a leaf is added or removed.
+ * Draws every znode of a small tree. Each subtree in `roots` is drawn as a plant. Returns null if the plants do not fit
+ * side by side. `widest` stores each plant's largest width so far, so that plants do not move whenever a znode is added
+ * or removed.
  */
 export function smallPlants(
   nodes: readonly PlantNode[],
@@ -49,7 +50,7 @@ export function smallPlants(
     const plants = twigsOf(nodes, roots, most);
     const now = plants.map((plant) => needOf(plant, measure));
     const kept = plants.map(({ node }, at) => widestOf(now[at] as Need, widest.get(node.path)));
-    // If the remembered maximum widths do not fit, use the current widths.
+    // Use each subtree's largest width so far (`kept`). If those widths do not fit, use the current ones.
     const needs = columnWidths(kept, size.width) === null ? now : kept;
     const widths = columnWidths(needs, size.width);
     if (widths === null) continue;
@@ -64,8 +65,8 @@ export function smallPlants(
 }
 
 /**
- * Returns the larger of two width requirements. The one with more `slots` wins even if it has less `room`, because its
- * extra slots leave enough space for labels.
+ * Returns the larger of two width requirements for drawing a subtree. The one with more `slots` (gaps between sibling
+ * nodes) wins, because extra gaps also leave space for labels. On a tie, the one with more `room` (px for labels) wins.
  */
 function widestOf(now: Need, before: Need = now): Need {
   if (now.slots !== before.slots) return now.slots > before.slots ? now : before;
@@ -130,7 +131,10 @@ function stemOf(from: Placed, to: Placed): Stem {
   };
 }
 
-/** Marks a stem as occupied, so that labels avoid it. A znode's own label may overlap the stem near that znode. */
+/**
+ * Marks the curve between two znodes as occupied, so that labels avoid it. A znode's own label may overlap the part of
+ * the curve near that znode.
+ */
 function takeCurve(free: FreeSpace, from: Placed, to: Placed): void {
   const middle = (from.y + to.y) / 2;
   for (let step = 1; step < CURVE_STEPS; step += 1) {
@@ -172,6 +176,6 @@ function spotsOf({ twig, x, y }: Placed): NameSpot[] {
 function shapeOf({ kind, holds }: PlantNode, depth: number): Mark['shape'] {
   if (depth === 0) return 'root';
   if (kind === 'ephemeral') return holds ? 'holder' : 'leaf';
-  // Containers and TTL nodes can be deleted by the server, so they are open circles.
+  // Draw nodes that the server may delete by itself, such as containers and TTL nodes, as open circles.
   return kind === 'persistent' ? 'dot' : 'open';
 }

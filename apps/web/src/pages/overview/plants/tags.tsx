@@ -10,21 +10,21 @@ import { useOverviewTexts } from '../en.ts';
 import { Pace, PaceBars } from '../pace.tsx';
 import css from './tags.module.css';
 
-/** An application counts as busy above this many writes per minute. */
+/** An application (a main subtree) counts as busy above this many writes per minute. */
 const BUSY = 60;
 
 export interface TagProps {
   readonly application: OutlineApplication;
-  /** Path of the application without the prefix that all applications share. */
+  /** Root path of an application (one of the tree's main subtrees), without the prefix that all such paths share. */
   readonly name: string;
   readonly description: Description;
-  /** The application's most urgent problem; null if there is none. */
+  /** The most urgent problem in this subtree; null if there is none. */
   readonly trouble: { readonly text: string; readonly tone: 'bad' | 'warn' } | null;
-  /** Whether the application is large enough for the label to show its size. */
+  /** Whether the subtree is large enough for the label to show its size. */
   readonly hasSize: boolean;
 }
 
-/** Label below an application's plant: its type, current state and write rate. */
+/** Label below the plant that represents an application (a main subtree): its type, current state and write rate. */
 export const Tag = memo(function Tag({ application, name, description, trouble, hasSize }: TagProps) {
   const t = useTranslate();
   const ct = useOverviewTexts();
@@ -70,7 +70,7 @@ export const Tag = memo(function Tag({ application, name, description, trouble, 
   );
 });
 
-/** Shared label for the applications that do not fit into the drawing. */
+/** One label for all applications (main subtrees) that do not fit into the drawing. */
 export function OthersTag({ count, znodes }: { readonly count: number; readonly znodes: number | null }) {
   const ct = useOverviewTexts();
   const language = useLanguage();

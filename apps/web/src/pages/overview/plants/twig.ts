@@ -6,18 +6,24 @@ const CHARS_MAX = 16;
 /** Minimum length of a sibling's name for `shortName` to strip it as a prefix, in characters. */
 const SHARED_MIN = 4;
 
-/** A znode of a small tree with its children. */
+/** A znode and its children, prepared for the drawing of a small tree on the Overview page. */
 export interface Twig {
   readonly node: PlantNode;
   readonly text: string;
-  /** Whether to omit the label: for sequential znodes and their descendants, the parent's name is enough. */
+  /**
+   * True if the node is drawn without a label, because the parent's label says enough. This applies to non-ephemeral
+   * znodes whose name is only a number, and to their descendants.
+   */
   readonly isMute: boolean;
   readonly children: readonly Twig[];
   /** Number of children that are not drawn. */
   readonly folded: number;
 }
 
-/** Returns one plant for each application, with at most `most` leaves under each node. */
+/**
+ * Builds a tree of `Twig`s (znodes prepared for drawing) for each path in `roots`. `most` limits how many leaf children
+ * of a znode are drawn.
+ */
 export function twigsOf(nodes: readonly PlantNode[], roots: readonly string[], most: number): Twig[] {
   const below = new Map<string, PlantNode[]>();
   for (const node of nodes) {

@@ -117,7 +117,7 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
     } catch (error) {
       const answer = faultOf(error);
       setFault(answer);
-      // Show the current stat from the error, so that a retry expects the version that the user sees.
+      // The error includes the znode's current stat. Show it, and use its version if the user retries.
       if (answer.current) setSeen(answer.current.stat);
     }
   };

@@ -12,12 +12,12 @@ import { useNodeTexts } from '../en.ts';
 import { nodeApi } from './node-api.ts';
 
 export interface AuthDialogProps {
-  /** The user that the ACL names, if any. */
+  /** Initial value of the user field: the first digest user in the node's ACL, or '' if the ACL has none. */
   readonly user: string;
   readonly onClose: () => void;
 }
 
-/** Adds an identity to the dashboard's session and reads the node again. */
+/** Dialog that adds credentials to the dashboard's ZooKeeper session and then reads the node again. */
 export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
   const nt = useNodeTexts();
   const tree = useTree();

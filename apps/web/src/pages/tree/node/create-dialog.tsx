@@ -36,8 +36,8 @@ interface Unsent {
 }
 
 /**
- * Input of a dialog that was closed without creating the node. It is restored when the dialog opens for the
- * same parent.
+ * The user's input if the dialog was last closed without creating the node. The input is restored when the dialog opens
+ * again for the same parent.
  */
 let unsent: Unsent | null = null;
 

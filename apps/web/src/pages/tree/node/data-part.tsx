@@ -128,7 +128,7 @@ function Plain({ text }: { readonly text: string }) {
   );
 }
 
-/** Keeps tabs and line breaks and escapes other invisible characters. */
+/** Escapes the invisible characters of one line, except tabs. Removes a trailing carriage return. */
 function lineOf(line: string): string {
   return line.replace(/\r$/, '').split('\t').map(visible).join('\t');
 }

@@ -20,7 +20,7 @@ export interface DeleteDialogProps {
   readonly onGone: (path: string) => void;
 }
 
-/** Deletes a node, or its whole subtree after counting it. */
+/** Dialog for deleting a node. If the node has children, it counts the subtree first and deletes all of it. */
 export function DeleteDialog({ node, onClose, onGone }: DeleteDialogProps) {
   const nt = useNodeTexts();
   // Choose single or recursive delete on opening, so that live updates of the children do not switch the dialog.
@@ -64,7 +64,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         return;
       }
       setFault(answer);
-      // Show the current stat from the error, so that a retry expects the version that the user sees.
+      // Show the current stat that came with the error. A retry then expects the version that the user now sees.
       if (answer.current) setSeen(answer.current.stat);
       setSending(false);
     }

@@ -15,7 +15,7 @@ export function draftOf(node: NodeView, text: string, view: View): Draft {
   return { view, text, baseText: text, baseVersion: node.stat.version, baseCzxid: node.stat.czxid };
 }
 
-/** Keeps the user's text and bases it on the current version of the node. */
+/** Returns a draft that keeps the user's text but has the node's current version as its base. */
 export function rebased(draft: Draft, node: NodeView, theirs: string): Draft {
   return { ...draftOf(node, theirs, draft.view), text: draft.text };
 }

@@ -41,8 +41,8 @@ export interface EditorProps {
 }
 
 /**
- * Edits the data. Each write expects the version that the user saw. If the node changes meanwhile, the draft
- * becomes a conflict and the typed text is kept.
+ * Editor for a znode's data. A save is conditional on the version that the user saw. If the node changes during
+ * editing, the editor reports a conflict and keeps the typed text.
  */
 export function Editor({ node, text, view, charset, language, canWrite }: EditorProps) {
   const nt = useNodeTexts();

@@ -19,7 +19,7 @@ import css from './node.module.css';
 export interface HistoryPartProps {
   readonly node: NodeView;
   readonly canWrite: boolean;
-  /** Opens the editor with the restored text as a draft. */
+  /** Opens the editor, with the data of the restored version as an unsaved draft. */
   readonly onRestore: () => void;
 }
 

@@ -1,6 +1,6 @@
 /** Maximum length of a text that `layOutJson` formats. */
 const LAID_OUT_MAX = 262_144;
-/** Maximum number of indented levels. Deeper ones keep this indent, so that the result stays small. */
+/** Maximum indentation depth. Deeper levels are not indented further, so that the formatted text stays small. */
 const INDENTED_MAX = 32;
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;

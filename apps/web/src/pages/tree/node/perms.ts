@@ -26,7 +26,10 @@ export function permsFor(acl: readonly AclView[], identities: IdentityView['iden
     .reduce((sum, { perms }) => sum | perms, 0);
 }
 
-/** Returns whether the digests in an ACL are hidden. Saving such an ACL would lock everybody out. */
+/**
+ * Whether ZooKeeper has replaced the password hashes in an ACL with `x`. Saving such an ACL would lock out its digest
+ * users.
+ */
 export function isMasked(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
 }

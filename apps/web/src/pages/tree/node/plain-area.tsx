@@ -1,7 +1,10 @@
 import { type RefObject, useCallback } from 'react';
 import css from './node.module.css';
 
-/** Position of the caret; `anchor` is the start of a selection. Each line break counts as one character. */
+/**
+ * Caret position as text offsets, in which a line break counts as one character. A selection starts at `anchor` and
+ * ends at `head`.
+ */
 export interface Caret {
   readonly anchor: number;
   readonly head: number;
@@ -17,7 +20,7 @@ export interface PlainAreaProps {
   readonly onChange: (text: string) => void;
 }
 
-/** Callbacks for when the user leaves the field; null while it is not focused. */
+/** Callbacks to run when the text area loses the focus; null while it is not focused. */
 let waiting: Set<() => void> | null = null;
 
 function enter(): void {
@@ -30,7 +33,7 @@ function leave(): void {
   for (const release of released) release();
 }
 
-/** Resolves when no plain editor is focused. Replacing a focused editor would interrupt an input method. */
+/** Resolves when no `PlainArea` has the focus. Replacing a focused text area would interrupt typing with an IME. */
 export function untilLeft(): Promise<void> {
   return new Promise((resolve) => {
     if (waiting === null) resolve();

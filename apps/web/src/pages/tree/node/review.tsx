@@ -24,7 +24,7 @@ export interface ReviewProps {
   readonly guard: GuardDraft;
 }
 
-/** Shows the exact write before it is sent: operation, expected version, difference and notified sessions. */
+/** Previews a write: the operation, the expected version, a diff, and how many sessions will get a watch event. */
 export function Review({ draft, path, language, guard }: ReviewProps) {
   const t = useTranslate();
   const nt = useNodeTexts();

@@ -8,7 +8,7 @@ const GROUPS: readonly { readonly name: 'text' | 'coded' | 'inside'; readonly vi
   { name: 'inside', views: ['gzip', 'base64', 'url', 'java', 'hex'] },
 ];
 
-/** Selects how the bytes are decoded. */
+/** Dropdown that selects the format in which a znode's data is decoded and displayed. */
 export function ViewChoice({
   value,
   onChoose,

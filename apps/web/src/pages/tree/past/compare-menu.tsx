@@ -11,7 +11,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 
-/** Preset time offsets between the two points in time that are compared, ms. */
+/** Menu presets, ms. Each compares the displayed past tree with the tree this much later. */
 const STEPS = { minute: 60_000, tenMinutes: 600_000, hour: 3_600_000, day: 86_400_000 } as const;
 
 /** Returns the later moment to compare with, from the URL parameter `with`; null for the present. */

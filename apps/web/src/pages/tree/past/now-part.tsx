@@ -15,7 +15,7 @@ import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 import { usePastNode } from './past-node.ts';
 
-/** Returns the present node: `gone` if it does not exist, undefined while it is unknown. */
+/** Returns the znode's current state: `gone` if it does not exist, undefined while its state is unknown. */
 export function useNow(path: string): NodeView | 'gone' | undefined {
   const { data, error } = useNode(path);
   if (error !== null && faultOf(error).code === 'NONODE') return 'gone';

@@ -82,7 +82,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   );
 }
 
-/** Returns a tree that shows this moment. It starts with the folders that are open in the live tree. */
+/** Returns a store for the tree as it was at `zxid`. Initially, the same nodes are expanded as in the live tree. */
 function usePastTree(zxid: string, later: string | null): TreeStore {
   const queries = useQueryClient();
   const live = useTree();

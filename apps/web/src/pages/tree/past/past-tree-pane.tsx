@@ -90,7 +90,7 @@ function isDifferent(row: Row): boolean {
   return row.kind !== 'node' || row.since === undefined || row.since.what !== 'same' || row.since.below > 0;
 }
 
-/** Number of differences in the whole tree. */
+/** Shows how many znodes in the whole tree were removed, changed or added since `zxid`. */
 function Sum({ zxid, later }: { readonly zxid: string; readonly later: string | null }) {
   const t = usePastTreeTexts();
   const { data } = useQuery({

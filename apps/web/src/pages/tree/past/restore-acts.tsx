@@ -11,7 +11,7 @@ import { usePastTreeTexts } from './en.ts';
 import { useNow } from './now-part.tsx';
 import css from './past.module.css';
 
-/** Selection to restore. */
+/** The znode or subtree that the user chose to restore. */
 export interface Restoring {
   readonly path: string;
   /** Whether the znode's descendants are restored too. */

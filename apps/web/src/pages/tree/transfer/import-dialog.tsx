@@ -23,7 +23,7 @@ import { upload } from './upload.ts';
 const NOTES: readonly string[] = IMPORT_NOTES;
 
 export interface ImportDialogProps {
-  /** Target path if the file's own root is not used. */
+  /** Default import target for files whose paths are relative (plain JSON or YAML). */
   readonly path: string;
   readonly onClose: () => void;
 }

@@ -25,7 +25,7 @@ export function boxOf({ side, x, y }: NameSpot, width: number): Box {
   ]);
 }
 
-/** Returns whether two boxes do not overlap, which is the case if a line along one of their sides separates them. */
+/** Returns true if two boxes do not overlap. Looks for a separating line parallel to a side of either box. */
 export function isApart(a: Box, b: Box): boolean {
   return [a, b].some((box) =>
     box.some(([fromX, fromY], at) => {

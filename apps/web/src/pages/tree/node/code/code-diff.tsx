@@ -12,7 +12,7 @@ export interface CodeDiffProps {
   readonly after: string;
   readonly language: Language | null;
   readonly label: string;
-  /** Label of a folded part; `$` is replaced by its number of lines. */
+  /** Label of a collapsed run of unchanged lines; `$` is replaced by the number of lines. */
   readonly folded: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Returns the line separator that preserves the text: `\r\n` only if every line ends with it. Otherwise it is
- * `\n`, and each `\r` remains a character of its line.
+ * Returns the separator at which the text can be split into lines and joined again unchanged. This is `\r\n` if all
+ * line breaks are `\r\n`. Otherwise it is `\n`, and any `\r` stays part of its line.
  */
 export function lineBreakOf(text: string): '\r\n' | '\n' {
   const isAll = text.includes('\r\n') && !/(^|[^\r])\n|\r(?!\n)/.test(text);

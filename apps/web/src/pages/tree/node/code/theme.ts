@@ -69,7 +69,7 @@ const colours = HighlightStyle.define([
   { tag: [tags.comment, tags.meta], color: 'var(--ink-3)', fontStyle: 'italic' },
 ]);
 
-/** Returns the CodeMirror theme. It uses the page's CSS variables, so switching themes needs no new editor. */
+/** Returns the CodeMirror theme. It uses the page's CSS variables, so an open editor follows a change of page theme. */
 export function codeLook(): Extension {
   const nonce = styleNonce();
   return [look, syntaxHighlighting(colours), ...(nonce === '' ? [] : [EditorView.cspNonce.of(nonce)])];

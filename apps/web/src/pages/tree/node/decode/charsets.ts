@@ -22,7 +22,7 @@ export function isWellFormed(text: string): boolean {
 
 export const utf8: Charset = {
   decode: decoderOf('utf-8'),
-  // An unpaired surrogate has no UTF-8 form and would be replaced.
+  // Refuse text with an unpaired surrogate, because TextEncoder would replace the surrogate with U+FFFD.
   encode: (text) => (isWellFormed(text) ? new TextEncoder().encode(text) : null),
 };
 

@@ -20,7 +20,7 @@ export const GUESSES = [
 ] as const;
 export type Guess = (typeof GUESSES)[number];
 
-/** Maximum length of a text that is parsed to guess its format. */
+/** Texts with more characters than this are not parsed to guess their format; they count as plain text. */
 const LOOKED_AT_MAX = 262_144;
 
 /** Guesses the format of the bytes. */

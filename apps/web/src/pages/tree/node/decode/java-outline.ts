@@ -29,8 +29,8 @@ interface ClassDesc {
 class Unreadable extends Error {}
 
 /**
- * Returns an outline of a serialised Java object, one value a line; null if it cannot be parsed. Nothing is
- * executed.
+ * Returns a readable outline of a serialised Java object, with one value per line; null if it cannot be parsed. No code
+ * from the object is executed.
  */
 export function javaOutline(bytes: Uint8Array): string | null {
   try {

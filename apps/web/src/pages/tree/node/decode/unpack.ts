@@ -16,7 +16,7 @@ export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes
 export const isZlib = ([cmf = 0, flags = 0]: Uint8Array): boolean =>
   (cmf & 0x0f) === 8 && cmf >> 4 <= 7 && (flags & 0x20) === 0 && (cmf * 256 + flags) % 31 === 0;
 
-/** Unpacks gzip or zlib up to `UNPACKED_MAX`; returns null for other data. */
+/** Decompresses gzip or zlib data, truncating it at `UNPACKED_MAX` bytes. Returns null for any other data. */
 export async function unpack(packed: Uint8Array<ArrayBuffer>): Promise<Unpacked | null> {
   const format = isGzip(packed) ? 'gzip' : 'deflate';
   const reader = new Blob([packed]).stream().pipeThrough(new DecompressionStream(format)).getReader();

@@ -26,7 +26,10 @@ const url: Charset = {
   encode: (text) => (isWellFormed(text) ? utf8.encode(encodeURIComponent(text)) : null),
 };
 
-/** Encoding of each text view. Its text is editable only if encoding it again gives the same bytes. */
+/**
+ * Encoding used by each view that shows a znode's data as text. The text is editable only if encoding it again gives
+ * the original bytes.
+ */
 const CHARSETS: Partial<Record<View, Charset>> = {
   text: utf8,
   yaml: utf8,
