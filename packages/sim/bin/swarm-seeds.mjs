@@ -12,12 +12,27 @@ const FRESH_MINUTES = 10;
 const PINNED_MINUTES = 12;
 
 const PINNED_EACH = 10;
-/** Simulation runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
+/** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
 const IDLE = new Set(['5+1 6']);
 
-/** Returns the simulation runs whose seeds are fixed, so that every git commit is tested with the same runs. */
+const CHANGING = { members: 3, observers: 2, reconfig: true };
+/** Runs that once found a bug in the server or in a checker. */
+const REGRESSIONS = [
+  // A client restores a path both as a data watch and as a creation watch, and gets two events for it.
+  { seed: 320_395_454, members: 1, observers: 0, minutes: 10 },
+  // A leader must be elected although a voter of a proposed configuration is in a later election round.
+  { seed: 2_612_250_026, ...CHANGING, minutes: 3 },
+  // The simulator must not wipe a disk while only two members vote.
+  { seed: 2_612_250_010, ...CHANGING, minutes: 3 },
+  // The leader fails while a reconfig is proposed but not committed.
+  ...[910_254, 910_301, 910_549, 910_660].map((seed) => ({ seed, ...CHANGING, minutes: 10 })),
+  // A crash loses a reconfig's log entry but keeps its configuration file, which the next leader then activates.
+  { seed: 920_042, ...CHANGING, minutes: 10 },
+];
+
+/** Returns the runs that use the same seeds at every commit. */
 export function pinnedRuns() {
-  return SHAPES.flatMap((shape) => {
+  const firstSeeds = SHAPES.flatMap((shape) => {
     const runs = [];
     for (let seed = 1; runs.length < PINNED_EACH; seed++) {
       if (IDLE.has(`${shape.members}+${shape.observers} ${seed}`)) continue;
@@ -25,11 +40,12 @@ export function pinnedRuns() {
     }
     return runs;
   });
+  return [...firstSeeds, ...REGRESSIONS];
 }
 
 /**
- * Returns the simulation run number `index` among the runs without a fixed seed. Its seed is derived from the text
- * `origin`, so the same text gives the same runs.
+ * Returns run number `index` of the fresh runs, whose seeds are not pinned but derived from the text `origin`. The same
+ * text gives the same runs.
  */
 export function freshRun(origin, index) {
   const seed = createHash('sha256').update(`${origin} ${index}`).digest().readUInt32BE(0) % SEED_MAX;

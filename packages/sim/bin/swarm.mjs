@@ -26,8 +26,9 @@ function currentCommit() {
   }
 }
 
-export function commandOf({ seed, members, observers, minutes }) {
-  return `npm run sim -- --seed ${seed} --members ${members} --observers ${observers} --minutes ${minutes}`;
+export function commandOf({ seed, members, observers, minutes, reconfig }) {
+  const shape = `--members ${members} --observers ${observers}${reconfig ? ' --reconfig' : ''}`;
+  return `npm run sim -- --seed ${seed} ${shape} --minutes ${minutes}`;
 }
 
 /** Distributes runs over `count` worker processes until `next` returns null. Calls `done` after each run. */
