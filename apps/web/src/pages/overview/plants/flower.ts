@@ -41,6 +41,8 @@ export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: Flower
   const opening = Math.min(1.35, 0.35 + count * 0.075);
   const share = writesPerSecond > 0 ? 0.12 + writesPerSecond / BUSY_PER_SECOND : 0;
   const busy = Math.round(count * Math.min(1, share));
+  // Multiplying a ray's index by a number that is coprime to `count` scatters the highlighted tips.
+  const stride = count % 7 === 0 ? 11 : 7;
   let rays = '';
   const tips: Tip[] = [];
   for (let at = 0; at < count; at += 1) {
@@ -48,8 +50,7 @@ export function flowerOf({ znodes, isOfClients, writesPerSecond, scale }: Flower
     const length = height * (1 - 0.16 * Math.abs(angle / 1.35) + (at % 2 === 0 ? 0.07 : 0));
     const [x, y] = [round(Math.sin(angle) * length), round(-Math.cos(angle) * length)];
     rays += `M0 0Q${round(Math.sin(angle) * length * 0.35)} ${round(-length * 0.62)} ${x} ${y}`;
-    // Highlight some of the ray ends to show write activity. Multiplying the index by 7 scatters the highlights.
-    tips.push({ x, y, isBusy: (at * 7) % count < busy, turn: Math.round((angle * 180) / Math.PI) });
+    tips.push({ x, y, isBusy: (at * stride) % count < busy, turn: Math.round((angle * 180) / Math.PI) });
   }
   return { rays, tips, height: height * 1.07 + (isOfClients ? LEAF_HEIGHT : 0) };
 }
