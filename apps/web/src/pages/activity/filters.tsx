@@ -4,6 +4,7 @@ import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
 import { isPublic, readQuery } from '../../shared/session-query.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
+import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
 import { faultOf } from '../../shared/wire/call.ts';
 import { activityApi } from './activity-api.ts';
@@ -83,8 +84,22 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           onUse={useTime}
           onClear={() => onGo({ from: undefined, to: undefined, sel: undefined })}
         >
-          <Field name="from" label={at('from')} type="datetime-local" value={localText(shownFrom)} />
-          <Field name="to" label={at('to')} type="datetime-local" value={localText(shownTo)} />
+          <Field
+            className={css.field}
+            name="from"
+            label={at('from')}
+            type="datetime-local"
+            step={1}
+            defaultValue={localText(shownFrom)}
+          />
+          <Field
+            className={css.field}
+            name="to"
+            label={at('to')}
+            type="datetime-local"
+            step={1}
+            defaultValue={localText(shownTo)}
+          />
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
         <FilterBox
@@ -97,7 +112,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           }}
           onClear={() => onGo({ path: undefined })}
         >
-          <Field name="path" label={at('path.hint')} value={path ?? ''} />
+          <Field className={css.field} name="path" label={at('path.hint')} defaultValue={path ?? ''} />
         </FilterBox>
         <FilterBox
           name={at('client')}
@@ -106,7 +121,12 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           onUse={useClient}
           onClear={() => onGo({ session: undefined, client: undefined })}
         >
-          <Field name="client" label={at('client.hint')} value={session ?? client ?? ''} />
+          <Field
+            className={css.field}
+            name="client"
+            label={at('client.hint')}
+            defaultValue={session ?? client ?? ''}
+          />
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
         <FilterBox
@@ -119,7 +139,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           }}
           onClear={() => onGo({ who: undefined })}
         >
-          <Field name="who" label={at('who.hint')} value={who ?? ''} />
+          <Field className={css.field} name="who" label={at('who.hint')} defaultValue={who ?? ''} />
         </FilterBox>
       </div>
       <div className={css.filters}>
@@ -141,30 +161,6 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
         />
       </div>
     </>
-  );
-}
-
-interface FieldProps {
-  readonly name: string;
-  readonly label: string;
-  readonly value: string;
-  readonly type?: 'text' | 'datetime-local';
-}
-
-function Field({ name, label, value, type = 'text' }: FieldProps) {
-  return (
-    <label className={css.field}>
-      <span className="label">{label}</span>
-      <input
-        name={name}
-        type={type}
-        step={1}
-        defaultValue={value}
-        className="mono"
-        spellCheck={false}
-        autoComplete="off"
-      />
-    </label>
   );
 }
 

@@ -105,25 +105,24 @@ export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
           />
         </div>
       )}
-      <label>
-        <span className="label">{t('reason')}</span>
-        <input
-          value={typed.reason}
-          maxLength={500}
-          placeholder={t(needsReason ? 'required' : 'optional')}
-          required={needsReason}
-          onChange={(event) => set({ reason: event.target.value })}
-        />
-      </label>
-      <label>
-        <span className="label">{t('ticket')}</span>
-        <input
-          value={typed.ticket}
-          maxLength={100}
-          required={needsReason}
-          onChange={(event) => set({ ticket: event.target.value })}
-        />
-      </label>
+      <Field
+        label={t('reason')}
+        value={typed.reason}
+        isMono={false}
+        spellCheck
+        maxLength={500}
+        placeholder={t(needsReason ? 'required' : 'optional')}
+        required={needsReason}
+        onText={(reason) => set({ reason })}
+      />
+      <Field
+        label={t('ticket')}
+        value={typed.ticket}
+        isMono={false}
+        maxLength={100}
+        required={needsReason}
+        onText={(ticket) => set({ ticket })}
+      />
     </div>
   );
 }

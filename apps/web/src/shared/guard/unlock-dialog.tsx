@@ -60,14 +60,15 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
           {t('unlock.until', { time: formatTime(nowMs + UNLOCKED_MS, language) })}{' '}
           {clients === undefined || clients === 0 ? null : t('unlock.clients', { n: clients })}
         </p>
-        <label className={dialogCss.field}>
-          <span className="label">{t('unlock.reason', { n: REASON_MIN })}</span>
-          <input
-            value={typed.reason}
-            maxLength={500}
-            onChange={(event) => setTyped({ ...typed, reason: event.target.value })}
-          />
-        </label>
+        <Field
+          className={dialogCss.field}
+          label={t('unlock.reason', { n: REASON_MIN })}
+          value={typed.reason}
+          isMono={false}
+          spellCheck
+          maxLength={500}
+          onText={(reason) => setTyped({ ...typed, reason })}
+        />
         <div className={dialogCss.pair}>
           <Field
             className={dialogCss.field}

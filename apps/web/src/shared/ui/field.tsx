@@ -2,10 +2,10 @@ import type { InputHTMLAttributes } from 'react';
 
 export interface FieldProps extends Omit<InputHTMLAttributes<HTMLInputElement>, 'onChange'> {
   readonly label: string;
-  readonly value: string;
   /** Whether the text is set in the monospace font. Default: true. */
   readonly isMono?: boolean;
-  readonly onText: (text: string) => void;
+  /** Omit it and use `defaultValue` if a form reads the field only when it is submitted. */
+  readonly onText?: (text: string) => void;
 }
 
 /** A labelled text field for paths, names and codes, without spell check and completion. */
@@ -17,7 +17,7 @@ export function Field({ label, className, isMono = true, onText, ...input }: Fie
         className={isMono ? 'mono' : undefined}
         spellCheck={false}
         autoComplete="off"
-        onChange={(event) => onText(event.target.value)}
+        onChange={(event) => onText?.(event.target.value)}
         {...input}
       />
     </label>

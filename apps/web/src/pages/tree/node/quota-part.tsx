@@ -7,6 +7,7 @@ import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Field } from '../../../shared/ui/field.tsx';
 import { say } from '../../../shared/ui/toast.ts';
 import { faultOf } from '../../../shared/wire/call.ts';
 import { useNodeTexts } from '../en.ts';
@@ -14,7 +15,7 @@ import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 
 const FIELDS = ['nodesSoft', 'nodesHard', 'bytesSoft', 'bytesHard'] as const;
-type Field = (typeof FIELDS)[number];
+type Limit = (typeof FIELDS)[number];
 
 /** Shows the limits and the usage of a subtree. The quota may be set on an ancestor. */
 export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
@@ -107,7 +108,7 @@ function Limits({ quota, canWrite, onDone }: LimitsProps) {
   const nt = useNodeTexts();
   // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
   const guard = useGuardDraft('/zookeeper/quota');
-  const [typed, setTyped] = useState<Record<Field, string>>(() => textsOf(quota.limits));
+  const [typed, setTyped] = useState<Record<Limit, string>>(() => textsOf(quota.limits));
   const [fault, setFault] = useState<Fault | null>(null);
   const send = async (limits: QuotaLimits | null): Promise<void> => {
     setFault(null);
@@ -127,17 +128,15 @@ function Limits({ quota, canWrite, onDone }: LimitsProps) {
   return (
     <form className={css.limits} onSubmit={submit}>
       {FIELDS.map((field) => (
-        <label key={field}>
-          <span className="label">{nt(`quota.${field}`)}</span>
-          <input
-            className="mono"
-            type="number"
-            min={0}
-            value={typed[field]}
-            placeholder={nt('quota.free')}
-            onChange={(event) => setTyped({ ...typed, [field]: event.target.value })}
-          />
-        </label>
+        <Field
+          key={field}
+          label={nt(`quota.${field}`)}
+          type="number"
+          min={0}
+          value={typed[field]}
+          placeholder={nt('quota.free')}
+          onText={(text) => setTyped({ ...typed, [field]: text })}
+        />
       ))}
       <div className={css.whole}>
         <GuardFields draft={guard} />
@@ -161,7 +160,7 @@ function Limits({ quota, canWrite, onDone }: LimitsProps) {
   );
 }
 
-function textsOf(limits: QuotaLimits | null): Record<Field, string> {
+function textsOf(limits: QuotaLimits | null): Record<Limit, string> {
   const text = (n: number | null | undefined) => (n === null || n === undefined ? '' : String(n));
   return {
     nodesSoft: text(limits?.nodesSoft),
@@ -172,7 +171,7 @@ function textsOf(limits: QuotaLimits | null): Record<Field, string> {
 }
 
 /** Parses the quota form. Returns null if no limit is set, which disables the Save button. */
-function limitsOf(typed: Record<Field, string>): QuotaLimits | null {
+function limitsOf(typed: Record<Limit, string>): QuotaLimits | null {
   const number = (text: string) => (/^\d{1,15}$/.test(text) ? Number(text) : null);
   const limits = {
     nodesSoft: number(typed.nodesSoft),
