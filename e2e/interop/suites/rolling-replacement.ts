@@ -22,7 +22,7 @@ interface Host {
   readonly config: Readonly<Record<string, string>>;
 }
 
-/** Apache with dynamic reconfiguration, whose leader rejects members that do not know the configuration version. */
+/** Apache with dynamic reconfiguration, whose members exchange a configuration version when they connect. */
 const DYNAMIC: Host = { version: '3.9.6', config: { reconfigEnabled: 'true', standaloneEnabled: 'false' } };
 /**
  * Apache 3.4, whose members send no configuration version when they connect to a leader. A new 3.4 member writes a log

@@ -25,7 +25,7 @@ const filters = {
   path: Type.Optional(znodePath),
   /** Only activity of the session with this alias (the name shown in place of the secret session id). */
   session: Type.Optional(alias),
-  /** Beginning of a client's address, such as `10.2.0.41`. */
+  /** Only activity of these clients: `host:port`, a host such as `10.2.0.41`, or a prefix such as `10.2.`. */
   client: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
   /** Only activity of this person, named as in the audit log. */
   who: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),

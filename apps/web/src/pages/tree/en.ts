@@ -226,7 +226,7 @@ export const en = {
   'watches.owner': 'This node belongs to session',
   'watches.none': 'No client watches this node.',
   'watches.some': ({ n }) => `${many(n, 'session watches', 'sessions watch')} this node:`,
-  'watches.unknown': 'Watches of this node are unknown: no member lists them.',
+  'watches.unknown': 'Watches of this node are unknown: no member reports them.',
   'watches.blind': ({ member, word, cause }) => `Member ${member} does not answer ${word}: ${cause}`,
   'watches.cost': 'Watches are read once when this tab opens, because wchc is costly for the members.',
   'watches.again': 'Refresh',

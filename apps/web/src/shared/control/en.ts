@@ -31,7 +31,7 @@ export const en = {
   'short.isolate': 'Isolate',
   'short.rejoin': 'Rejoin',
   'does.kill': ({ name }) => `${name} stops.`,
-  'does.pause': ({ name, s }) => `${name} does not answer for ${s} s.`,
+  'does.pause': ({ name, s }) => `${name} will not answer for ${s} s.`,
   'does.resume': ({ name }) => `${name} answers again.`,
   'does.restart': ({ name }) => `${name} restarts with its data.`,
   'does.start': ({ name }) => `${name} starts with its data.`,

@@ -27,10 +27,10 @@ export const SHOWN_PER_SECOND_MAX = 120;
 const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, inform: 360, vote: 420 };
 const VOTE_STAYS_MS = 2_400;
 /**
- * Each link has a token bucket that limits how many particles are drawn in a burst. Despite the name, this is the
- * bucket's smallest capacity; the capacity is larger if a batch of messages covers a longer time.
+ * Each link has a token bucket that limits how many particles are drawn in a burst. This is its smallest
+ * capacity; the capacity is larger if a batch of messages covers a longer time.
  */
-const BUCKET_MAX = 24;
+const BUCKET_MIN = 24;
 /** How long a link counts as busy after its last batch of messages, ms. Batches arrive about once a second. */
 const BUSY_MS = 2_000;
 
@@ -103,7 +103,7 @@ export class ParticleField {
 
   #link(from: number, to: number, nowMs: number, spanMs: number): LinkState {
     const key = `${from}>${to}`;
-    const most = Math.max(BUCKET_MAX, (SHOWN_PER_SECOND_MAX * spanMs) / 1_000);
+    const most = Math.max(BUCKET_MIN, (SHOWN_PER_SECOND_MAX * spanMs) / 1_000);
     let link = this.#links.get(key);
     if (link === undefined) {
       link = { tokens: most, atMs: nowMs, seen: 0, shown: 0 };
