@@ -18,6 +18,9 @@ function chromium(): string | undefined {
 }
 
 const executablePath = chromium();
+/** Each of these workers runs a `vivarium up`, which uses CPU time even while it is idle. So more workers are slower. */
+const sharingWorkers = Math.max(2, Math.floor(availableParallelism() / 2));
+const OWN_SERVERS = 'own-servers/*.spec.ts';
 
 export default defineConfig({
   testDir: '.',
@@ -25,8 +28,12 @@ export default defineConfig({
   // Do not transpile the compiled packages again; that would take seconds in each new clone.
   build: { external: ['**/packages/*/dist/**', '**/apps/*/dist/**'] },
   fullyParallel: false,
-  // Each worker starts its own `vivarium up` and spends part of its time waiting for it.
-  workers: Math.max(3, Math.floor(availableParallelism() / 2)),
+  // One more worker runs the tests that start their own servers, and uses the time in which the other workers wait.
+  workers: sharingWorkers + 1,
+  projects: [
+    { name: 'own servers', testMatch: OWN_SERVERS, workers: Math.floor(sharingWorkers / 2) },
+    { name: 'shared server', testIgnore: OWN_SERVERS, workers: sharingWorkers },
+  ],
   // CI repeats a failed test once and lists it as flaky.
   retries: process.env.CI === undefined ? 0 : 1,
   forbidOnly: true,
@@ -41,8 +48,6 @@ export default defineConfig({
     viewport: { width: 1440, height: 900 },
     // Turn animations off, because without a GPU they take most of the run time. Tests of animations turn them on.
     contextOptions: { reducedMotion: 'reduce' },
-    // Reset the page between tests instead of opening a new one, whose process would compile all scripts again.
-    reuseContext: true,
     launchOptions: {
       ...(executablePath === undefined ? {} : { executablePath }),
       args: [
@@ -56,6 +61,8 @@ export default defineConfig({
         // Keep one renderer process across navigations, and start no spare one.
         '--disable-site-isolation-trials',
         '--renderer-process-limit=1',
+        // A page lives for seconds, so the optimizing compiler and frequent garbage collection do not pay off.
+        '--js-flags=--no-turbofan --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32',
       ],
     },
   },

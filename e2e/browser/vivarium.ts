@@ -1,7 +1,8 @@
-import { test as base, expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { OPEN_ACL, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { parentOf } from '@vivarium/jute';
 import { Vivarium } from '../harness/vivarium-up.ts';
+import { test as base } from './reused-page.ts';
 
 export { Vivarium };
 
@@ -50,21 +51,18 @@ export const test = base.extend<Each, Worker>({
     },
     { auto: true },
   ],
-  strays: [
-    async ({ page, vivarium }, use) => {
-      const strays: string[] = [];
-      page.on('request', (request) => {
-        const { origin, protocol } = new URL(request.url());
-        if (origin !== vivarium.origin && protocol !== 'data:') strays.push(`request to ${request.url()}`);
-      });
-      page.on('pageerror', (error) => strays.push(`error: ${error.message}`));
-      page.on('console', (message) => {
-        if (/Content Security Policy|Trusted/i.test(message.text())) strays.push(message.text());
-      });
-      await use(strays);
-    },
-    { auto: true },
-  ],
+  strays: async ({ page, vivarium }, use) => {
+    const strays: string[] = [];
+    page.on('request', (request) => {
+      const { origin, protocol } = new URL(request.url());
+      if (origin !== vivarium.origin && protocol !== 'data:') strays.push(`request to ${request.url()}`);
+    });
+    page.on('pageerror', (error) => strays.push(`error: ${error.message}`));
+    page.on('console', (message) => {
+      if (/Content Security Policy|Trusted/i.test(message.text())) strays.push(message.text());
+    });
+    await use(strays);
+  },
 });
 
 export { expect };

@@ -10,6 +10,8 @@ import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
+/** Set by `npm test` to save CPU time. Benchmarks and interop suites run without these flags. */
+const NODE_FLAGS = process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [];
 
 /** A `vivarium up` process, started like a user would. */
 export class Vivarium {
@@ -49,7 +51,17 @@ export class Vivarium {
     // With an external ensemble, do not query the default AdminServer port: an unrelated server may listen there.
     const isElsewhere = more.includes('--connect') || more.includes('--connect-config');
     const noAdmin = isElsewhere && !more.includes('--admin-port') ? ['--admin-port', '0'] : [];
-    const args = [LAUNCHER, 'up', '--port', String(port), '--data', dataDir, ...noAdmin, ...more];
+    const args = [
+      ...NODE_FLAGS,
+      LAUNCHER,
+      'up',
+      '--port',
+      String(port),
+      '--data',
+      dataDir,
+      ...noAdmin,
+      ...more,
+    ];
     return Vivarium.of(spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] }), dataDir);
   }
 

@@ -55,6 +55,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'shared',
+          execArgv: process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [],
           include: isQuick ? QUICK : ALL,
           exclude: [...configDefaults.exclude, ...FUZZ],
         },

@@ -1,6 +1,8 @@
 // Runs in each vitest worker before a test file is loaded.
 import { readdirSync, statSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
+import threads, { type WorkerOptions } from 'node:worker_threads';
 import { expect } from 'vitest';
 
 /**
@@ -26,5 +28,21 @@ function equalBytes(a: unknown, b: unknown): boolean | undefined {
   return areBytes ? Buffer.compare(a, b) === 0 : undefined;
 }
 
+/**
+ * Starts member threads from the bundle, as `vivarium up` does. A thread that loads the compiled modules one by one
+ * needs four times as long to start, and the tests start hundreds of threads.
+ */
+function useBundledMembers(): void {
+  if (threads.Worker.name === 'BundledWorker') return;
+  const bundle = join(import.meta.dirname, '../../apps/cli/dist/packed/member-worker.js');
+  threads.Worker = class BundledWorker extends threads.Worker {
+    constructor(file: string | URL, options?: WorkerOptions) {
+      super(String(file).endsWith('/dist/thread/member-worker.js') ? bundle : file, options);
+    }
+  };
+  syncBuiltinESMExports();
+}
+
 resolvePackages();
+if (process.env.VIVARIUM_BUILT === '1') useBundledMembers();
 expect.addEqualityTesters([equalBytes]);

@@ -1,10 +1,13 @@
 // `npm run check`: checks types, lint, formatting, unused code, the repository rules (imports between packages and
-// layers, purity, file size) and commit subjects. `--beside-tests` skips the repository rules, because they also run as
-// unit tests.
+// layers, purity, file size) and commit subjects. `--beside-tests` lowers the priority and skips the repository
+// rules, because they also run as unit tests.
+import { constants, setPriority } from 'node:os';
 import { checkSubjects } from './steps/commit-subjects.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { bin, must, npm } from './steps/run.mjs';
 
+const isBesideTests = process.argv.includes('--beside-tests');
+if (isBesideTests) setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
 await ensureInstalled();
 const tsc = bin('typescript/bin/tsc');
 await must('tsc', process.execPath, [tsc, '-b', 'packages/tooling/tsconfig.all.json']);
@@ -23,7 +26,7 @@ await must('knip', process.execPath, [
   '--no-progress',
   '--cache',
 ]);
-if (!process.argv.includes('--beside-tests'))
+if (!isBesideTests)
   await must('rules of the repository', process.execPath, [
     bin('vitest/vitest.mjs'),
     'run',

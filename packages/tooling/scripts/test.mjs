@@ -9,6 +9,20 @@ import { ensureInstalled } from './steps/install.mjs';
 import { bin, node } from './steps/run.mjs';
 import { Tally } from './steps/tally.mjs';
 
+/**
+ * V8 flags for the processes of the tests, which are too short-lived to profit from early optimization or from
+ * returning memory. They save a tenth of the CPU time. Only Node.js 20 gets them: a version that lacks one refuses it.
+ */
+const NODE_20_FLAGS = [
+  '--interrupt-budget=1000000',
+  '--no-memory-reducer',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+  '--min-semi-space-size=16',
+  '--initial-old-space-size=256',
+];
+if (process.version.startsWith('v20.')) process.env.VIVARIUM_NODE_FLAGS ??= NODE_20_FLAGS.join(' ');
+
 const selection = process.argv.slice(2).filter((argument) => argument !== '--quick');
 const isQuick = selection.length < process.argv.length - 2;
 const isWhole = !isQuick && selection.length === 0;
@@ -19,8 +33,6 @@ const chromium = isWhole ? await ensureTestBrowser() : '';
 const reports = mkdtempSync(join(tmpdir(), 'vivarium-test-'));
 const tally = new Tally();
 
-// Run the static checks in parallel with the unit tests, which leave the CPU idle while they wait.
-const checks = isWhole ? node(['packages/tooling/scripts/check.mjs', '--beside-tests']) : null;
 const unitReport = join(reports, 'unit.json');
 const unit = await node(
   [
@@ -37,7 +49,8 @@ const unit = await node(
 tally.addReport('vitest', unitReport, unit);
 
 if (isWhole) {
-  tally.addCheck('the static checks', await checks);
+  // Run the static checks at low priority beside the browser tests, which leave the CPU idle while they wait.
+  const checks = node(['packages/tooling/scripts/check.mjs', '--beside-tests']);
   const browserReport = join(reports, 'browser.json');
   const browser = await node(
     [
@@ -56,5 +69,6 @@ if (isWhole) {
     },
   );
   tally.addReport('Playwright', browserReport, browser);
+  tally.addCheck('the static checks', await checks);
 }
 tally.close();

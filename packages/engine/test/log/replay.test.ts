@@ -119,7 +119,7 @@ describe('log replay', () => {
       replay.accept(entry(first, { type: OpCode.createSession, timeoutMs: 1 }), 'log.200000001', 16);
       expect(() => replay.accept(entry(first + 1, body), 'log.200000001', 99)).toThrow(missing);
       // A replay from a snapshot accepts the same entry, because the snapshot may already contain later transactions.
-    const above = replayOf(makeZxid(1, 9)).replay;
+      const above = replayOf(makeZxid(1, 9)).replay;
       above.accept(entry(first, body), 'log.200000001', 16);
       expect(above.replayed).toBe(1);
     });

@@ -1,5 +1,6 @@
-import { startServer } from '../harness/index.ts';
-import { expect, test, Vivarium } from './vivarium.ts';
+import { startServer } from '../../harness/index.ts';
+import { test } from '../reused-page.ts';
+import { expect, Vivarium } from '../vivarium.ts';
 
 test('a wrong chroot is explained on every page in both languages, and step by step on Connections', async ({
   page,

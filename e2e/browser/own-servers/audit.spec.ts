@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { expect, row, test, treeUrl, Vivarium } from './vivarium.ts';
+import { test } from '../reused-page.ts';
+import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
 test('a write is found, compared and undone on the audit page', async ({ page }) => {
   const vivarium = await Vivarium.start();

@@ -1,6 +1,7 @@
 import { ZooKeeper } from '@vivarium/client';
-import { startEnsemble } from '../harness/index.ts';
-import { editor, expect, test, treeUrl, Vivarium } from './vivarium.ts';
+import { startEnsemble } from '../../harness/index.ts';
+import { test } from '../reused-page.ts';
+import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
 test('the first change of a znode that is older than the history shows the old data', async ({ page }) => {
   const ensemble = await startEnsemble({ members: ['vivarium', 'vivarium', 'vivarium'], label: 'older' });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
-import { overlappingNames } from './overlaps.ts';
-import { expect, test, Vivarium } from './vivarium.ts';
+import { overlappingNames } from '../overlaps.ts';
+import { test } from '../reused-page.ts';
+import { expect, Vivarium } from '../vivarium.ts';
 
 /**
  * All tests in this file share one `vivarium up` with the demo. It is not a worker fixture, because Playwright would

@@ -1,6 +1,7 @@
-import { overlappingNames } from './overlaps.ts';
-import { inBothStyles } from './page-checks.ts';
-import { expect, test, Vivarium } from './vivarium.ts';
+import { overlappingNames } from '../overlaps.ts';
+import { inBothStyles } from '../page-checks.ts';
+import { test } from '../reused-page.ts';
+import { expect, Vivarium } from '../vivarium.ts';
 
 const WIDTHS = [1024, 1280, 1440, 1920];
 

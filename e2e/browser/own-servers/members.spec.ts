@@ -1,7 +1,8 @@
-import { startEnsemble } from '../harness/index.ts';
-import { accessibilityProblems, expectFitting, PHONE, WIDE } from './page-checks.ts';
-import { replaceMember } from './replace-member.ts';
-import { expect, test, Vivarium } from './vivarium.ts';
+import { startEnsemble } from '../../harness/index.ts';
+import { accessibilityProblems, expectFitting, PHONE, WIDE } from '../page-checks.ts';
+import { replaceMember } from '../replace-member.ts';
+import { test } from '../reused-page.ts';
+import { expect, Vivarium } from '../vivarium.ts';
 
 test('a member is replaced step by step, and the page follows the ensemble', async ({ page }) => {
   test.setTimeout(480_000);

@@ -1,4 +1,5 @@
-import { expect, row, test, treeUrl, Vivarium } from './vivarium.ts';
+import { test } from '../reused-page.ts';
+import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
 const CHILDREN = 100_000;
 const AT_ONCE = 1_000;

@@ -3,8 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { expectClean, inBothStyles } from './page-checks.ts';
-import { expect, test, Vivarium } from './vivarium.ts';
+import { expectClean, inBothStyles } from '../page-checks.ts';
+import { test } from '../reused-page.ts';
+import { expect, Vivarium } from '../vivarium.ts';
 
 test('a problem is shown with its messages, and each destination can be tested', async ({ page }, info) => {
   const received: string[] = [];

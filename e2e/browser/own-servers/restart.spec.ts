@@ -1,8 +1,9 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from '../harness/index.ts';
-import { editor, expect, row, test, treeUrl, Vivarium } from './vivarium.ts';
+import { freePort } from '../../harness/index.ts';
+import { test } from '../reused-page.ts';
+import { editor, expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
 /** Starts a server on a port from `freePort`, so that nothing else takes the port while the server restarts. */
 async function start(): Promise<Vivarium> {
