@@ -1,4 +1,7 @@
-import { type Browser, test as base, type Page } from '@playwright/test';
+import { type Browser, test as base, type Page, type PlaywrightTestOptions } from '@playwright/test';
+
+/** The settings of the configuration that tests change on the page. */
+type Settings = Pick<PlaywrightTestOptions, 'viewport' | 'colorScheme' | 'contextOptions'>;
 
 /**
  * One page that the tests of a worker use in turn, so that the dashboard's scripts stay cached and compiled.
@@ -29,14 +32,18 @@ class ReusedPage {
   }
 
   /** Undoes what a test did to the page and its context, or closes both if that is not possible. */
-  async reset(viewport: ReturnType<Page['viewportSize']>): Promise<void> {
+  async reset(settings: Settings): Promise<void> {
     const page = this.#page;
     if (page === null) return;
+    // Undoing fails if the page has crashed or is still navigating.
+    if (this.#isResettable) await this.#undo(page, settings).catch(() => { this.#isResettable = false; });
+    if (this.#isResettable) return;
+    this.#page = null;
+    await page.context().close();
+  }
+
+  async #undo(page: Page, { viewport, colorScheme, contextOptions }: Settings): Promise<void> {
     const context = page.context();
-    if (!this.#isResettable) {
-      this.#page = null;
-      return context.close();
-    }
     for (const other of context.pages()) if (other !== page) await other.close();
     for (const event of ['request', 'console', 'pageerror']) page.removeAllListeners(event);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
@@ -48,10 +55,11 @@ class ReusedPage {
     this.#origins.clear();
     await session.detach();
     await context.clearCookies();
-    await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+    await page.emulateMedia({ colorScheme, reducedMotion: contextOptions.reducedMotion ?? null });
     if (viewport !== null) await page.setViewportSize(viewport);
   }
 
+  /** Wraps a method whose effect cannot be undone, so that the page is replaced after a test that calls it. */
   #replaceAfter<Owner, Name extends keyof Owner>(owner: Owner, name: Name): void {
     const method = owner[name] as (...args: unknown[]) => unknown;
     owner[name] = ((...args: unknown[]) => {
@@ -61,10 +69,11 @@ class ReusedPage {
   }
 }
 
+/** For tests that start their own servers. `vivarium.ts` extends it with a shared `vivarium up`. */
 export const test = base.extend<object, { readonly reusedPage: ReusedPage }>({
   reusedPage: [({ browser }, use) => use(new ReusedPage(browser)), { scope: 'worker' }],
-  page: async ({ reusedPage, viewport }, use) => {
+  page: async ({ reusedPage, viewport, colorScheme, contextOptions }, use) => {
     await use(await reusedPage.get());
-    await reusedPage.reset(viewport);
+    await reusedPage.reset({ viewport, colorScheme, contextOptions });
   },
 });

@@ -11,7 +11,7 @@ import { Tally } from './steps/tally.mjs';
 
 /**
  * V8 flags for the processes of the tests, which are too short-lived to profit from early optimization or from
- * returning memory. They save a tenth of the CPU time. Only Node.js 20 gets them: a version that lacks one refuses it.
+ * returning memory. They save a tenth of the CPU time. Only Node.js 20 gets them, because an unknown flag is an error.
  */
 const NODE_20_FLAGS = [
   '--interrupt-budget=1000000',
@@ -21,7 +21,8 @@ const NODE_20_FLAGS = [
   '--min-semi-space-size=16',
   '--initial-old-space-size=256',
 ];
-if (process.version.startsWith('v20.')) process.env.VIVARIUM_NODE_FLAGS ??= NODE_20_FLAGS.join(' ');
+const nodeFlags = process.version.startsWith('v20.') ? NODE_20_FLAGS : [];
+process.env.VIVARIUM_NODE_FLAGS = nodeFlags.join(' ');
 
 const selection = process.argv.slice(2).filter((argument) => argument !== '--quick');
 const isQuick = selection.length < process.argv.length - 2;
@@ -54,6 +55,7 @@ if (isWhole) {
   const browserReport = join(reports, 'browser.json');
   const browser = await node(
     [
+      ...nodeFlags,
       bin('@playwright/test/cli.js'),
       'test',
       '--config=e2e/browser/playwright.config.ts',
