@@ -7,7 +7,7 @@ export const en = {
   'head.unknown': ({ name }) => `${name} does not answer`,
   'head.attention': ({ name }) => `${name} needs attention`,
   'head.soon': ({ name }) => `${name} needs attention soon`,
-  'head.for': ({ time }) => ` (for the last ${time}).`,
+  'head.for': ({ time }) => ` (for ${time}).`,
   'head.end': '.',
   'head.more': ({ n }) => ` ${many(n, 'more ensemble needs', 'more ensembles need')} attention.`,
   'head.well': ({ n }) =>

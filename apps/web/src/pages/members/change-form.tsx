@@ -87,7 +87,7 @@ function Typed({ value, onText, ...rest }: FieldProps) {
   const [typed, setTyped] = useState(value);
   const type = (text: string) => {
     setTyped(text);
-    onText(text);
+    onText?.(text);
   };
   return <Field className={dialogCss.field} value={typed} onText={type} {...rest} />;
 }
