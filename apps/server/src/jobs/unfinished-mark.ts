@@ -25,7 +25,7 @@ export class UnfinishedMark {
 
   /**
    * Reads the password from `file`, or creates and stores a new one. After a restart, the dashboard needs the same
-   * password to finish the nodes that still have the temporary ACL entry.
+   * password to replace this temporary ACL entry with the final ACL on the nodes that still have it.
    */
   static async open(file: string): Promise<UnfinishedMark> {
     const kept = (await readStored(file)) ?? '';

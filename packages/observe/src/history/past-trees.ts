@@ -39,7 +39,7 @@ export interface PastTreesPorts {
   /** Returns the current tree; null if the dashboard keeps no replica of the ensemble's tree. */
   readonly now: () => DataTree | null;
   readonly identities: () => readonly AuthId[];
-  /** Seed of the trees' name hashes; see DataTree. */
+  /** Random seed of the hash function with which each tree looks up its znodes; see the `DataTree` constructor. */
   readonly hashSeed: number;
 }
 

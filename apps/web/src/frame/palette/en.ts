@@ -39,9 +39,9 @@ export const en = {
   'keys.open': 'show the session’s details',
   'keys.failover': 'In a failover',
   'keys.step': 'one event back or forward',
-  'keys.plant': 'In the Overview’s Plants view',
+  'keys.plant': 'In the Overview’s drawing',
   'keys.otherPlant': 'previous or next application',
-  'keys.asList': 'switch between plants and list',
+  'keys.asList': 'switch between drawing and list',
   'keys.branch': 'move between the application’s znodes',
   'keys.openNode': 'open the node',
 } satisfies Catalogue;

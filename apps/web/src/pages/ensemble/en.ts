@@ -37,7 +37,7 @@ export const en = {
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree on server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
-  'reason.noLine': 'no entry',
+  'reason.noLine': 'no server line',
   'reason.memberRefused': ({ seers, at, why }) =>
     `No connection between ${seers} and the member at ${at}: ${why}.`,
   'stop.safe': ({ n }) =>

@@ -10,7 +10,7 @@ export const en = {
   caption: 'each plant is a top-level path',
   'caption.below': ({ path }) => `each plant is a path; most are under ${path}`,
   view: 'View',
-  'view.plants': 'Plants',
+  'view.plants': 'Drawing',
   'view.list': 'List',
   plants: 'Applications as plants',
   reading: 'Reading the tree…',

@@ -10,7 +10,7 @@ export const zh: Record<keyof typeof en, Message> = {
   caption: '每株植物代表一个顶层路径',
   'caption.below': ({ path }) => `每株植物代表一个路径，多数位于 ${path} 下`,
   view: '显示方式',
-  'view.plants': '植物',
+  'view.plants': '图示',
   'view.list': '列表',
   plants: '以植物表示的应用',
   reading: '正在读取节点树…',

@@ -66,7 +66,7 @@ describe('explanation of the ensemble’s state', () => {
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
       'An ensemble of 4 voters can lose 1 of them, the same as an ensemble of 3. Add a voter, or turn a voter into an observer.',
       'Two servers use the id 3. Check the myid files.',
-      'The configurations disagree on server 3: no entry on zk-2, but h:1:2 on zk-1, zk-3.',
+      'The configurations disagree on server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
       'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',
     ]);
   });
