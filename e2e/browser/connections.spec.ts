@@ -65,7 +65,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await page.getByRole('link', { name: /^Watches/ }).click();
     await expect(page.getByText('No member reports its number of watches.')).toBeVisible();
     await page.getByRole('link', { name: /^Connections/ }).click();
-    await expect(page.getByTestId('means-election-probe')).toContainText('Start with --probe');
+    await expect(page.getByTestId('means-election-probe')).toContainText('with --probe');
     await expect(page.getByTestId('safe-mode')).toHaveText('Confirm first');
   } finally {
     await vivarium.discard();

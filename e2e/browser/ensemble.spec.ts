@@ -203,7 +203,7 @@ test('a link is cut and restored with the keyboard', async ({ page, vivarium }) 
   const cut = page.getByRole('button', { name: `Cut ${a} – ${b}` });
   await cut.hover();
   await expect(page.locator('#link-consequence')).toContainText(
-    `These members can no longer connect: ${a} – ${b}.`,
+    `These members can no longer reach each other: ${a} – ${b}.`,
   );
   await cut.press('Enter');
   await confirm(page);
@@ -238,7 +238,7 @@ test('messages are animated between members, and counted on the links while paus
   })();
   try {
     await expect.poll(drawn).toBe(true);
-    await expect(page.getByTestId('thinned')).toContainText(/1 in \d+ shown/);
+    await expect(page.getByTestId('thinned')).toContainText(/showing 1 in \d+ messages/);
     await page.getByRole('button', { name: 'Pause motion' }).click();
     await expect.poll(drawn).toBe(false);
     await expect(

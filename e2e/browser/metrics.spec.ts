@@ -33,7 +33,7 @@ test('answers four questions about a recorded day', async ({ page }) => {
     await vivarium.open(page, `/c/local/metrics?${past}`);
     await test.step('says who was slow, and marks the election and the restart', async () => {
       await expect(page.getByTestId('metrics-summary')).toContainText(/zk-2 had a slow disk until/);
-      const slow = page.getByRole('region', { name: 'Who is slow?' });
+      const slow = page.getByRole('region', { name: 'Which member is slow?' });
       await expect(slow).toContainText(/zk-2 was slow until .*Its disk took 1\d\d ms for each sync/);
       await expect(slow).toContainText(/election/);
       await expect(slow).toContainText('zk-2 restart');

@@ -18,7 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.title': '快捷键一览',
   'keys.everywhere': '任何页面',
   'keys.palette': '命令面板',
-  'keys.help': '本列表',
+  'keys.help': '显示快捷键一览',
   'keys.motion': '暂停或恢复动画',
   'keys.close': '关闭、返回',
   'keys.letters': '启用单个字母、? 和 . 作为快捷键',
