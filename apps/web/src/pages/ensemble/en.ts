@@ -12,7 +12,8 @@ export const en = {
   uptime: ({ span }) => `serving for ${span}`,
   answer: 'answers in',
   'answer.what': 'Response time to the srvr command over the last 30 s. All members’ charts use one scale.',
-  seen: ({ command, ms }) => `polled with ${command} every ${ms}; messages between members are not visible`,
+  seen: ({ command, ms }) =>
+    `polled with ${command} every ${ms}; Vivarium cannot see traffic between members`,
   well: 'Configuration OK',
   'margin.none': 'Cannot lose another voter.',
   'margin.some': ({ n }) => `Can lose ${many(n, 'more voter', 'more voters')}.`,
@@ -27,11 +28,11 @@ export const en = {
   'reason.minority': ({ n, needed }) =>
     `Only ${many(n, 'voter answers', 'voters answer')}; ${needed} are needed to elect a leader or commit a write.`,
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
-  'reason.behind': ({ name, n, leader }) => `${name} is ${n} txns behind ${leader}.`,
+  'reason.behind': ({ name, n, leader }) => `${name} is ${n} transactions behind ${leader}.`,
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
-    `An ensemble of ${n} voters can lose ${spare} of them, the same as an ensemble of ${fewer}. Add a voter, or turn a voter into an observer.`,
+    `${n} voters are no safer than ${fewer}: both ensembles can lose ${spare}. Add a voter, or turn a voter into an observer.`,
   'reason.sidTwice': ({ sid, address }) =>
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
@@ -53,7 +54,7 @@ export const en = {
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:
-    "Only Vivarium's own servers can hand over leadership. For maintenance, stop this leader: the others elect a new one, and its clients reconnect.",
+    "This leader cannot hand over leadership: only Vivarium's ZooKeeper server can. For maintenance, stop this leader: the others elect a new one, and its clients reconnect.",
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

@@ -26,7 +26,7 @@ describe('explanation of the ensemble’s state', () => {
       member(5, { state: 'down', cause: 'ECONNREFUSED', thread: null }),
     ];
     expect(reasonSentences(ensemble({ members }), say, explain)).toEqual([
-      'zk-1 is 19 txns behind zk-2.',
+      'zk-1 is 19 transactions behind zk-2.',
       'zk-3 is not running.',
       'zk-4 is still syncing and does not count towards the quorum yet.',
       'zk-5 does not answer: ECONNREFUSED',
@@ -64,7 +64,7 @@ describe('explanation of the ensemble’s state', () => {
       ],
     };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
-      'An ensemble of 4 voters can lose 1 of them, the same as an ensemble of 3. Add a voter, or turn a voter into an observer.',
+      '4 voters are no safer than 3: both ensembles can lose 1. Add a voter, or turn a voter into an observer.',
       'Two servers use the id 3. Check the myid files.',
       'The configurations disagree on server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
       'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',

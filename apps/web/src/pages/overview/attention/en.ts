@@ -19,13 +19,14 @@ export const en = {
   'memberBehind.text': ({ span }) =>
     `It has lagged for ${span}. Its clients read stale data. Check its disk and its network.`,
   'sessionSilent.title': ({ who }) => `${who} has gone silent`,
-  'sessionSilent.text': ({ heard, left }) => `Last heard ${heard} ago; the session expires in ${left}.`,
-  'sessionSilent.loses': ({ n }) => `Then ${many(n, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
+  'sessionSilent.text': ({ heard, left }) =>
+    `The client was last heard from ${heard} ago; its session expires in ${left}.`,
+  'sessionSilent.loses': ({ n }) => `Expiry deletes ${many(n, 'ephemeral znode', 'ephemeral znodes')}.`,
   'sessionSilent.next': 'Show session',
   'role.other': ({ name }) => `The client at ${name}`,
   'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} is lagging`,
   'replicationQueue.text': ({ table, n }) =>
-    `${many(n, 'entry is', 'entries are')} waiting in the replication queue of ${table}. Queries on this replica miss new rows. See system.replication_queue for the reason.`,
+    `${many(n, 'entry is', 'entries are')} waiting in the replication queue of ${table}. Queries on this replica do not return the newest rows. See system.replication_queue for the reason.`,
   'replicationQueue.next': 'Open queue',
   'replicationQueue.clause': ({ replica }) => `${replica} is lagging.`,
   'replicationQueue.figure': ({ n }) => `${count(n)} waiting`,
@@ -40,11 +41,11 @@ export const en = {
     `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If the holder is stuck, end its session.`,
   'lockHeld.next': 'Open lock',
   'lockHeld.clause': ({ span }) => `Held for ${span}.`,
-  'queueGrows.title': ({ path }) => `${path} is filling up`,
+  'queueGrows.title': ({ path }) => `Queue ${path} keeps growing`,
   'queueGrows.text': ({ n, rate, span }) =>
     `${many(n, 'item is', 'items are')} waiting; the queue has grown by ${rate} a minute for ${span}. Work is delayed, and the queue may get too long to list. Check that its consumers are running, or add more.`,
   'queueGrows.next': 'Open queue',
-  'queueGrows.clause': 'The queue is filling up.',
+  'queueGrows.clause': 'The queue keeps growing.',
   'manyConnections.title': ({ host, n }) =>
     `${host} has ${many(n, 'connection', 'connections')} to one member`,
   'manyConnections.text': ({ name, limit }) =>
@@ -67,7 +68,7 @@ export const en = {
   'outage.none': 'No voter answers. Check whether the servers are running and can be reached from here.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',
-  'outage.clients': ({ n }) => `${many(n, 'client is', 'clients are')} cut off`,
+  'outage.clients': ({ n }) => `${many(n, 'client is', 'clients are')} disconnected`,
   'outage.clients.text':
     'Their sessions do not expire while there is no leader, so locks and ephemeral znodes stay.',
   'outage.clients.next': 'Show sessions',
