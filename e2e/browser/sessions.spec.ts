@@ -31,7 +31,7 @@ test('a session is found from its znode, shows what will be deleted with it, and
   const radius = page.getByTestId('blast');
   await expect(radius.getByTestId('vanishing')).toContainText('1 ephemeral node is deleted');
   await expect(radius.getByTestId('vanishing')).toContainText('/blast/leaf');
-  await expect(radius.getByTestId('told')).toContainText(/sessions? (is|are) notified by a watch/);
+  await expect(radius.getByTestId('told')).toContainText(/sessions? gets? a watch notification/);
   await expect(page.getByTestId(`session-${alias}`)).toContainText(/\d+ s/);
 
   await radius.getByRole('button', { name: 'Close session' }).click();

@@ -6,7 +6,7 @@ export const zh: Record<keyof typeof en, Message> = {
   title: 'Watch',
   heading: ({ n, watches }) =>
     n === 0 ? '没有任何 watch。' : `${count(n)} 个会话共注册了 ${count(watches)} 个 watch。`,
-  caption: '谁会收到通知',
+  caption: '谁会收到变更通知',
   reading: '正在读取…',
   readAt: ({ age }) => `${age}读取`,
   again: '刷新',
@@ -28,7 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   session: '会话',
   count: 'watch 数',
   'most.sessions': 'watch 最多的会话',
-  'most.sessions.caption': '会话结束时全部失效',
+  'most.sessions.caption': 'watch 随会话结束而失效',
   'most.paths': '被 watch 最多的路径',
   'most.paths.caption': '每次变更通知的会话数',
   empty: '此路径没有 watch。',

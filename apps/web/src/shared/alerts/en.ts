@@ -24,7 +24,7 @@ export const en = {
   'rule.znodes': ({ limit }) => `${limit} % more znodes than a day ago`,
   'rule.certificate': ({ limit }) => `A certificate expires in less than ${limit} days`,
   'rule.audit': 'The audit log cannot be written',
-  'rule.no-approval': 'An admin writes to a subtree without the required approval',
+  'rule.no-approval': 'An admin writes to a subtree without the required approval of a second person',
 
   'alert.no-leader': 'No leader can be reached',
   'alert.two-leaders': ({ value }) => `${value} members claim to be leader`,
@@ -42,11 +42,11 @@ export const en = {
       ? `The certificate of ${about} has expired`
       : `The certificate of ${about} expires in ${many(value, 'day', 'days')}`,
   'alert.audit': 'The audit log cannot be written, so Vivarium refuses all writes',
-  'alert.no-approval': ({ about }) => `Written without approval: ${about}`,
+  'alert.no-approval': ({ about }) => `Written without a second person’s approval: ${about}`,
 
   destinations: 'Messages go to',
   noDestinations:
-    'Messages are shown here only. To send them to Slack, Alertmanager or a webhook, start with:',
+    'Alerts are shown only here. To send them to Slack, Alertmanager or a webhook, start Vivarium with:',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
   'kind.alertmanager': 'Alertmanager',
@@ -56,7 +56,7 @@ export const en = {
   'cause.rejected': ({ status }) => `HTTP ${status}`,
   'cause.redirected': ({ status }) => `HTTP ${status}: redirects are not followed`,
   'cause.destinationRemoved': 'the destination was removed',
-  'cause.badAddress': ({ place }) => `the address is unreadable or invalid; check ${place}`,
+  'cause.badAddress': ({ place }) => `the destination’s URL is unreadable or invalid; check ${place}`,
   'cause.stopped': 'Vivarium was stopped',
   'cause.timedOut': ({ seconds }) => `no answer within ${seconds} s`,
   'cause.noConnection': 'could not connect',

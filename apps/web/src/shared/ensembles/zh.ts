@@ -56,9 +56,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.fsync': '该成员的磁盘较慢，拖慢了写入。',
   'why.open-files': '文件描述符用尽后，该成员不再接受新的客户端。',
   'why.lag': '该成员的客户端读到旧数据。',
-  'why.znodes': '重启和快照耗时变长。',
+  'why.znodes': 'znode 越多，重启和快照耗时越长。',
   'why.certificate': '到期后，客户端和成员会拒绝它的 TLS 连接。',
-  'why.no-approval': '有写入未经另一人批准',
+  'why.no-approval': '这次写入本应先由另一人批准。',
   'why.audit': '页面上无法写入。',
 
   'short.noQuorum': ({ time }) => `失去多数派 ${time}`,

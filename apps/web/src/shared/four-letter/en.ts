@@ -19,8 +19,8 @@ export const en = {
   readAt: ({ age }) => `read ${age}`,
   notParsed: 'This answer is plain text.',
   filter: 'Filter names',
-  noMatch: 'No name matches.',
-  copyLine: 'Copy the line',
+  noMatch: 'No name matches the filter.',
+  copyLine: 'Copy this setting',
   copied: 'Copied',
   refused: ({ member, word }) => `${member} blocks ${word}. To allow it, set this in zoo.cfg:`,
   refusedByKeeper: ({ member, word }) =>
@@ -29,7 +29,7 @@ export const en = {
     `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
   blind: 'Commands without an answer',
-  noEvents: 'No events of this member since the page was opened.',
+  noEvents: 'This member has had no events since you opened the page.',
 } satisfies Catalogue;
 
 export const useWordTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -3,7 +3,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   close: '关闭面板',
-  panels: '查看该成员的内容',
+  panels: '成员详情',
   'panel.mntr': 'mntr',
   'panel.4lw': '四字命令',
   'panel.config': '配置',
@@ -20,7 +20,7 @@ export const zh: Record<keyof typeof en, Message> = {
   notParsed: '该应答是纯文本。',
   filter: '筛选名称',
   noMatch: '没有匹配的名称。',
-  copyLine: '复制该行',
+  copyLine: '复制该配置',
   copied: '已复制',
   refused: ({ member, word }) => `${member} 不允许 ${word}。如需允许，请在 zoo.cfg 中写入：`,
   refusedByKeeper: ({ member, word }) => `${member} 不允许 ${word}。如需允许，请在 <keeper_server> 中写入：`,

@@ -36,7 +36,7 @@ it('names the impact in the words of the application', () => {
   expect(impact('broker', '2', kafka, 'probable')).toMatch(/^Probably: Broker 2 leaves/);
   const hbase = { kind: 'hbase', regionServers: 3, master: { is: 'held', by: 'hb-1' } } as const;
   expect(impact('master', 'hb-1', { ...hbase, standbys: 1 })).toBe(
-    'HBase master hb-1 stops leading. A standby takes over.',
+    'HBase master hb-1 is no longer the active master. A standby takes over.',
   );
   expect(impact('master', 'hb-1', { ...hbase, standbys: 0 })).toContain('no standby');
   const clickhouse = {
