@@ -49,7 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'fix.noChroot': '请更正 chroot，或新建这个节点。',
   mayNotRead: ({ about }) => `当前登录身份无权读取 ${about}。`,
   'fix.mayNotRead':
-    '请检查用户名和密码：密码错误时，ZooKeeper 仍会接受 digest 登录，之后才拒绝访问。否则请申请读取权限。',
+    '请检查用户名和密码：密码错误时，ZooKeeper 仍会接受 digest 登录，之后才拒绝访问。如果两者无误，请申请读取权限。',
   other: ({ server, about }) => `${server}：${about}`,
   'fix.other': '服务器日志里可能有更多信息。',
   details: '测试连接',

@@ -30,7 +30,8 @@ export const en = {
   'unlock.reason': ({ n }) => `Reason, kept in the audit log; at least ${n} characters`,
   'unlock.ticket': 'Ticket, optional',
   'unlock.name': ({ name }) => `Type ${name} to confirm`,
-  'unlock.protected': ({ paths }) => `${paths} stays protected: type the path to confirm each write there.`,
+  'unlock.protected': ({ paths }) =>
+    `To write at or below ${paths}, you must still type that path each time.`,
   'unlock.approval': 'Writing to a whole subtree still needs a second person’s approval.',
   'unlock.do': 'Unlock for 15 minutes',
   lock: 'Lock now',
@@ -48,16 +49,16 @@ export const en = {
   'protected.type': ({ prefix }) => `Type ${prefix} to confirm`,
   undo: 'Undo',
   undone: 'Undone',
-  undoing: 'Undoing, see Jobs',
+  undoing: 'Undo started. The Jobs page shows its progress.',
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':
-    'Running jobs continue. To sign in again, reopen the sign-in link that you used. Vivarium then prints a new one in its terminal.',
+    'Running jobs continue. To sign in again, open your old sign-in link: Vivarium then prints a new link in its terminal. Open that new link.',
   'person.since': ({ time, way }) =>
     `Signed in since ${time}, ${way}. Running jobs continue after you sign out.`,
   'person.password': 'with a local account',
   'person.oidc': 'by single sign-on',
-  'person.proxy': 'by the proxy',
+  'person.proxy': 'through the reverse proxy',
   'signOut.stay': 'Cancel',
   'doubt.title': 'This is not the ensemble you were connected to. Writing is off.',
   'doubt.expected': 'Expected',
@@ -70,7 +71,7 @@ export const en = {
   'doubt.newNote':
     'The new ensemble gets its own jobs and undo history. The current safety settings still apply.',
   'doubt.same': 'It is the same ensemble',
-  'doubt.sameNote': 'For example, after a backup was restored.',
+  'doubt.sameNote': 'Choose this if, for example, the ensemble was restored from a backup.',
   'undo.failed': ({ code, meaning }) => `Not undone. ${code}: ${meaning}`,
 } satisfies Catalogue;
 

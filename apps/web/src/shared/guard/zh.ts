@@ -55,7 +55,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'person.since': ({ time, way }) => `${time} 通过${way}登录。退出后，正在运行的任务会继续。`,
   'person.password': '本地账号',
   'person.oidc': '单点登录',
-  'person.proxy': '代理',
+  'person.proxy': '反向代理',
   'signOut.stay': '取消',
   'doubt.title': '这不是之前连接的集群。写入已停止。',
   'doubt.expected': '预期',
@@ -67,6 +67,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'doubt.new': '作为新集群接受',
   'doubt.newNote': '新集群有自己的任务和撤销记录。现有的保护设置仍然有效。',
   'doubt.same': '仍是同一个集群',
-  'doubt.sameNote': '例如刚恢复过备份。',
+  'doubt.sameNote': '例如集群刚从备份恢复时，请选此项。',
   'undo.failed': ({ code, meaning }) => `未能撤销。${code}：${meaning}`,
 };
