@@ -25,7 +25,7 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await expect(dialog.locator('[data-count=create]')).toContainText('9');
   expect(await other.exists('/back')).toBeNull();
-  await dialog.getByRole('button', { name: 'Import, 9 writes' }).click();
+  await dialog.getByRole('button', { name: 'Import (9 writes)' }).click();
   await expect(dialog.locator('[data-count=created]')).toContainText('9');
   await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
   for (const name of NAMES) {
@@ -45,7 +45,7 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   await expect(dialog.locator('[data-count=create]')).toContainText('1');
   await expect(dialog.locator('[data-count=change]')).toContainText('1');
   await expect(dialog.locator('[data-count=same]')).toContainText('7');
-  await dialog.getByRole('button', { name: 'Import, 1 write', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Import (1 write)', exact: true }).click();
   await expect(dialog.locator('[data-count=kept]')).toContainText('1');
   expect(Buffer.from((await other.getData('/back/a b')).data ?? []).toString()).toBe('changed since');
 });

@@ -34,7 +34,7 @@ export const en = {
   steps: 'Steps',
   fill: 'Choose a change and fill in its fields to see the steps.',
   'step.start': ({ id }) =>
-    `Start server ${id} with another member's zoo.cfg and ${id} in its myid file. In that zoo.cfg, replace the server lines or dynamicConfigFile with these lines`,
+    `Start server ${id} with ${id} in its myid file and a copy of another member’s zoo.cfg. In the copy, first replace the server lines (or the dynamicConfigFile line) with these lines`,
   'step.join': ({ id }) => `Add server ${id} as an observer: it copies the data and has no vote yet`,
   'step.vote': ({ id, old }) =>
     old === undefined
@@ -51,7 +51,7 @@ export const en = {
   send: 'Change the members',
   waits: ({ ids }) => `You can continue when all members are in sync. Waiting for server ${ids}.`,
   unobserved: ({ ids }) =>
-    `Vivarium is not monitoring server ${ids}. If this does not change within a minute, connect to the ensemble again with the address of that server.`,
+    `Vivarium is not monitoring server ${ids}. If this message is still here in a minute, connect to the ensemble again and include that server’s address.`,
   stopsWrites: 'Not possible now: the ensemble would lose its quorum, and all writes would stop.',
   even: ({ voters, fewer }) =>
     `${voters} voters tolerate no more failures than ${fewer}. Use an odd number of voters; observers do not count.`,
@@ -62,7 +62,7 @@ export const en = {
     'This ensemble has groups or weights. Vivarium plans changes only if all votes have equal weight.',
   alone: 'This is a single server. It has no members to change.',
   embedded:
-    'Vivarium started these members together, and their number is fixed. To change members here, connect to an ensemble that runs elsewhere.',
+    'Vivarium started this ensemble itself, so members cannot be added or removed. To plan such changes, connect to an ensemble that runs outside Vivarium.',
   addEnsemble: 'Connect to an ensemble…',
   byHand:
     'This ensemble runs without reconfigEnabled=true, so a membership change needs a rolling restart. Restart one member at a time, and wait until all are in sync before the next.',
@@ -73,7 +73,7 @@ export const en = {
   'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
   'hand.next': 'Next',
   'hand.since': 'Track restarts',
-  'hand.begin': 'Shows which members restart from now on.',
+  'hand.begin': 'Click before the first restart. Vivarium then marks each member that has restarted.',
   'hand.blocked': ({ ids }) =>
     `Server ${ids} does not report when it started. To see its restart here, allow mntr in 4lw.commands.whitelist.`,
   copy: 'Copy',

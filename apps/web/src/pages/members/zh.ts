@@ -59,7 +59,7 @@ export const zh: Record<keyof typeof en, Message> = {
   noConfiguration: '无法读取集群的配置，因此不能规划变更。',
   weighted: '此集群使用了分组或权重。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
   alone: '这是单台服务器，没有可变更的成员。',
-  embedded: '这些成员由 Vivarium 一起启动，数量固定。要在这里变更成员，请连接在别处运行的集群。',
+  embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
   addEnsemble: '连接集群…',
   byHand:
     '此集群没有设置 reconfigEnabled=true，成员重启时才会读取变更。每次只重启一个成员，等所有成员都同步后再重启下一个。',
@@ -70,7 +70,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.leader': ({ id }) => `最后重启 leader（服务器 ${id}）`,
   'hand.next': '下一步',
   'hand.since': '跟踪重启',
-  'hand.begin': '从现在起显示哪些成员已经重启。',
+  'hand.begin': '请在第一次重启前点击，之后 Vivarium 会标出已重启的成员。',
   'hand.blocked': ({ ids }) =>
     `服务器 ${ids} 不报告启动时间。要在这里看到它的重启，请在 4lw.commands.whitelist 中允许 mntr。`,
   copy: '复制',

@@ -9,8 +9,8 @@ export const en = {
   readOnly: 'read-only',
   before: 'Previous change',
   after: 'Next change',
-  'before.none': 'No earlier change is recorded here',
-  'after.none': 'No later change is recorded here',
+  'before.none': 'No earlier change is recorded at or below this path',
+  'after.none': 'No later change is recorded at or below this path',
   'members.epoch': ({ epoch }) => `epoch ${epoch} at that time`,
   'members.unknown': 'Not known: Vivarium has no record of the leader at that time.',
   'members.down': 'no answer',
@@ -19,11 +19,11 @@ export const en = {
   'early.title': ({ day, time }) => `The recorded history starts on ${day} at ${time}`,
   'early.none': 'Vivarium has no record of this ensemble yet',
   'early.go': 'Show the earliest state',
-  'gap.title': 'Vivarium was not observing at that moment',
+  'gap.title': 'Vivarium was not recording at that moment',
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
-  'noTap.title': 'Earlier states are not known',
+  'noTap.title': 'Past states are not recorded',
   'noTap.why':
-    'Recording them needs the observer tap (--tap), so this is the live tree. Audit lists the changes made through Vivarium.',
+    'You see the live tree. Recording its past needs the observer tap (--tap). The Audit page lists changes made through Vivarium.',
   'noTap.audit': 'Open Audit',
 } satisfies Catalogue;
 

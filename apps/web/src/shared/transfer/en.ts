@@ -9,7 +9,7 @@ export const en = {
   'export.start': 'Export',
   'import.title': 'Import',
   'import.note':
-    'Reads exports of Vivarium, zkui, ZooNavigator, zk-shell and zoocreeper, and trees in JSON or YAML. The file may be compressed with gzip. Nothing is written before you have seen the plan.',
+    'Reads exports of Vivarium, zkui, ZooNavigator, zk-shell and zoocreeper, and trees in JSON or YAML. The file may be compressed with gzip. Nothing is written until you confirm the planned changes.',
   'import.file': 'File',
   'import.choose': 'Choose…',
   'import.noFile': 'no file chosen',
@@ -26,9 +26,10 @@ export const en = {
   'finding.PATH': ({ line }) => `Line ${line}: not a valid path`,
   'finding.OUTSIDE_ROOT': ({ line }) => `Line ${line}: not under the root path that the file declares`,
   'finding.BASE64': ({ line }) => `Line ${line}: data is not base64`,
-  'finding.ACL': ({ line }) => `Line ${line}: its ACL cannot be read`,
+  'finding.ACL': ({ line }) => `Line ${line}: the ACL is not valid`,
   'finding.REPEATED': ({ line }) => `Line ${line}: duplicate path; the first entry is used`,
-  'finding.HIDDEN_VALUE': ({ line }) => `Line ${line}: zkui hid the value; export as a zkui administrator`,
+  'finding.HIDDEN_VALUE': ({ line }) =>
+    `Line ${line}: zkui masked the value in its export; export again as a zkui administrator`,
   'finding.PARENT': ({ line }) => `Line ${line}: skipped because an ancestor was skipped`,
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
     `Unknown field “${about}” is ignored (first at line ${line}).`,
@@ -39,7 +40,7 @@ export const en = {
     `${many(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
   'finding.NOT_EXPORTED': ({ times }) =>
     `The file lacks ${many(times, 'node', 'nodes')} that the export could not read.`,
-  'file.SYNTAX': ({ line }) => `Unknown format, or damaged at line ${line}.`,
+  'file.SYNTAX': ({ line }) => `The file has an unknown format, or is damaged at line ${line}.`,
   'file.FIELD': ({ line }) => `A field is missing or wrong at line ${line}.`,
   'file.LIST': ({ line }) => `Line ${line}: list items have no names, so they cannot become znodes.`,
   'file.ENCODING': ({ line }) => `Line ${line} is not UTF-8. Save the file as UTF-8 and try again.`,
@@ -47,8 +48,8 @@ export const en = {
   'file.EMPTY': 'The file holds no znodes.',
   'file.GZIP': 'The gzip file is damaged.',
   'file.ZIP': 'The file is a ZIP archive. Unpack it first.',
-  'import.overwrite': 'Overwrite nodes that differ; otherwise they stay as they are',
-  'import.start': ({ n }) => `Import, ${many(n, 'write', 'writes')}`,
+  'import.overwrite': 'Overwrite existing nodes that differ from the file',
+  'import.start': ({ n }) => `Import (${many(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything exists already.',
   'import.another': 'Change target or file',
   'import.done': ({ n }) => `Imported, ${many(n, 'znode', 'znodes')} written`,

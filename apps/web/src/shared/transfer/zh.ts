@@ -4,11 +4,11 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   'export.title': '导出子树',
   'export.note': ({ path }) =>
-    `将 ${path} 及其下的每个节点写成一行 JSON：数据（以文本形式）、ACL 和 stat。无权读取的节点会列出。`,
+    `将 ${path} 及其下的每个节点写成一行 JSON：数据（以文本形式）、ACL 和 stat。无权读取的节点不会导出，并会在任务结果中列出。`,
   'export.start': '导出',
   'import.title': '导入',
   'import.note':
-    '可读取 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，以及 JSON 或 YAML 格式的树；文件可用 gzip 压缩。在你看过计划之前不会写入任何内容。',
+    '可读取 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，以及 JSON 或 YAML 格式的树；文件可用 gzip 压缩。在你确认计划的更改之前不会写入任何内容。',
   'import.file': '文件',
   'import.choose': '选择…',
   'import.noFile': '尚未选择',
@@ -23,7 +23,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.PATH': ({ line }) => `第 ${line} 行：路径无效`,
   'finding.OUTSIDE_ROOT': ({ line }) => `第 ${line} 行：不在文件声明的根路径之下`,
   'finding.BASE64': ({ line }) => `第 ${line} 行：数据不是 base64`,
-  'finding.ACL': ({ line }) => `第 ${line} 行：无法读取其 ACL`,
+  'finding.ACL': ({ line }) => `第 ${line} 行：ACL 无效`,
   'finding.REPEATED': ({ line }) => `第 ${line} 行：重复，以第一个为准`,
   'finding.HIDDEN_VALUE': ({ line }) => `第 ${line} 行：值被 zkui 隐藏，请以 zkui 管理员身份导出`,
   'finding.PARENT': ({ line }) => `第 ${line} 行：其上级节点不会导入`,
@@ -41,8 +41,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'file.EMPTY': '文件中没有节点。',
   'file.GZIP': 'gzip 压缩的文件已损坏。',
   'file.ZIP': '这是 ZIP 压缩包，请先解压。',
-  'import.overwrite': '覆盖内容不同的节点；否则保持原样',
-  'import.start': ({ n }) => `导入，写入 ${n} 次`,
+  'import.overwrite': '覆盖与文件内容不同的已有节点',
+  'import.start': ({ n }) => `导入（写入 ${n} 次）`,
   'import.nothing': '无须写入：内容都已存在。',
   'import.another': '换一个目标或文件',
   'import.done': ({ n }) => `已导入，写入 ${n} 个节点`,
