@@ -131,7 +131,7 @@ test('an ACL is set on a whole subtree', async ({ page, vivarium, other }) => {
   await page.getByRole('button', { name: 'Edit ACL' }).click();
   const editor = page.getByTestId('acl-editor');
   await editor.getByLabel('delete').uncheck();
-  await editor.getByLabel('Also set this ACL on every node below, as a job').check();
+  await editor.getByLabel('Also set this ACL on all descendants (background job)').check();
   await editor.getByRole('button', { name: 'Save' }).click();
   await expect(editor.getByTestId('job')).toHaveAttribute('data-state', 'done');
   await expect(editor.locator('[data-count=set]')).toContainText('3');

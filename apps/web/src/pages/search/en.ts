@@ -24,7 +24,7 @@ export const en = {
   sizesHint:
     'Lists the znodes with the most data, the largest subtrees and the znodes with the most children below a path.',
   none: 'No results.',
-  node: 'Largest data',
+  node: 'Nodes with most data',
   subtree: 'Largest subtrees',
   children: 'Most children',
   znodes: ({ n }) => `${n} znodes`,
