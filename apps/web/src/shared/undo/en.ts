@@ -4,12 +4,12 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   title: 'Undo this?',
   writes: ({ n }) =>
-    Number(n) === 1 ? 'This sends one new write:' : `This sends ${n} new writes, as a job:`,
+    Number(n) === 1 ? 'Undoing sends one write:' : `Undoing sends ${n} writes in a background job:`,
   more: ({ n }) => `and ${n} more`,
   expects: ({ version }) => `, expects version ${version}`,
   cancel: 'Cancel',
   undone: 'Undone',
-  undoing: 'Undoing, see Jobs',
+  undoing: 'Undo started. Its progress is on the Jobs page.',
   undo: 'Undo',
 } satisfies Catalogue;
 

@@ -8,6 +8,6 @@ export const zh: Record<keyof typeof en, Message> = {
   expects: ({ version }) => `，期望版本 ${version}`,
   cancel: '取消',
   undone: '已撤销',
-  undoing: '正在撤销，见“任务”',
+  undoing: '已开始撤销，可在“任务”页查看进度。',
   undo: '撤销',
 };
