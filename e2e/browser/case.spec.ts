@@ -7,7 +7,7 @@ test('the overview shows znodes created by other clients and links to the tree',
 }) => {
   await other.create('/garden');
   await vivarium.open(page, '/c/local');
-  const plants = page.getByRole('group', { name: 'Applications as plants' });
+  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   await expect(plants.getByRole('button', { name: '/garden, persistent', exact: true })).toBeVisible();
   await other.create('/garden/leaf', null, { mode: 'ephemeral' });
   const leaf = plants.getByRole('button', { name: /^\/garden\/leaf, ephemeral, session 0x/ });
@@ -29,7 +29,7 @@ test('the plants are one tab stop, and arrow keys reach every application', asyn
 }) => {
   for (const path of ['/apple', '/apple/core', '/berry', '/cherry']) await other.create(path);
   await vivarium.open(page, '/c/local');
-  const plants = page.getByRole('group', { name: 'Applications as plants' });
+  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   await expect(plants.getByRole('button')).toHaveCount(4);
   await expect(plants.locator('[tabindex="0"]')).toHaveCount(1);
   await plants.locator('[tabindex="0"]').focus();
@@ -55,7 +55,7 @@ test('the overview names a node with many children and folds them', async ({ pag
   await vivarium.open(page, '/c/local');
   const many = page.getByRole('button', { name: '/plant-many, persistent, 100 children' });
   await expect(many).toBeVisible();
-  const plants = page.getByRole('group', { name: 'Applications as plants' });
+  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   expect(await plants.getByRole('button').count()).toBeLessThan(60);
 });
 

@@ -41,7 +41,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.getByRole('slider', { name: 'Position in the record' }).press('Home');
   await expect(playhead).not.toHaveText(stood ?? '');
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('img', { name: 'The other election, aligned at its start' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'The other election, aligned' })).toBeVisible();
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -96,7 +96,7 @@ test('the overview acquires and releases a lock, and opens a configuration in th
 
 test('names in the overview never cover each other, with the demo at any width', async ({ page }) => {
   await playing.open(page, '/c/local');
-  const plants = page.getByRole('group', { name: 'Applications as plants' });
+  const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   await expect(
     plants.getByRole('button', { name: /^\/demo\/kafka\/brokers\/topics\/orders\/partitions/ }).first(),
   ).toBeVisible();

@@ -30,7 +30,7 @@ test('names in the overview never cover each other in a tree of several thousand
       }
     }
     await vivarium.open(page, '/c/local');
-    const plants = page.getByRole('group', { name: 'Applications as plants' });
+    const plants = page.getByRole('group', { name: 'Drawing of the applications' });
     await expect(plants.getByRole('button', { name: '/solr/topics, 181 znodes' })).toBeVisible();
     for (const width of WIDTHS) {
       await page.setViewportSize({ width, height: 900 });

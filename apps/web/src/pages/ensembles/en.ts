@@ -25,7 +25,7 @@ export const en = {
   find: 'Filter by name, host or app',
   none: 'No ensemble matches.',
   clear: 'Clear the filter',
-  newAbove: ({ n }) => `${count(n)} new above`,
+  newAbove: ({ n }) => many(n, 'new problem', 'new problems'),
 
   list: 'Ensembles, worst first',
   name: 'Ensemble',
@@ -48,14 +48,14 @@ export const en = {
   openBy: ({ name }) => `${name} is viewing`,
   'is.silent': ({ name }) => `${name}: no answer`,
   'is.unknown': ({ name }) => `${name}: unknown`,
-  'is.behind': ({ name, mode }) => `${name}: ${mode}, behind`,
+  'is.behind': ({ name, mode }) => `${name}: ${mode}, lagging`,
   'is.mode': ({ name, mode }) => `${name}: ${mode}`,
 
   emptyTeam:
     'You are signed in, but have no access to any ensemble yet. Ask the people who run this Vivarium server.',
   emptyOwn: 'Add the first ensemble by entering its address.',
   badConfig: 'The configuration file has an error; the last valid version still applies.',
-  lost: ({ time }) => `Vivarium server unreachable. Last heard ${time}.`,
+  lost: ({ time }) => `Vivarium server unreachable. Last response: ${time}.`,
   retry: ({ s }) => `Retrying in ${s} s.`,
 } satisfies Catalogue;
 

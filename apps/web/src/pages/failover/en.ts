@@ -9,7 +9,7 @@ export const en = {
   compare: 'Compare with',
   epochUnknown: 'epoch unknown',
   compareNone: 'none',
-  compared: 'The other election, aligned at its start',
+  compared: 'The other election, aligned so that both start together',
   export: 'Export',
   open: 'Open a file',
   opened: ({ name }) => `From the file ${name}`,
@@ -17,11 +17,11 @@ export const en = {
   keys: 'Space: play; ← →: step by event; Shift ← →: by phase',
   folded: ({ took }) => `${took} without changes`,
   sessions: 'sessions',
-  sessionsBack: ({ n, took }) => `${n} reconnected, the last after ${took}`,
+  sessionsBack: ({ n, took }) => `${n} reconnected within ${took}`,
   sessionsExpired: ({ n }) => `${n} expired`,
-  notJson: 'This file is not JSON. Choose one that was exported here.',
-  notRecording: 'This file holds no record of an election. Choose one that was exported here.',
-  otherVersion: 'This record was exported by another version and cannot be read here.',
+  notJson: 'This file is not JSON. Choose a file saved with Export on this page.',
+  notRecording: 'This file holds no record of an election. Choose a file saved with Export on this page.',
+  otherVersion: 'This file was exported by another version of Vivarium. This version cannot read it.',
 } satisfies Catalogue;
 
 export const useFailoverTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -21,5 +21,5 @@ export const zh: Record<keyof typeof en, Message> = {
   sessionsExpired: ({ n }) => `${n} 个已过期`,
   notJson: '该文件不是 JSON。请选择从这里导出的文件。',
   notRecording: '该文件不含选举记录。请选择从这里导出的文件。',
-  otherVersion: '该记录由其他版本导出，无法在此读取。',
+  otherVersion: '该文件由其他版本的 Vivarium 导出，当前版本无法读取。',
 };

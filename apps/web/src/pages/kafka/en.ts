@@ -15,14 +15,14 @@ export const en = {
   'root.slash': 'A path must start with /.',
   'root.found': 'Possible Kafka roots:',
   registry: 'Kafka metadata',
-  none: ({ root }) => `There is no node “brokers” below ${root}.`,
+  none: ({ root }) => `No Kafka metadata: ${root} has no child znode “brokers”.`,
   noneWhy:
     'Kafka 4 and later do not use ZooKeeper. Older versions store their metadata at / or in a chroot: enter that path here.',
 
   'broker.id': ({ id }) => `Broker ${id}`,
   'broker.rack': ({ rack }) => `rack ${rack}`,
   'broker.noRack': 'no rack',
-  'broker.since': ({ time, age }) => `since ${time}, ${age}`,
+  'broker.since': ({ time, age }) => `registered ${time} (${age})`,
   'broker.session': 'session',
   'broker.controller': 'controller',
   'broker.left': ({ id }) => `Broker ${id} left`,
@@ -35,7 +35,7 @@ export const en = {
   'controller.epoch': ({ epoch }) => `epoch ${epoch}`,
   'controller.since': ({ time }) => `since ${time}`,
   'controller.moves': 'Observed controller changes',
-  'controller.noMoves': 'The controller has not changed since observation began.',
+  'controller.noMoves': 'No controller change has been observed.',
   raw: 'Unknown format. Raw content:',
   'raw.empty': 'The znode has no data.',
 
@@ -44,7 +44,7 @@ export const en = {
   'topic.replicas': 'Replicas',
   'topic.state': 'In sync',
   'topic.all': 'all',
-  'topic.lagging': ({ n }) => `${many(n, 'partition', 'partitions')} with a replica behind`,
+  'topic.lagging': ({ n }) => `${many(n, 'partition', 'partitions')} with a replica out of sync`,
   'topic.leaderless': ({ n }) => `${many(n, 'partition', 'partitions')} without a leader`,
   'topic.notKnown': 'unknown',
   'topic.someNotKnown': ({ n }) => `${many(n, 'partition', 'partitions')} with unknown state`,
@@ -67,7 +67,7 @@ export const en = {
   'admin.none': 'No pending tasks for the controller.',
   'admin.delete_topics': 'Topics to delete',
   'admin.reassign_partitions': 'Partitions to move',
-  'admin.preferred_replica_election': 'Preferred leaders to elect',
+  'admin.preferred_replica_election': 'Preferred leader elections',
   'admin.other': ({ what }) => `${what}`,
 } satisfies Catalogue;
 

@@ -21,7 +21,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'broker.id': ({ id }) => `Broker ${id}`,
   'broker.rack': ({ rack }) => `机架 ${rack}`,
   'broker.noRack': '未设机架',
-  'broker.since': ({ time, age }) => `自 ${time} 起（${age}）`,
+  'broker.since': ({ time, age }) => `注册于 ${time}（${age}）`,
   'broker.session': '会话',
   'broker.controller': 'controller',
   'broker.left': ({ id }) => `Broker ${id} 已离开`,

@@ -1,9 +1,13 @@
 import type { Catalogue } from '../i18n/message.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
-/** Returns a suffix such as ` behind lock-0003`; empty if `text` is missing. */
+/** Returns a suffix such as ` and watches lock-0003`; empty if `text` is missing. */
 const after = (word: string, text: string | number | undefined): string =>
   text === undefined || text === '' ? '' : word === '' ? ` ${text}` : ` ${word} ${text}`;
+
+/** Returns a suffix such as ` (lock-0003)`; empty if `text` is missing. */
+const aside = (text: string | number | undefined): string =>
+  text === undefined || text === '' ? '' : ` (${text})`;
 
 export const en = {
   demo: 'Demo',
@@ -11,7 +15,7 @@ export const en = {
   resume: 'Resume demo',
   start: 'Start the demo',
   menu: 'Demo clients',
-  rate: ({ n, max }) => `${n} writes/s, at most ${max}`,
+  rate: ({ n, max }) => `${n} writes/s (limit: ${max}/s)`,
   paused: 'paused: no writes, sessions stay open',
   idle: 'all demo clients are off',
   about:
@@ -20,8 +24,8 @@ export const en = {
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
   simulated: 'simulated: only znodes, no real software',
-  removing: 'removing its data',
-  trouble: 'waiting until it can write again',
+  removing: 'deleting demo znodes',
+  trouble: 'cannot write; retrying',
   taken: ({ path }) => `blocked: ${path} exists and is not demo data`,
   'actor.locks': 'Workers and a lock',
   'actor.masters': 'Master election',
@@ -62,11 +66,11 @@ export const en = {
   'scenario.groupMembership': 'Group membership',
   'scenario.workQueue': 'A work queue',
   'story.masterElection':
-    'A registers as master-0000000000 and leads. B becomes master-0000000001 and waits. A crashes; when its session expires its node is deleted and B takes over. A returns as master-0000000002 and waits.',
+    'Client A creates master-0000000000 and leads. Client B creates master-0000000001 and waits. A crashes; when its session expires, its znode is deleted and B takes over. A restarts, creates master-0000000002 and waits.',
   'story.competingLock':
     'Three processes ask for one lock. Each creates an ephemeral sequential node and watches the one ahead of it, so that a release wakes one client and not all.',
   'story.configurationBroadcast':
-    'A publisher sets one node. Every subscriber watches it, is notified of each version, and reads it.',
+    'A publisher updates one znode. Every subscriber watches that znode and reads the new data after each change.',
   'story.groupMembership':
     'Members join with ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
   'story.workQueue':
@@ -76,21 +80,23 @@ export const en = {
   'fact.died': ({ client }) => `${client} crashes`,
   'fact.sessionLost': ({ client }) => `${client} lost its session`,
   'fact.registered': ({ client, node }) => `${client} registers${after('as', node)}`,
-  'fact.waits': ({ client, node, about }) => `${client} waits${after('with', node)}${after('behind', about)}`,
-  'fact.holds': ({ client, node }) => `${client} holds the lock${after('with', node)}`,
+  'fact.waits': ({ client, node, about }) =>
+    `${client}${aside(node)} waits for the lock${after('and watches', about)}`,
+  'fact.holds': ({ client, node }) => `${client}${aside(node)} holds the lock`,
   'fact.released': ({ client, node }) => `${client} releases the lock${after('and deletes', node)}`,
   'fact.leads': ({ client, node }) => `${client} leads${after('as', node)}`,
   'fact.standsBy': ({ client, node, about }) =>
-    `${client} stands by${after('as', node)}${after('behind', about)}`,
-  'fact.published': ({ client, node, about }) => `${client} publishes${after('', node)}${after('·', about)}`,
-  'fact.told': ({ client, about }) => `${client} is notified${after('of', about)}`,
+    `${client}${aside(node)} is a standby${after('and watches', about)}`,
+  'fact.published': ({ client, node, about }) =>
+    `${client} updates${after('', node)}${aside(/^\d+$/.test(String(about)) ? `version ${about}` : about)}`,
+  'fact.told': ({ client, about }) => `${client} is notified${after('of version', about)}`,
   'fact.joined': ({ client, node }) => `${client} joins${after('as', node)}`,
   'fact.left': ({ client }) => `${client} leaves`,
   'fact.seesJoin': ({ client, about }) => `${client} sees ${about} join`,
   'fact.seesLeave': ({ client, about }) => `${client} sees ${about} leave`,
-  'fact.put': ({ client, node, about }) => `${client} puts${after('', node)}${after('·', about)}`,
-  'fact.claimed': ({ client, node, about }) => `${client} claims${after('', node)}${after('·', about)}`,
-  'fact.finished': ({ client, node, about }) => `${client} finishes${after('', node)}${after('·', about)}`,
+  'fact.put': ({ client, node, about }) => `${client} adds item${after('', node)}${aside(about)}`,
+  'fact.claimed': ({ client, node, about }) => `${client} claims item${after('', node)}${aside(about)}`,
+  'fact.finished': ({ client, node, about }) => `${client} finishes item${after('', node)}${aside(about)}`,
 } satisfies Catalogue;
 
 export const useDemoTexts = createTexts(en, async () => (await import('./zh.ts')).zh);
