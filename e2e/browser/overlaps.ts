@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Returns the pairs of overlapping labels in the Overview's Plants view. Slanted labels are compared as rotated
+ * Returns the pairs of overlapping labels in the Overview's drawing. Slanted labels are compared as rotated
  * rectangles. Waits until the drawing fills its container, whose size can change whenever a text changes.
  */
 export function overlappingNames(page: Page): Promise<string[]> {

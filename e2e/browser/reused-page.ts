@@ -36,7 +36,10 @@ class ReusedPage {
     const page = this.#page;
     if (page === null) return;
     // Undoing fails if the page has crashed or is still navigating.
-    if (this.#isResettable) await this.#undo(page, settings).catch(() => { this.#isResettable = false; });
+    if (this.#isResettable)
+      await this.#undo(page, settings).catch(() => {
+        this.#isResettable = false;
+      });
     if (this.#isResettable) return;
     this.#page = null;
     await page.context().close();

@@ -38,9 +38,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.open': '查看详情',
   'keys.failover': '在故障切换页',
   'keys.step': '前后一个事件',
-  'keys.plant': '在概览的植物图上',
+  'keys.plant': '在概览的图示中',
   'keys.otherPlant': '上一个或下一个应用',
-  'keys.asList': '切换植物图与列表',
+  'keys.asList': '切换图示与列表',
   'keys.branch': '在该应用的 znode 之间移动',
   'keys.openNode': '打开节点',
 };

@@ -76,8 +76,7 @@ export const en = {
   hiddenPath: 'a znode that Vivarium may not read',
   hiddenPaths: 'Znodes that Vivarium may not read',
   'why.first': ({ top }) => `This client’s first write under ${top} in 24 hours`,
-  'why.more': ({ n, time }) =>
-    `${many(n, 'similar entry', 'similar entries')} followed, the last at ${time}`,
+  'why.more': ({ n, time }) => `${many(n, 'similar entry', 'similar entries')} followed, the last at ${time}`,
   removed: ({ n }) => `${many(n, 'ephemeral znode', 'ephemeral znodes')} removed`,
   version: ({ n }) => `version ${n}`,
   withSession: 'by ZooKeeper itself (ephemeral, container or TTL znode)',

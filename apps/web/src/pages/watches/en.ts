@@ -19,8 +19,7 @@ export const en = {
   noTotals: 'No member reports its number of watches.',
   none: 'There are no watches.',
   unasked: 'Paths and sessions are listed only on request:',
-  costly:
-    'Listing asks every member for all its watches (wchc). With very many, a member can stall briefly.',
+  costly: 'Listing asks every member for all its watches (wchc). With very many, a member can stall briefly.',
   list: 'List',
   'by.path': 'By path',
   'by.session': 'By session',
