@@ -26,7 +26,7 @@ test('a node that may not be read shows its ACL, and opens after authenticating'
   await expect(refused.getByRole('alert')).toContainText('Next:');
   await expect(refused.getByRole('table').first()).toContainText('gardener');
   await expect(refused.getByTestId('acl-mine')).toContainText(
-    'The dashboard’s permissions under this ACL: admin.',
+    'Permissions of Vivarium’s ZooKeeper session under this ACL: admin.',
   );
 
   await refused.getByRole('button', { name: 'Authenticate as…' }).click();

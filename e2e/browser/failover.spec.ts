@@ -38,7 +38,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.reload();
   await expect(playhead).toHaveText(stood ?? '');
 
-  await page.getByRole('slider', { name: 'Position in the record' }).press('Home');
+  await page.getByRole('slider', { name: 'Position in the replay' }).press('Home');
   await expect(playhead).not.toHaveText(stood ?? '');
   await page.getByLabel('Compare with').selectOption({ index: 1 });
   await expect(page.getByRole('img', { name: 'The other election, aligned' })).toBeVisible();

@@ -117,7 +117,7 @@ test('pasted shell lines run one by one, confirm writes, and stop at the first e
   await expect(page.getByTestId('block')).toContainText('3 commands');
   const before = await entries.count();
   await page.keyboard.press('Enter');
-  await expect(page.getByTestId('block')).toContainText('All 3 commands may write.');
+  await expect(page.getByTestId('block')).toContainText('All 3 commands can change data.');
   await expect(entries).toHaveCount(before);
   await page.getByRole('button', { name: 'Run 3 commands' }).click();
   await expect(entries).toHaveCount(before + 2);

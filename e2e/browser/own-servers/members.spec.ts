@@ -26,7 +26,7 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await page.getByLabel('Id of the new server').fill('4');
     await page.getByLabel('host:quorumPort:electionPort').fill('zk4:2888:3888');
     await expect(page.getByTestId('lines')).toContainText('server.4=zk4:2888:3888:participant');
-    await expect(page.getByText('4 voters tolerate no more failures than 3.')).toBeVisible();
+    await expect(page.getByText('4 voters tolerate no more failures than 3 voters do.')).toBeVisible();
     const restart = (sid: number) => page.getByTestId(`restart-${sid}`);
     await expect(restart(3)).toContainText('Restart server 3, the leader, last');
     await expect(restart(1)).toContainText('cannot lose any of 4 voters');

@@ -69,7 +69,7 @@ export const en = {
   you: 'Person',
   groups: 'Groups',
   unused: 'Unused groups',
-  'unused.note': 'Groups reported at sign-in that no access rule mentions',
+  'unused.note': 'Users have signed in with these groups, but no access rule mentions them',
   actions: 'Recent actions',
   'actions.caption': 'from the audit log',
   noActions: 'No actions yet.',

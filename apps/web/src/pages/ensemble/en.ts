@@ -37,10 +37,10 @@ export const en = {
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
-    `The configurations disagree on server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
+    `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.noLine': 'no server line',
   'reason.memberRefused': ({ seers, at, why }) =>
-    `No connection between ${seers} and the member at ${at}: ${why}.`,
+    `${seers} cannot reach the member at ${at}: ${why}.`,
   'stop.safe': ({ n }) =>
     Number(n) === 0
       ? 'Safe to stop, but then the ensemble cannot lose another voter'
@@ -54,7 +54,7 @@ export const en = {
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:
-    "This leader cannot hand over leadership: only Vivarium's ZooKeeper server can. For maintenance, stop this leader: the others elect a new one, and its clients reconnect.",
+    "This leader cannot hand over leadership; that needs a leader that runs “vivarium server”. For maintenance, stop it. Its clients reconnect, and the other members elect a new leader.",
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

@@ -33,7 +33,7 @@ export const en = {
   for: 'Duration',
   members: 'Members',
   leader: 'Leader',
-  lag: 'Lag, txns',
+  lag: 'Lag (txns)',
   writes: 'Writes/s',
   hour: 'Writes/s, last hour',
   alerts: 'Alerts',

@@ -5,7 +5,7 @@ export const en = {
   play: 'Play',
   pause: 'Pause',
   speed: 'Speed',
-  position: 'Position in the record',
+  position: 'Position in the replay',
   compare: 'Compare with',
   epochUnknown: 'epoch unknown',
   compareNone: 'none',

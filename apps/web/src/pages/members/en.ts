@@ -34,7 +34,7 @@ export const en = {
   steps: 'Steps',
   fill: 'Choose a change and fill in its fields to see the steps.',
   'step.start': ({ id }) =>
-    `Start server ${id} with ${id} in its myid file and a copy of another member’s zoo.cfg. In the copy, first replace the server lines (or the dynamicConfigFile line) with these lines`,
+    `Copy another member’s zoo.cfg to server ${id}, and write ${id} into its myid file. Replace the server lines (or the dynamicConfigFile line) with the lines below, then start the server`,
   'step.join': ({ id }) => `Add server ${id} as an observer: it copies the data and has no vote yet`,
   'step.vote': ({ id, old }) =>
     old === undefined
@@ -54,7 +54,7 @@ export const en = {
     `Vivarium is not monitoring server ${ids}. If this message is still here in a minute, connect to the ensemble again and include that server’s address.`,
   stopsWrites: 'Not possible now: the ensemble would lose its quorum, and all writes would stop.',
   even: ({ voters, fewer }) =>
-    `${voters} voters tolerate no more failures than ${fewer}. Use an odd number of voters; observers do not count.`,
+    `${voters} voters tolerate no more failures than ${fewer} voters do. Use an odd number of voters; observers do not count.`,
   leaderLeaves: ({ old }) =>
     `Server ${old} is the leader. Hand over leadership on the Ensemble page first, so that clients stay connected.`,
   noConfiguration: 'The configuration of the ensemble cannot be read, so no change can be planned.',
@@ -73,7 +73,7 @@ export const en = {
   'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
   'hand.next': 'Next',
   'hand.since': 'Track restarts',
-  'hand.begin': 'Click before the first restart. Vivarium then marks each member that has restarted.',
+  'hand.begin': 'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',
   'hand.blocked': ({ ids }) =>
     `Server ${ids} does not report when it started. To see its restart here, allow mntr in 4lw.commands.whitelist.`,
   copy: 'Copy',

@@ -13,8 +13,8 @@ export const en = {
   block: ({ n }) => `${n} commands. Enter runs them one after the other and stops at the first that fails.`,
   'block.ask': ({ n, writes }) =>
     Number(writes) === Number(n)
-      ? `All ${n} commands may write. Press Enter to run them, or edit the text to cancel.`
-      : `${writes} of ${n} commands may write. Press Enter to run them, or edit the text to cancel.`,
+      ? `All ${n} commands can change data. Press Enter to run them all, or edit the text to cancel.`
+      : `${writes} of ${n} commands can change data. Press Enter to run them all, or edit the text to cancel.`,
   notRun: ({ n }) =>
     Number(n) === 1 ? 'Stopped here. Not run:' : `Stopped here. ${n} commands were not run:`,
   'notRun.write': 'Edit these commands',
@@ -29,9 +29,9 @@ export const en = {
   unknown: ({ command }) => `Unknown command: ${command}. All commands:`,
   silent: 'Done, no output.',
   exit: ({ code }) => `exit code ${code}`,
-  cutLines: ({ n }) => `Only the first ${n} lines are shown. Narrow the command, or use vivarium cli.`,
+  cutLines: ({ n }) => `Only the first ${n} lines are shown. Narrow the command, or run “vivarium cli” in a terminal.`,
   cutTime: ({ read, write }) =>
-    `Stopped at this page’s time limit: ${read} s, or ${write} s for a command that writes. Changes already made are not undone. Delete large subtrees on the Tree page, or use vivarium cli.`,
+    `Stopped at this page’s time limit: ${read} s, or ${write} s for a command that writes. Changes already made are not undone. Delete large subtrees on the Tree page, or run “vivarium cli” in a terminal.`,
   terminalOnly: ({ command }) =>
     `${command} only works in a terminal. This page opens its session automatically and closes it when idle.`,
   sessionAnew:

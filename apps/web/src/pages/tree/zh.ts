@@ -265,7 +265,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'history.then': '查看当时的树',
   'history.restore': '恢复此版本…',
   'auth.open': '以其他身份认证…',
-  'auth.title': '以其他身份认证',
+  'auth.title': '添加 ZooKeeper 凭据',
   'auth.note':
     '凭据会加到仪表盘的 ZooKeeper 会话上，对使用此仪表盘的所有人生效。凭据不会保存，会话结束即失效。',
   'auth.scheme': 'Scheme',

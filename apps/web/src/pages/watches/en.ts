@@ -32,7 +32,7 @@ export const en = {
   'most.sessions': 'Sessions with most watches',
   'most.sessions.caption': 'watches end with their session',
   'most.paths': 'Paths with most watchers',
-  'most.paths.caption': 'sessions notified per change',
+  'most.paths.caption': 'by number of watching sessions',
   empty: 'Nobody watches this path.',
   more: 'The list is not complete.',
   filter: 'Filter what is listed',

@@ -64,11 +64,11 @@ export const en = {
   'why.znodes': 'With more znodes, restarts and snapshots take longer.',
   'why.certificate': 'Clients and members refuse TLS connections with an expired certificate.',
   'why.no-approval': 'A second person should have approved this write.',
-  'why.audit': 'Nothing can be written from this dashboard.',
+  'why.audit': 'Vivarium refuses all writes until it can write its audit log again.',
 
   'short.noQuorum': ({ time }) => `no quorum for ${time}`,
   'short.unknown': ({ time }) => `no answer for ${time}`,
-  'short.split': 'not one ensemble',
+  'short.split': 'separate servers',
   'short.silent': ({ n }) => `${count(n)} not answering`,
   'short.no-leader': 'no leader',
   'short.two-leaders': 'two leaders',

@@ -8,7 +8,7 @@ export const en = {
   'mode.open': 'Direct',
   'mode.review': 'Confirm first',
   'mode.locked': 'Locked',
-  'says.open': 'Writes are sent at once.',
+  'says.open': 'Writes are sent without asking for confirmation.',
   'says.review': 'You see the exact operation and confirm it before each write.',
   'says.locked': 'No writes. To unlock for 15 minutes, type the connection’s name.',
   'door.writes': 'Writes: ',
@@ -53,7 +53,7 @@ export const en = {
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':
-    'Running jobs continue. To sign in again, open your old sign-in link: Vivarium then prints a new link in its terminal. Open that new link.',
+    'Running jobs continue. To sign in again, you need a new link. Vivarium prints one in its terminal when you open your old link.',
   'person.since': ({ time, way }) =>
     `Signed in since ${time}, ${way}. Running jobs continue after you sign out.`,
   'person.password': 'with a local account',
@@ -69,7 +69,7 @@ export const en = {
   'doubt.zxid': ({ zxid }) => `last zxid ${zxid}`,
   'doubt.new': 'Accept as a new ensemble',
   'doubt.newNote':
-    'The new ensemble gets its own jobs and undo history. The current safety settings still apply.',
+    'The new ensemble gets its own jobs and undo history. The write mode and the protected prefixes stay the same.',
   'doubt.same': 'It is the same ensemble',
   'doubt.sameNote': 'Choose this if, for example, the ensemble was restored from a backup.',
   'undo.failed': ({ code, meaning }) => `Not undone. ${code}: ${meaning}`,

@@ -60,7 +60,7 @@ export const en = {
   'link.stale': ({ s }) => `No updates for ${s} s`,
   'link.lost': ({ s }) => `Vivarium server unreachable, retrying in ${s} s`,
   'link.lostNow': 'Vivarium server unreachable, retrying now',
-  'link.ended': 'Your sign-in has ended. Your draft is kept in this tab.',
+  'link.ended': 'Your sign-in has ended. Your unsaved edits are kept in this tab.',
   'link.signIn': 'Sign in',
   'link.retry': 'Retry now',
   'link.reload': 'Reload the page',
@@ -80,7 +80,7 @@ export const en = {
     `No quorum: ${n} of ${many(voters, 'voter', 'voters')} can be reached, ${needed} are needed.`,
   'verdict.down': ({ n }) =>
     Number(n) === 1 ? 'The member does not answer.' : `None of the ${n} members answers.`,
-  'verdict.split': ({ n }) => `These ${n} servers are not one ensemble; each runs standalone.`,
+  'verdict.split': ({ n }) => `These ${n} servers do not form an ensemble; each runs standalone.`,
   'verdict.down.since': ({ s }) => `Last answer ${s} s ago`,
   'verdict.counts': ({ nodes, connections }) =>
     `${many(nodes, 'znode', 'znodes')}, ${many(connections, 'connection', 'connections')}`,
@@ -103,7 +103,7 @@ export const en = {
 
   'events.title': 'Events',
   'events.order': 'newest first',
-  'events.shown': 'Which events',
+  'events.shown': 'Events to show',
   'events.important': 'Important',
   'events.all': 'All',
   'events.none': 'No events since Vivarium connected.',
@@ -138,7 +138,7 @@ export const en = {
   'timeline.each': ({ ms }) => `${ms} per bar`,
   'timeline.noWrites': ({ s }) => `no writes for ${s} s`,
   'timeline.resolution': ({ command, ms }) => `polled with ${command} every ${ms}`,
-  'timeline.reads': ({ ms }) => `measured by a read on each member every ${ms}`,
+  'timeline.reads': ({ ms }) => `Vivarium reads each member’s latest zxid every ${ms}`,
   'timeline.peak': ({ n, ms }) => `peak ${many(n, 'txn', 'txns')} in ${ms}`,
   'timeline.epoch': ({ epoch }) => `epoch ${epoch}`,
   'timeline.quiet': 'No transaction yet in this window.',
@@ -146,7 +146,7 @@ export const en = {
   'aged.read': ({ time, age }) => `Last updated ${time}, ${age}.`,
   'write.locked': 'Writing is off: this connection is locked. Unlock it in the top bar.',
   'write.otherTree':
-    'Writing is off: this address now leads to a different ensemble. See the notice at the top of the page.',
+    'Writing is off: a different ensemble now answers at the servers’ addresses. See the notice at the top of the page.',
   'write.noServer': 'Writing is off: no connection to the Vivarium server.',
   'write.noSession': 'Writing is off: no ZooKeeper session.',
   'write.electing': 'Writing is off: a leader is being elected.',
@@ -184,7 +184,7 @@ export const en = {
   'legend.vote': 'vote',
   'motion.pause': 'Pause motion',
   'motion.resume': 'Resume motion',
-  'motion.reduced': 'Your system is set to reduce motion, so messages are counted instead of animated',
+  'motion.reduced': 'Your system is set to reduce motion, so messages between members are counted instead of animated',
   'members.title': 'Members',
   'members.caption': 'status of every member',
   'members.copy': 'Copy status',
@@ -218,7 +218,7 @@ export const en = {
   'failover.election': 'Election took',
   'failover.gap': 'Writes unavailable for',
   'failover.noGap': 'unknown',
-  'failover.noGapShort': 'no outage measured',
+  'failover.noGapShort': 'outage not measured',
   'failover.heading': ({ what }) => `${what}.`,
   'failover.lastGap': ({ took }) => ` Writes were unavailable for ${took}.`,
   'failover.gapShort': ({ took }) => `${took} without writes`,
@@ -226,7 +226,7 @@ export const en = {
   'failover.gapRuns': ({ took }) => `${took} so far`,
   'failover.by.canary': ({ ms }) => `measured by test writes, ± ${ms} ms`,
   'failover.by.commit': ({ ms }) => `estimated from commits, ± ${ms} ms`,
-  'failover.by.tap': ({ ms }) => `estimated by listening as an observer, ± ${ms} ms`,
+  'failover.by.tap': ({ ms }) => `estimated from what Vivarium saw as an observer, ± ${ms} ms`,
   'failover.by.probe': ({ ms }) => `estimated by polling the election ports, ± ${ms} ms`,
   'failover.by.poll': ({ ms }) => `estimated by polling member status, ± ${ms} ms`,
   'failover.marks': 'What happened',
@@ -253,7 +253,7 @@ export const en = {
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.voteSent': ({ member, to, vote, round }) => `${member} sends vote ${vote} to ${to}, round ${round}`,
   'mark.voteReceived': ({ member, from, vote, decided }) =>
-    `${member} receives vote ${vote} from ${from}: ${decided}`,
+    `${member} receives a vote for ${vote} from ${from}: ${decided}`,
   'mark.voteSeen': ({ member, state, vote, round }) =>
     `${member} reports state ${state}, vote ${vote}, round ${round}`,
   'mark.firstCommit': ({ member, zxid }) =>

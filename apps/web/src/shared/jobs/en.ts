@@ -17,7 +17,7 @@ export const en = {
   'kind.export': ({ path }) => `Export ${path}`,
   'kind.importPlan': ({ path, target, query }) =>
     `Compare the ${`${query} export`.trim()} of ${path} with ${target}`,
-  'kind.import': ({ path, target }) => `Import the export of ${path} into ${target}`,
+  'kind.import': ({ path, target }) => `Import ${path} from a file into ${target}`,
   'kind.search': ({ path, query }) => `Search for “${query}” under ${path}`,
   'kind.sizes': ({ path }) => `Measure sizes under ${path}`,
   'kind.restore': ({ path, query }) => `Restore ${path} as it was after zxid ${query}`,
@@ -55,11 +55,11 @@ export const en = {
   'cancel.delete': ({ done, total }) =>
     `${count(done)} of ${count(total)} deleted. If you cancel, the rest is not deleted.`,
   'cancel.copy': 'If you cancel, the copies made so far remain.',
-  'cancel.move': 'If you cancel, the copies made so far and the originals not yet deleted both remain.',
+  'cancel.move': 'If you cancel, the copies made so far remain. So do the originals that are not deleted yet.',
   'cancel.acl': 'If you cancel, ACLs already set are not rolled back.',
   'cancel.import': 'If you cancel, znodes already imported remain. You can resume the job later.',
   'cancel.restore': 'If you cancel, znodes already restored remain. You can resume the job later.',
-  'cancel.undo': 'If you cancel, writes already undone stay undone.',
+  'cancel.undo': 'If you cancel, the writes reverted so far stay reverted.',
   'cancel.look': 'This job only reads. If you cancel, the results so far are kept.',
   resume: 'Resume',
   'resume.title': 'Resume this job?',

@@ -23,7 +23,7 @@ export const en = {
   'gap.why': 'The transactions of that time are missing from Vivarium’s history.',
   'noTap.title': 'Past states are not recorded',
   'noTap.why':
-    'You see the live tree. Recording its past needs the observer tap (--tap). The Audit page lists changes made through Vivarium.',
+    'You see the live tree. To record its past, Vivarium must connect as a ZooKeeper observer (--tap). The Audit page lists changes made through Vivarium.',
   'noTap.audit': 'Open Audit',
 } satisfies Catalogue;
 

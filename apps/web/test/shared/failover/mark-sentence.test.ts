@@ -9,7 +9,7 @@ describe('description of a failover event', () => {
       markSentence(mark, namesOf(view), english, ({ cause }) => cause ?? ''),
     );
     expect(told[3]).toBe(
-      'zk-3 receives vote (zk-2, 0x6000019e0, e6) from zk-2: this vote has a higher zxid than the member’s own (zk-3, 0x6000019df, e6), so the member changes its vote',
+      'zk-3 receives a vote for (zk-2, 0x6000019e0, e6) from zk-2: this vote has a higher zxid than the member’s own (zk-3, 0x6000019df, e6), so the member changes its vote',
     );
     expect(told[4]).toContain('lower zxid than the member’s own (zk-2, 0x6000019e0, e6)');
   });

@@ -33,13 +33,13 @@ export const en = {
   'shrunkIsr.title': ({ n }) =>
     `${many(n, 'Kafka partition has', 'Kafka partitions have')} replicas out of sync`,
   'shrunkIsr.text': ({ span, topics }) =>
-    `Out of sync for ${span}, in ${topics}. If another broker fails, these partitions may become unavailable. Check the brokers that are missing from the ISR.`,
+    `Replicas have been out of sync for ${span} in ${topics}. If another broker fails, these partitions may become unavailable. Check the brokers that are missing from the ISR.`,
   'shrunkIsr.next': 'Open topics',
   'shrunkIsr.clause': ({ n }) => `${many(n, 'partition', 'partitions')} out of sync.`,
   'lockHeld.title': ({ holder }) => `${holder} is not releasing a lock`,
   'lockHeld.text': ({ path, span, n }) =>
     `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If the holder is stuck, end its session.`,
-  'lockHeld.next': 'Open lock',
+  'lockHeld.next': 'Show the lock',
   'lockHeld.clause': ({ span }) => `Held for ${span}.`,
   'queueGrows.title': ({ path }) => `Queue ${path} keeps growing`,
   'queueGrows.text': ({ n, rate, span }) =>
