@@ -142,7 +142,9 @@ test('a local account is invited by a link, signs in, and loses its page when it
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
   await isLive(page);
   expect(await account('remove', 'bob')).toBe('bob is removed\n');
-  await expect(page.getByText('Your sign-in has ended. Your unsaved edits are kept in this tab.')).toBeVisible();
+  await expect(
+    page.getByText('Your sign-in has ended. Your unsaved edits are kept in this tab.'),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Sign in' }).click();
   await expect(page.getByRole('status')).toHaveText(
     'Your sign-in has ended. Your unsaved edits are kept in this tab.',
