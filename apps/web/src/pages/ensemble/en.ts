@@ -39,8 +39,7 @@ export const en = {
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.noLine': 'no server line',
-  'reason.memberRefused': ({ seers, at, why }) =>
-    `${seers} cannot reach the member at ${at}: ${why}.`,
+  'reason.memberRefused': ({ seers, at, why }) => `${seers} cannot reach the member at ${at}: ${why}.`,
   'stop.safe': ({ n }) =>
     Number(n) === 0
       ? 'Safe to stop, but then the ensemble cannot lose another voter'
@@ -54,7 +53,7 @@ export const en = {
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:
-    "This leader cannot hand over leadership; that needs a leader that runs “vivarium server”. For maintenance, stop it. Its clients reconnect, and the other members elect a new leader.",
+    'This leader cannot hand over leadership; that needs a leader that runs “vivarium server”. For maintenance, stop it. Its clients reconnect, and the other members elect a new leader.',
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

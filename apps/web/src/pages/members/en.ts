@@ -73,7 +73,8 @@ export const en = {
   'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
   'hand.next': 'Next',
   'hand.since': 'Track restarts',
-  'hand.begin': 'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',
+  'hand.begin':
+    'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',
   'hand.blocked': ({ ids }) =>
     `Server ${ids} does not report when it started. To see its restart here, allow mntr in 4lw.commands.whitelist.`,
   copy: 'Copy',

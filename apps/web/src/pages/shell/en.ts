@@ -29,7 +29,8 @@ export const en = {
   unknown: ({ command }) => `Unknown command: ${command}. All commands:`,
   silent: 'Done, no output.',
   exit: ({ code }) => `exit code ${code}`,
-  cutLines: ({ n }) => `Only the first ${n} lines are shown. Narrow the command, or run “vivarium cli” in a terminal.`,
+  cutLines: ({ n }) =>
+    `Only the first ${n} lines are shown. Narrow the command, or run “vivarium cli” in a terminal.`,
   cutTime: ({ read, write }) =>
     `Stopped at this page’s time limit: ${read} s, or ${write} s for a command that writes. Changes already made are not undone. Delete large subtrees on the Tree page, or run “vivarium cli” in a terminal.`,
   terminalOnly: ({ command }) =>

@@ -191,7 +191,8 @@ export const en = {
   'review.badJson': 'The text was valid JSON and no longer is.',
   'review.folded': '$ unchanged lines',
   'review.label': 'What will change',
-  'editor.unwritable': ({ view }) => `The text cannot be saved: ${view} cannot encode some of its characters.`,
+  'editor.unwritable': ({ view }) =>
+    `The text cannot be saved: ${view} cannot encode some of its characters.`,
   'editor.tooLarge': 'Over the limit of 1 MiB: by default, members refuse data this large.',
   'conflict.base': 'Before your edit',
   'conflict.theirs': 'Their change',
@@ -220,7 +221,8 @@ export const en = {
   'acl.who': ({ who }) => `The dashboard is authenticated as ${who}.`,
   'acl.below': 'Also set this ACL on all descendants (background job)',
   'acl.op': ({ path, acl, version }) => `setAcl ${path} ${acl}, expects aversion ${version}`,
-  'acl.opBelow': ({ path, acl }) => `setAcl -R ${path} ${acl}, expecting the current ACL version of each node`,
+  'acl.opBelow': ({ path, acl }) =>
+    `setAcl -R ${path} ${acl}, expecting the current ACL version of each node`,
   'acl.done': ({ path }) => `ACL of ${path} set`,
   'watches.reading': 'Asking the members…',
   'watches.owner': 'This node belongs to session',

@@ -11,7 +11,8 @@ export const en = {
   'gives.member-feed': 'Every message between the members, in real time.',
   'gives.status-poll': 'Mode, zxid, latency and counts, from srvr and mntr.',
   'gives.election-probe': 'Votes, rounds and states during an election.',
-  'gives.observer-tap': 'Vivarium connects as a ZooKeeper observer and receives every transaction. It keeps a copy of the tree, so it need not read from the members.',
+  'gives.observer-tap':
+    'Vivarium connects as a ZooKeeper observer and receives every transaction. It keeps a copy of the tree, so it need not read from the members.',
   'state.on': 'on',
   'state.off': 'off',
   'state.waiting': 'waiting',
@@ -22,7 +23,8 @@ export const en = {
   'off.alone': 'Off because a standalone server has no election port or quorum port to connect to.',
   'off.sslQuorum':
     'The members use TLS among themselves (sslQuorum), which this data source does not support.',
-  'off.chroot': 'Off because this connection has a chroot: as an observer, Vivarium would see the whole tree.',
+  'off.chroot':
+    'Off because this connection has a chroot: as an observer, Vivarium would see the whole tree.',
   'off.old': 'Unavailable with ZooKeeper 3.4: this data source needs the protocols of 3.5.',
   'off.counted':
     'Unavailable before ZooKeeper 3.5.4: older versions would wrongly count Vivarium, an observer, towards the quorum for a new epoch (ZOOKEEPER-2959).',

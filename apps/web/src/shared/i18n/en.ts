@@ -184,7 +184,8 @@ export const en = {
   'legend.vote': 'vote',
   'motion.pause': 'Pause motion',
   'motion.resume': 'Resume motion',
-  'motion.reduced': 'Your system is set to reduce motion, so messages between members are counted instead of animated',
+  'motion.reduced':
+    'Your system is set to reduce motion, so messages between members are counted instead of animated',
   'members.title': 'Members',
   'members.caption': 'status of every member',
   'members.copy': 'Copy status',

@@ -29,8 +29,8 @@ export const en = {
   'state.failed': 'failed',
   'state.interrupted': 'interrupted',
   'state.partial': 'partly done',
-  'state.counted': 'counted',
-  'state.compared': 'compared',
+  'state.counted': 'preview ready',
+  'state.compared': 'preview ready',
   'says.waiting': 'The ensemble does not answer. The job continues when the ensemble answers again.',
   'says.interrupted': 'Vivarium stopped while this job was running.',
   'says.atMost': ({ n }) =>
@@ -55,7 +55,8 @@ export const en = {
   'cancel.delete': ({ done, total }) =>
     `${count(done)} of ${count(total)} deleted. If you cancel, the rest is not deleted.`,
   'cancel.copy': 'If you cancel, the copies made so far remain.',
-  'cancel.move': 'If you cancel, the copies made so far remain. So do the originals that are not deleted yet.',
+  'cancel.move':
+    'If you cancel, the copies made so far remain. So do the originals that are not deleted yet.',
   'cancel.acl': 'If you cancel, ACLs already set are not rolled back.',
   'cancel.import': 'If you cancel, znodes already imported remain. You can resume the job later.',
   'cancel.restore': 'If you cancel, znodes already restored remain. You can resume the job later.',

@@ -42,7 +42,8 @@ export const en = {
     `The file lacks ${many(times, 'node', 'nodes')} that the export could not read.`,
   'file.SYNTAX': ({ line }) => `The file has an unknown format, or is damaged at line ${line}.`,
   'file.FIELD': ({ line }) => `A field is missing or wrong at line ${line}.`,
-  'file.LIST': ({ line }) => `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
+  'file.LIST': ({ line }) =>
+    `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
   'file.ENCODING': ({ line }) => `Line ${line} is not UTF-8. Save the file as UTF-8 and try again.`,
   'file.VERSION': 'Unknown version of the export format. A newer Vivarium may have written it.',
   'file.EMPTY': 'The file holds no znodes.',
