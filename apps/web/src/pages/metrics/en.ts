@@ -62,7 +62,7 @@ export const en = {
   'pace.gap': ({ took, time }) => `A failover at ${time} stopped writes for ${took}.`,
   'slow.now': ({ member }) => `${member} is slow.`,
   'slow.was': ({ member, time }) => `${member} was slow until ${time}.`,
-  'slow.nobody': 'No member is slow.',
+  'slow.nobody': 'None.',
   'slow.disk': ({ ms }) => `Its disk took ${ms} for each sync.`,
   'slow.pauses': ({ ms }) => `Its JVM paused; requests took ${ms}.`,
   'slow.requests': ({ ms }) => `Its requests took ${ms}.`,

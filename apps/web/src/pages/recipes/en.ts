@@ -38,7 +38,7 @@ export const en = {
   'point.slash': 'A path begins with /.',
 
   'found.title': 'Detected',
-  'found.caption': 'detected automatically',
+  'found.caption': 'by znode names and types',
   'found.looking': 'Scanning the tree…',
   'found.unread': 'Not scanned yet: no member is serving requests.',
   'found.looked': ({ n }) => `Scanned ${many(n, 'znode', 'znodes')}`,
