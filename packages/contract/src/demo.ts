@@ -120,6 +120,8 @@ export const demoView = Type.Object(
     /** Rate limit of the demo: maximum number of writes in any one second. */
     writesPerSecondMax: Type.Integer(),
     actors: Type.Array(demoActor),
+    /** Server time at which this state was read, in ms since 1970. Absent if the demo is not available. */
+    asOfMs: Type.Optional(Type.Number()),
   },
   closed,
 );

@@ -82,8 +82,9 @@ export class DemoDesk {
   view(): DemoView {
     const demo = this.#demo;
     if (demo === null) return NO_DEMO;
-    const { aliases } = this.#options;
+    const { aliases, wallMs } = this.#options;
     return {
+      asOfMs: wallMs(),
       isAvailable: true,
       isPaused: demo.isPaused,
       writesPerSecond: demo.writesPerSecond(),

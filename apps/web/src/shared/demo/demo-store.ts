@@ -17,6 +17,8 @@ export interface DemoState {
 export const demo = createStore<DemoState>({ view: null, wasSeen: false });
 
 function take(view: DemoView): void {
+  // The stream delays updates, so a state from before a command can arrive after the response to that command.
+  if ((view.asOfMs ?? 0) < (demo.get().view?.asOfMs ?? 0)) return;
   const plays = view.actors.some(({ state }) => state !== 'off');
   demo.set({ view, wasSeen: demo.get().wasSeen || plays });
 }
