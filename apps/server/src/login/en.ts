@@ -25,7 +25,7 @@ export const en = {
   proxy: 'Continue as {name}',
   proxyOnly:
     'The proxy in front of this server signs people in, but it sent no user name. Open {host} through it.',
-  ended: 'Your sign-in has ended. Your draft is kept in this tab.',
+  ended: 'Your sign-in has ended. Your unsaved edits are kept in this tab.',
   left: 'You are signed out.',
   choose: 'Choose a password',
   chooseFor: 'For the account {name}. It needs at least {least} characters.',

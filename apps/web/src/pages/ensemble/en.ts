@@ -53,7 +53,7 @@ export const en = {
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:
-    'This leader cannot hand over leadership; that needs a leader that runs “vivarium server”. For maintenance, stop it. Its clients reconnect, and the other members elect a new leader.',
+    'Only the ZooKeeper server that comes with Vivarium can hand over leadership. For maintenance, stop this leader. Its clients reconnect, and the other members elect a new leader.',
   'stop.onlyServer': 'Do not stop: it is the only server',
 } satisfies Catalogue;
 

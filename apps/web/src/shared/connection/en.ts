@@ -79,7 +79,7 @@ export const en = {
     'The server answers over TLS. To connect Vivarium to it, list the certificates under “tls:” in a config file and run:',
   storage: 'Vivarium’s data folder',
   storageCaption: 'disk space that Vivarium uses',
-  'storage.members': 'Members',
+  'storage.members': 'Members’ data',
   'storage.history': 'History',
   'storage.records': 'Jobs, undo data, metrics',
   'storage.audit': 'Audit log',
