@@ -10,17 +10,17 @@ export const zh: Record<keyof typeof en, Message> = {
   resume: '继续演示',
   start: '启动演示',
   menu: '演示客户端',
-  rate: ({ n, max }) => `每秒 ${n} 次写入，至多 ${max} 次`,
+  rate: ({ n, max }) => `每秒 ${n} 次写入（上限 ${max} 次）`,
   paused: '已暂停：没有写入，会话保留',
   idle: '所有演示客户端已关闭',
-  about: '由 Vivarium 在自带成员上运行的客户端，其节点都在下列路径之下。',
+  about: 'Vivarium 运行的示例客户端，连接的是内嵌成员。它们的节点都在这里列出的路径下。',
   switchAll: ({ actor }) => `运行“${actor}”`,
   switchOne: ({ client }) => `运行 ${client}`,
   clients: '客户端',
   simulated: '模拟：只有 znode，没有运行该软件',
   removing: '正在删除演示节点',
-  trouble: '等待恢复写入',
-  taken: ({ path }) => `需要 ${path}，但该节点不是由演示创建的`,
+  trouble: '无法写入，正在重试',
+  taken: ({ path }) => `无法运行：${path} 已存在，且不是演示数据`,
   'actor.locks': '争用锁的客户端',
   'actor.masters': '选主',
   'actor.queue': '工作队列',
@@ -34,8 +34,9 @@ export const zh: Record<keyof typeof en, Message> = {
 
   remove: '删除演示数据',
   'remove.title': '删除演示及其数据？',
-  'remove.what': '结束所有演示客户端的会话，并删除 /demo 和以下路径，以及其下的一切：',
-  'remove.other': '包括他人放在那里的节点，且无法撤销。/demo 之外的路径只有由演示创建时才会删除。',
+  'remove.what': '结束所有演示客户端的会话，并删除 /demo 和以下路径，连同其下的所有节点：',
+  'remove.other':
+    '其他客户端在这些路径下创建的节点也会被删除，且无法撤销。/demo 之外的路径只有由演示创建时才会删除。',
   'remove.again': '可从命令面板重新启动演示。',
   'remove.submit': '删除',
   'remove.keep': '取消',
@@ -58,32 +59,36 @@ export const zh: Record<keyof typeof en, Message> = {
   'scenario.groupMembership': '组成员',
   'scenario.workQueue': '工作队列',
   'story.masterElection':
-    'A 注册为 master-0000000000，成为主节点；B 注册为 master-0000000001，作为备节点。A 宕机，会话过期后其节点被删除，B 接替。A 以 master-0000000002 回来，作为备节点。',
+    '客户端 A 创建 master-0000000000，成为主节点；客户端 B 创建 master-0000000001，作为备节点等待。A 宕机，会话过期后它的 znode 被删除，由 B 接替。A 重启后创建 master-0000000002，作为备节点等待。',
   'story.competingLock':
-    '三个进程申请同一把锁。每个都得到一个带序号的临时节点，只对前一个节点设置 watch，因此释放时只唤醒一个客户端。',
+    '三个进程申请同一把锁。每个进程创建一个临时顺序节点，只对前一个节点设置 watch，因此释放时只唤醒一个客户端。',
   'story.configurationBroadcast':
-    '发布者设置一个节点；每个订阅者都对它设有 watch，收到每个版本的通知后再读取。',
-  'story.groupMembership': '成员以临时节点加入并看到彼此。一个正常离开，一个宕机，其余成员都会收到通知。',
-  'story.workQueue': '生产者放入条目，消费者逐个认领。一个消费者在处理条目时宕机，由另一个完成，没有丢失。',
+    '发布者更新一个 znode。每个订阅者都 watch 这个 znode，并在每次变更后读取新数据。',
+  'story.groupMembership':
+    '成员通过创建临时节点加入，彼此可见。一个正常离开，一个宕机，其余成员都会收到通知。',
+  'story.workQueue':
+    '生产者放入条目，消费者逐个认领。一个消费者在处理条目时宕机，该条目由另一个消费者完成，没有条目丢失。',
 
   'fact.connected': ({ client }) => `${client} 已连接`,
   'fact.died': ({ client }) => `${client} 宕机`,
-  'fact.sessionLost': ({ client }) => `${client} 失去会话`,
+  'fact.sessionLost': ({ client }) => `${client} 的会话已丢失`,
   'fact.registered': ({ client, node }) => `${client} 注册${of('为 ', node)}`,
   'fact.waits': ({ client, node, about }) =>
-    `${client} 等待锁${of('，节点 ', node)}${of('，排在 ', about, ' 之后')}`,
+    `${client} 等待锁${of('，节点 ', node)}${of('，对 ', about, ' 设置 watch')}`,
   'fact.holds': ({ client, node }) => `${client} 持有锁${of('，节点 ', node)}`,
   'fact.released': ({ client, node }) => `${client} 释放锁${of('，删除 ', node)}`,
   'fact.leads': ({ client, node }) => `${client} 成为主节点${of('，节点 ', node)}`,
   'fact.standsBy': ({ client, node, about }) =>
-    `${client} 作为备节点${of('，节点 ', node)}${of('，排在 ', about, ' 之后')}`,
-  'fact.published': ({ client, node, about }) => `${client} 发布${of(' ', node)}${of(' · ', about)}`,
+    `${client} 作为备节点${of('，节点 ', node)}${of('，对 ', about, ' 设置 watch')}`,
+  'fact.published': ({ client, node, about }) =>
+    `${client} 更新${of(' ', node)}${of(/^\d+$/.test(String(about)) ? '（版本 ' : '（', about, '）')}`,
   'fact.told': ({ client, about }) => `${client} 收到通知${of('：版本 ', about)}`,
   'fact.joined': ({ client, node }) => `${client} 加入${of('，节点 ', node)}`,
   'fact.left': ({ client }) => `${client} 离开`,
   'fact.seesJoin': ({ client, about }) => `${client} 看到 ${about} 加入`,
   'fact.seesLeave': ({ client, about }) => `${client} 看到 ${about} 离开`,
-  'fact.put': ({ client, node, about }) => `${client} 放入${of(' ', node)}${of(' · ', about)}`,
-  'fact.claimed': ({ client, node, about }) => `${client} 认领${of(' ', node)}${of(' · ', about)}`,
-  'fact.finished': ({ client, node, about }) => `${client} 完成${of(' ', node)}${of(' · ', about)}`,
+  'fact.put': ({ client, node, about }) => `${client} 放入条目${of(' ', node)}${of('（', about, '）')}`,
+  'fact.claimed': ({ client, node, about }) => `${client} 认领条目${of(' ', node)}${of('（', about, '）')}`,
+  'fact.finished': ({ client, node, about }) =>
+    `${client} 处理完条目${of(' ', node)}${of('（', about, '）')}`,
 };

@@ -13,7 +13,7 @@ export const en = {
   'says.locked': 'No writes. To unlock for 15 minutes, type the connection’s name.',
   'door.writes': 'Writes: ',
   'door.open': 'direct',
-  'door.review': 'confirm first',
+  'door.review': 'ask to confirm',
   'door.locked': 'locked',
   unlocked: ({ left }) => `Unlocked, ${left} left`,
   unlockName: ({ name }) => `Type ${name} to unlock for 15 minutes`,

@@ -2,7 +2,7 @@ import type { FaultCode, FaultText } from '@vivarium/contract';
 
 /** Chinese texts for every API error code. The English texts are part of the error itself. */
 export const zhFaults: Record<FaultCode, FaultText> = {
-  NONODE: { meaning: '此路径下没有节点。', next: '它可能刚被删除。查看父节点，或新建它。' },
+  NONODE: { meaning: '此路径的节点不存在。', next: '它可能刚被删除。查看父节点，或新建它。' },
   NODEEXISTS: { meaning: '此路径的节点已存在。', next: '打开它，或换一个名称。' },
   BADVERSION: {
     meaning: '你读取之后节点被修改了。没有写入任何内容。',
@@ -26,7 +26,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '服务器不支持此操作。',
     next: '容器节点需要 3.5.1；TTL 节点需要 3.5.3 且 extendedTypesEnabled=true。',
   },
-  QUOTAEXCEEDED: { meaning: '将超过此节点上方的硬配额。', next: '提高配额，或删除其下的内容。' },
+  QUOTAEXCEEDED: { meaning: '此操作会超出上级节点的硬配额。', next: '提高配额，或删除其下的内容。' },
   NOTREADONLY: { meaning: '该成员暂时只读：它失去了多数派。', next: '等多数派恢复后再试。' },
   CONNECTIONLOSS: { meaning: '请求发出之前，与成员的连接已断开。', next: '正在重新连接；成员应答后再试。' },
   SESSIONEXPIRED: { meaning: '仪表盘的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
@@ -49,17 +49,17 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   UNKNOWN_OUTCOME: {
     meaning: '请求发出之后连接断开：可能已生效，也可能没有。',
-    next: '没有自动重试。请重新读取节点后再决定。',
+    next: '没有自动重试。请先检查该节点，再重试。',
   },
   TOO_LARGE: {
-    meaning: '超过了上限：znode 的数据最多 1 MiB（成员默认的上限），上传的文件最多 256 MiB。',
+    meaning: '数据过大：znode 的数据最多 1 MiB（ZooKeeper 的默认值），上传的文件最多 256 MiB。',
     next: '把大数据存到别处，这里只留引用；大的树请按子树分几次导入。',
   },
   NO_SESSION: {
     meaning: '此浏览器尚未登录 Vivarium。',
     next: '打开 `vivarium up` 打印的地址。地址只能使用一次；再次打开时，终端会显示新地址。',
   },
-  SESSION_ENDED: { meaning: '尚未登录，或会话已结束。', next: '请重新登录。已打开标签页中的草稿会保留。' },
+  SESSION_ENDED: { meaning: '尚未登录，或登录已失效。', next: '请重新登录。已打开标签页中的草稿会保留。' },
   BAD_TOKEN: { meaning: 'API 令牌不存在或已过期。', next: '请用 `vivarium token add` 创建新令牌。' },
   QUOTA_NESTED: {
     meaning: '该节点的上级或下级已有配额，而配额不能嵌套。',
@@ -70,17 +70,17 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请不带 chroot 连接，再查看和设置配额。',
   },
   NO_RIGHT: { meaning: '你无权执行此操作。', next: '请向此 Vivarium 的管理员申请所缺的权限。' },
-  BAD_HOST: { meaning: '请求中的主机名不属于此服务器。', next: '请使用 `vivarium up` 打印的地址。' },
+  BAD_HOST: { meaning: '此服务器不接受请求中的主机名。', next: '请使用 `vivarium up` 打印的地址。' },
   OTHER_HOST: {
     meaning: '此服务器的地址是 {about}，而请求中是另一个主机名。',
-    next: '请打开该地址。如果前面有代理，它必须转发主机名：nginx 用 `proxy_set_header Host $http_host;`，Apache 用 `ProxyPreserveHost On`。',
+    next: '请打开该地址。如果前面有代理，它必须转发 Host 请求头：nginx 用 `proxy_set_header Host $http_host;`，Apache 用 `ProxyPreserveHost On`。',
   },
   OTHER_ORIGIN: {
     meaning: '配置文件中的页面地址是 {about}，而浏览器使用了另一种协议。',
     next: '请把浏览器地址栏中的地址写入 `server:` 下的 `publicUrl`，然后重新启动 Vivarium。',
   },
   BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开仪表盘。' },
-  BAD_REQUEST: { meaning: '服务器无法识别此请求。', next: '重新加载页面；它可能比服务器旧。' },
+  BAD_REQUEST: { meaning: '服务器无法识别此请求。', next: '请重新加载页面；页面版本可能比服务器旧。' },
   TOO_MANY: {
     meaning: '同时打开的页面、命令行或发出的请求过多。',
     next: '关闭此仪表盘的其他页面，再试一次。',
@@ -91,7 +91,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请使用它们所在机器上的工具。',
   },
   CANNOT_HAND_OVER: {
-    meaning: 'leader 无法移交：只有 Vivarium 的成员支持移交。',
+    meaning: '只有运行 Vivarium 的 leader 才能移交 leader 角色。',
     next: '请直接停止 leader。其他成员会选出新的 leader，它的客户端会重新连接。',
   },
   NOT_HANDED_OVER: {
@@ -115,7 +115,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '释放一些空间，然后重试；无须重启。',
   },
   REVIEW_NEEDED: {
-    meaning: '此连接处于“先确认”模式：每次写入都须先确认再发送。',
+    meaning: '此连接处于“写前确认”模式：每次写入都须先确认再发送。',
     next: '请核对该操作，然后确认。',
   },
   LOCKED: { meaning: '此连接已锁定，不接受写入。', next: '输入连接名称解锁；15 分钟后会自动重新锁定。' },
@@ -133,7 +133,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   APPROVAL_LATE: {
     meaning: '30 分钟内无人批准，没有写入任何内容。',
-    next: '等另一人在场时再重新开始。',
+    next: '请在有人可以批准时重新发起。',
   },
   OWN_PLAN: {
     meaning: '这是你自己发起的，须由他人批准。',
@@ -147,7 +147,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '所有用户共用此页面的连接，因此不能为它添加凭据。',
     next: '请在页面的 zkCli 中使用 `addauth`：那个会话只属于你。',
   },
-  PROTECTED: { meaning: '该路径位于受保护的前缀之下。', next: '输入该前缀，确认确实要写入。' },
+  PROTECTED: { meaning: '该路径是受保护的前缀，或位于其下。', next: '请输入该前缀以确认写入。' },
   SET_AT_START: {
     meaning: 'Vivarium 启动时指定了 {about}，页面上不能选择更宽松的设置。',
     next: '解锁此连接 15 分钟，或以其他设置重新启动 Vivarium。',
@@ -158,26 +158,26 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NEWER_FORMAT: {
     meaning: '这是由更新版本的 Vivarium 写入的，当前版本无法读取。没有更改任何内容。',
-    next: '启动更新的版本来使用它。',
+    next: '请使用更新版本的 Vivarium。',
   },
   OTHER_TREE: {
     meaning: '这不是 Vivarium 之前连接的集群。没有写入任何内容。',
     next: '在页面顶部比较两者，再选择这是哪个集群。',
   },
   LOCKS_EVERYBODY: {
-    meaning: '设置后再也没有人能修改此 ACL：没有任何客户端能匹配的条目带有 admin 权限。',
-    next: '添加这样的条目，或确认不再修改。digest 方案的 id 应为 user:hash。',
+    meaning: '设置后再也没有人能修改此 ACL：它没有把 admin 权限授予任何可用的身份。',
+    next: '请添加带 admin 权限的条目，或确认此 ACL 今后不再修改。digest 的 id 格式为 user:hash。',
   },
   LOCKS_DASHBOARD: {
     meaning: '设置后仪表盘将无法再修改此 ACL，也无法撤销这次更改。',
-    next: '为仪表盘添加一个条目，或先以列表中的身份认证；也可以直接确认。',
+    next: '为仪表盘添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
   },
   WRONG_NAME: { meaning: '输入的名称与要求的不一致。', next: '请按所示名称准确输入。' },
   EPHEMERALS_INSIDE: {
-    meaning: '其中有属于在线会话的临时节点。',
-    next: '确认它们也可以删除；它们无法恢复。',
+    meaning: '子树中有临时节点，它们所属的会话仍然存活。',
+    next: '请确认将它们一并删除。删除后无法恢复。',
   },
-  SUBTREE_CHANGED: { meaning: '子树与清点时已不相同。没有更改任何节点。', next: '重新清点后再决定。' },
+  SUBTREE_CHANGED: { meaning: '子树在统计之后发生了变化。没有写入任何内容。', next: '请重新核对后再继续。' },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
   TOO_MANY_NODES: { meaning: '子树的节点数超过单个任务的上限。', next: '请选择更小的子树。' },
@@ -194,8 +194,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NO_SUCH_SESSION: { meaning: '该会话已不存在。', next: '请刷新会话列表。' },
   NOT_OUR_SESSION: {
-    meaning: 'ZooKeeper 不允许关闭他人的会话，而这些成员也不是由此 Vivarium 启动的。',
-    next: '请停止该客户端，或等待其超时。',
+    meaning: 'Vivarium 只能关闭由它启动的成员上的会话；ZooKeeper 没有提供这样的命令。',
+    next: '请停止该客户端，或等待其会话超时。',
   },
   SLOW_DOWN: { meaning: '此页面的请求过于频繁。', next: '请稍等一秒再试。' },
   UNREACHABLE: {
