@@ -99,7 +99,7 @@ export const en = {
   'job.move': '\0 moved',
   'job.acl': 'Permissions of \0 and below changed',
   'job.import': 'Imported into \0',
-  'job.undo': 'Changes of \0 undone',
+  'job.undo': 'Changes to \0 undone',
   'event.kill': '\0 stopped',
   'event.restart': '\0 started',
   'event.pause': '\0 paused',

@@ -39,7 +39,8 @@ export const en = {
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
     `The configurations disagree about server ${sid}: ${theirs} on ${by}, but ${ours} on ${seers}.`,
   'reason.noLine': 'no server line',
-  'reason.memberRefused': ({ seers, at, why }) => `${seers} cannot reach the member at ${at}: ${why}.`,
+  'reason.memberRefused': ({ seers, at, why }) =>
+    `No connection between ${seers} and the member at ${at}: ${why}.`,
   'stop.safe': ({ n }) =>
     Number(n) === 0
       ? 'Safe to stop, but then the ensemble cannot lose another voter'

@@ -8,8 +8,8 @@ export const zh: Record<keyof typeof en, Message> = {
   connections: ({ n }) => `${n} 个客户端`,
   uptime: ({ span }) => `已服务 ${span}`,
   answer: '应答用时',
-  'answer.what': '最近 30 秒内 srvr 的应答时间；所有成员使用同一刻度',
-  seen: ({ command, ms }) => `每 ${ms} 用 ${command} 轮询；看不到成员之间的消息`,
+  'answer.what': '最近 30 秒内 srvr 命令的应答时间。各成员的图表使用同一刻度。',
+  seen: ({ command, ms }) => `每 ${ms} 用 ${command} 轮询；Vivarium 看不到成员之间的通信`,
   well: '配置正常',
   'margin.none': '无法再容忍故障。',
   'margin.some': ({ n }) => `还能容忍 ${n} 个投票成员故障。`,
@@ -19,30 +19,30 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.isolated': ({ name }) => `${name} 已被隔离：它的所有链路都已切断。`,
   'reason.cuts': ({ n, names }) => `${n} 条链路已切断：${names}。两端无法互相连接。`,
   'reason.noLeader': ({ n, needed }) =>
-    `尚无 leader：${n} 个投票成员有应答，需要 ${needed} 个投给同一个成员。`,
+    `尚无 leader：${n} 个投票成员有应答，需要 ${needed} 个投给同一个候选者。`,
   'reason.minority': ({ n, needed }) =>
     `只有 ${n} 个投票成员有应答，选出 leader 或提交写入需要 ${needed} 个。`,
   'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入多数派。`,
   'reason.behind': ({ name, n, leader }) => `${name} 比 ${leader} 落后 ${n} 个事务。`,
-  'reason.alone': ({ names }) => `独立运行的服务器：${names}。它们与其他服务器没有共同的数据。`,
+  'reason.alone': ({ names }) => `独立运行的服务器：${names}。它们不与其他服务器共享数据。`,
   'reason.leaders': ({ names }) => `有不止一个 leader：${names}。`,
   'reason.evenVoters': ({ voters, fewer, spare }) =>
-    `${voters} 个投票成员并不比 ${fewer} 个更能容错：都只能容忍 ${spare} 个故障。请再加一个，或把一个改为 observer。`,
+    `${voters} 个投票成员并不比 ${fewer} 个更能容错：都只能容忍 ${spare} 个故障。请增加一个投票成员，或把其中一个改为 observer。`,
   'reason.sidTwice': ({ sid, address }) =>
     `有两台服务器使用 id ${sid}，其中一台报告的地址是 ${address}。请检查 myid 文件。`,
   'reason.sidTwiceSilent': ({ sid }) => `有两台服务器使用 id ${sid}。请检查 myid 文件。`,
   'reason.listsDiffer': ({ by, sid, theirs, ours, seers }) =>
-    `关于 server ${sid} 的配置不一致：${by} 为 ${theirs}，${seers} 为 ${ours}。`,
-  'reason.noLine': '没有这一行',
+    `关于 server ${sid} 的配置不一致：${by} 上为 ${theirs}，${seers} 上为 ${ours}。`,
+  'reason.noLine': '空（没有 server 行）',
   'reason.memberRefused': ({ seers, at, why }) => `${seers} 与 ${at} 处的成员之间无法建立连接：${why}。`,
   'stop.safe': ({ n }) =>
     Number(n) === 0 ? '可以安全停止；之后无法再容忍故障' : `可以安全停止；之后还能容忍 ${n} 个故障`,
   'stop.newElection': ({ n }) =>
     Number(n) === 0 ? '停止后会重新选举；之后无法再容忍故障' : `停止后会重新选举；之后还能容忍 ${n} 个故障`,
-  'stop.quorumLost': ({ after, needed }) => `请勿停止：已同步的成员只剩 ${after} 个，需要 ${needed} 个`,
+  'stop.quorumLost': ({ after, needed }) => `请勿停止：已同步的投票成员将只剩 ${after} 个，需要 ${needed} 个`,
   'stop.noQuorum': '请勿停止：现在没有多数派',
   changeMembers: '添加、替换或移除成员',
   cannotHandOver:
-    '只有 Vivarium 服务器可以移交 leader 角色。如需维护，请直接停止此 leader：其他成员会选出新的 leader，它的客户端会重新连接。',
-  'stop.onlyServer': '请勿停止：没有其他服务器',
+    '只有 Vivarium 自带的 ZooKeeper 服务器可以移交 leader 角色。如需维护，请直接停止此 leader：其他成员会选出新的 leader，它的客户端会重新连接。',
+  'stop.onlyServer': '请勿停止：这是唯一的服务器',
 };

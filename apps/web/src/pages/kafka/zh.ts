@@ -7,7 +7,7 @@ export const zh: Record<keyof typeof en, Message> = {
   topics: 'Topic',
   admin: '待处理任务',
   view: '显示内容',
-  simulated: '由演示模拟：这里没有运行 Kafka',
+  simulated: '演示用的模拟数据：并未运行 Kafka',
   read: ({ age }) => `${age}读取`,
   reading: '正在读取 Kafka 的 znode…',
   root: 'Kafka 根路径',
@@ -15,8 +15,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'root.slash': '路径须以 / 开头。',
   'root.found': '可能的 Kafka 根路径：',
   registry: 'Kafka 元数据',
-  none: ({ root }) => `${root} 之下没有名为 brokers 的节点。`,
-  noneWhy: 'Kafka 4 不再使用 ZooKeeper。较早的版本把元数据放在 / 或其 chroot 之下：请在此指定。',
+  none: ({ root }) => `没有 Kafka 元数据：${root} 下没有子节点“brokers”。`,
+  noneWhy:
+    'Kafka 4 及更高版本不使用 ZooKeeper。较早的版本把元数据存放在 / 或某个 chroot 下，请在此输入该路径。',
 
   'broker.id': ({ id }) => `Broker ${id}`,
   'broker.rack': ({ rack }) => `机架 ${rack}`,
@@ -24,8 +25,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'broker.since': ({ time, age }) => `注册于 ${time}（${age}）`,
   'broker.session': '会话',
   'broker.controller': 'controller',
-  'broker.left': ({ id }) => `Broker ${id} 已离开`,
-  'broker.leftAt': ({ time }) => `于 ${time}，尚未回来`,
+  'broker.left': ({ id }) => `Broker ${id} 已下线`,
+  'broker.leftAt': ({ time }) => `${time} 下线，尚未恢复`,
   'broker.none': '没有已注册的 broker。',
   heading: ({ n }) => `${count(n)} 个 broker 在线。`,
   'heading.controller': ({ id }) => `controller 是 broker ${id}。`,
@@ -34,7 +35,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'controller.epoch': ({ epoch }) => `epoch ${epoch}`,
   'controller.since': ({ time }) => `自 ${time} 起`,
   'controller.moves': '观察到的 controller 变更',
-  'controller.noMoves': '开始观察以来 controller 没有变更。',
+  'controller.noMoves': '未观察到 controller 变更。',
   raw: '未知格式。原始内容：',
   'raw.empty': '该 znode 没有数据。',
 
@@ -66,6 +67,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'admin.none': '没有等待 controller 处理的任务。',
   'admin.delete_topics': '待删除的 topic',
   'admin.reassign_partitions': '待迁移的分区',
-  'admin.preferred_replica_election': '待选举的首选 leader',
+  'admin.preferred_replica_election': '首选 leader 选举',
   'admin.other': ({ what }) => `${what}`,
 };

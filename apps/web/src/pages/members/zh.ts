@@ -35,12 +35,14 @@ export const zh: Record<keyof typeof en, Message> = {
   steps: '步骤',
   fill: '选择一种变更并填写各项，即可看到步骤。',
   'step.start': ({ id }) =>
-    `启动服务器 ${id}：复制其他成员的 zoo.cfg，用以下内容替换其中的 server 行或 dynamicConfigFile，并在 myid 文件中写入 ${id}`,
+    `把其他成员的 zoo.cfg 复制到服务器 ${id}，并在其 myid 文件中写入 ${id}。用以下内容替换 server 行（或 dynamicConfigFile 行），然后启动该服务器`,
   'step.join': ({ id }) => `把服务器 ${id} 作为 observer 加入：它会复制数据，暂时没有投票权`,
   'step.vote': ({ id, old }) =>
-    old === undefined ? `让服务器 ${id} 参与投票` : `让服务器 ${id} 接替服务器 ${old} 投票，后者退出集群`,
+    old === undefined
+      ? `把服务器 ${id} 设为投票成员`
+      : `把服务器 ${id} 设为投票成员，并把服务器 ${old} 移出集群`,
   'step.leave': ({ old }) => `把服务器 ${old} 移出集群`,
-  'step.stop': ({ old }) => `在服务器 ${old} 所在的机器上停止它：集群不再需要它`,
+  'step.stop': ({ old }) => `到所在机器上停止服务器 ${old}：集群已不再需要它`,
   throughout: (fill) => `此步骤期间及完成后：${margin(fill)}。`,
   during: (fill) => `此步骤期间：${margin(fill)}。`,
   after: (fill) => `完成后：${margin(fill)}。`,
@@ -50,7 +52,7 @@ export const zh: Record<keyof typeof en, Message> = {
   send: '变更成员',
   waits: ({ ids }) => `所有成员同步后才能继续。正在等待服务器 ${ids}。`,
   unobserved: ({ ids }) =>
-    `Vivarium 没有监控服务器 ${ids}。如果一分钟后仍然如此，请用该服务器的地址重新连接集群。`,
+    `Vivarium 没有监控服务器 ${ids}。如果一分钟后仍然如此，请重新连接集群，并在地址中加上该服务器。`,
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
     `${voters} 个投票成员能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
@@ -62,7 +64,7 @@ export const zh: Record<keyof typeof en, Message> = {
   embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
   addEnsemble: '连接集群…',
   byHand:
-    '此集群没有设置 reconfigEnabled=true，成员重启时才会读取变更。每次只重启一个成员，等所有成员都同步后再重启下一个。',
+    '此集群没有设置 reconfigEnabled=true，变更成员需要滚动重启。每次只重启一个成员，等所有成员都同步后再重启下一个。',
   'hand.lines': '在每个成员的 zoo.cfg 中，用以下内容替换 server 行',
   'hand.stop': ({ id }) => `永久停止服务器 ${id}`,
   'hand.start': ({ id }) => `启动新的服务器 ${id}，并在它的 myid 文件中写入 ${id}`,
@@ -70,7 +72,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.leader': ({ id }) => `最后重启 leader（服务器 ${id}）`,
   'hand.next': '下一步',
   'hand.since': '跟踪重启',
-  'hand.begin': '请在第一次重启前点击，之后 Vivarium 会标出已重启的成员。',
+  'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
   'hand.blocked': ({ ids }) =>
     `服务器 ${ids} 不报告启动时间。要在这里看到它的重启，请在 4lw.commands.whitelist 中允许 mntr。`,
   copy: '复制',
