@@ -4,10 +4,10 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   title: 'Connection',
   seenBy: 'Data sources',
-  'means.member-feed': 'Embedded feed',
+  'means.member-feed': 'Member messages',
   'means.status-poll': 'Status poll',
-  'means.election-probe': 'Election probe',
-  'means.observer-tap': 'Observer tap',
+  'means.election-probe': 'Votes (--probe)',
+  'means.observer-tap': 'Transactions (--tap)',
   'gives.member-feed': 'Every message between the members, in real time.',
   'gives.status-poll': 'Mode, zxid, latency and counts, from srvr and mntr.',
   'gives.election-probe': 'Votes, rounds and states during an election.',
@@ -32,7 +32,7 @@ export const en = {
     `Vivarium copies the tree from the leader again in ${minutes} min. It waits, because each copy makes the leader read its whole tree.`,
   'waiting.cutOff': ({ minutes }) =>
     `The leader closed the connection while Vivarium was copying the tree. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
-  cost: 'Load on each server: one idle session, and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',
+  cost: 'Load on each server: one session with one read a second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',
   every: ({ ms }) => `time resolution ${ms} ms`,
   everyBusy: ({ ms, busy }) => `resolution ${ms} ms (election: ${busy} ms)`,
   what: 'Connected ensemble',

@@ -31,9 +31,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'does.pause': ({ name, s }) => `${name} 将在 ${s} 秒内不作任何应答。`,
   'does.resume': ({ name }) => `${name} 将恢复应答。`,
   'does.restart': ({ name }) => `${name} 将重启，数据保留。`,
-  'does.start': ({ name }) => `${name} 将启动，数据保留。`,
-  'does.isolate': ({ name }) => `${name} 将与所有其他成员断开。`,
-  'does.rejoin': ({ name }) => `${name} 将重新连上其他成员。`,
+  'does.start': ({ name }) => `${name} 将启动，沿用停止时的数据。`,
+  'does.isolate': ({ name }) => `${name} 与所有其他成员之间的网络链路将被切断。`,
+  'does.rejoin': ({ name }) => `${name} 与其他成员之间的网络链路将恢复。`,
   'does.handOver': ({ name }) =>
     `另一个已同步的投票成员将接替 ${name} 担任 leader。客户端保持连接，写入会稍等片刻。`,
   'does.cut': ({ pairs }) => `以下成员之间将断开：${pairs}。`,
@@ -58,9 +58,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'did.isolate': ({ name }) => `${name} 已隔离`,
   'did.rejoin': ({ name }) => `${name} 已重新接入`,
   'did.handOver': ({ name, ms }) =>
-    Number(ms) === 0
-      ? `${name} 已移交 leader 角色`
-      : `${name} 已移交 leader 角色。最长 ${ms} 毫秒没有写入得到确认`,
+    Number(ms) === 0 ? `${name} 已移交 leader 角色` : `${name} 已移交 leader 角色。写入最长中断 ${ms} 毫秒`,
   'did.cut': ({ n }) => `已切断 ${n} 条链路`,
   'did.heal': ({ n }) => `已恢复 ${n} 条链路`,
   /** Separates two sentences. */
