@@ -127,7 +127,7 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'noQuorum');
   await expect(page).toHaveTitle(/^No quorum · /);
   await expect(page.locator('link[rel=icon]')).toHaveAttribute('href', /no-quorum/);
-  await expect(page.getByTestId('gap-clock')).toContainText(/no writes for \d+\.\d s/);
+  await expect(page.getByTestId('gap-clock')).toContainText(/write outage: \d+\.\d s/);
   await expect.poll(() => amber(page, 'body *')).toBe(0);
   await vivarium.open(page, treeUrl('/quorum'));
   const create = page.getByRole('button', { name: 'Create child' });

@@ -67,7 +67,7 @@ describe('explanation of the ensemble’s state', () => {
       '4 voters are no safer than 3: both ensembles can lose 1. Add a voter, or turn a voter into an observer.',
       'Two servers use the id 3. Check the myid files.',
       'The configurations disagree about server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
-      'zk-1, zk-3 cannot reach the member at 10.0.0.7: its certificate has expired.',
+      'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',
     ]);
   });
 });

@@ -25,9 +25,9 @@ it.each<[ApplicationFacts, string, string]>([
   [
     { kind: 'hdfs', active: by('nn1 (host-1)') },
     'nn1 (host-1) is the active NameNode',
-    'nn1 (host-1) 是当前 NameNode',
+    'nn1 (host-1) 是 active NameNode',
   ],
-  [{ kind: 'yarn', active: { is: 'vacant' } }, 'no active ResourceManager', '没有可用的 ResourceManager'],
+  [{ kind: 'yarn', active: { is: 'vacant' } }, 'no active ResourceManager', '没有 active ResourceManager'],
   [
     { kind: 'druid', servers: 5, coordinator: by('d-1:8081'), overlord: { is: 'unknown' } },
     '5 servers online, d-1:8081 is the leading coordinator, leading overlord unknown',

@@ -8,7 +8,7 @@ it.each([
   [{ code: 'queueFull' }, '排队的消息过多'],
   [
     { code: 'badAddress', place: 'alerts.to[0]', error: 'no such file' },
-    '地址无法读取或无效，请检查 alerts.to[0]',
+    '接收方的 URL 无法读取或无效，请检查 alerts.to[0]',
   ],
   [{ code: 'quoted', text: 'ECONNREFUSED' }, 'ECONNREFUSED'],
   [undefined, 'stored text'],
