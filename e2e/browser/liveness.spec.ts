@@ -1,24 +1,6 @@
 import type { Route, WebSocketRoute } from '@playwright/test';
 import { FAULT_TEXTS } from '@vivarium/contract';
-import { expect, row, test, treeUrl, Vivarium } from './vivarium.ts';
-
-test('the page shows a server that stops answering as stale, and as live when it returns', async ({
-  page,
-}) => {
-  const vivarium = await Vivarium.start('--members', '1');
-  try {
-    await vivarium.open(page);
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
-    vivarium.process.kill('SIGSTOP');
-    await expect(page.getByRole('alert').filter({ hasText: /No updates for \d+ s/ })).toBeVisible();
-    vivarium.process.kill('SIGCONT');
-    await expect(page.getByText('live', { exact: true })).toBeVisible();
-    await expect(page.getByRole('alert')).toHaveCount(0);
-  } finally {
-    vivarium.process.kill('SIGCONT');
-    await vivarium.discard();
-  }
-});
+import { expect, row, test, treeUrl } from './vivarium.ts';
 
 test('the page reconnects after a lost connection and shows the changes made meanwhile', async ({
   page,
@@ -67,15 +49,4 @@ test('the page connects again by itself after a busy server did not answer in ti
   await expect(page.getByText('live', { exact: true })).toBeVisible();
   expect(refused).toBe(1);
   await expect(page.getByRole('alert')).toHaveCount(0);
-});
-
-test('the page distinguishes a stopped server from a member that is down', async ({ page }) => {
-  const vivarium = await Vivarium.start('--members', '1');
-  await vivarium.open(page, treeUrl('/'));
-  await expect(row(page, '/zookeeper')).toBeVisible();
-  await vivarium.discard();
-  const alert = page.getByRole('alert').filter({ hasText: 'Vivarium server unreachable' });
-  await expect(alert).toContainText(/retrying (in \d+ s|now)/);
-  await expect(row(page, '/zookeeper')).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Create child' })).toBeDisabled();
 });

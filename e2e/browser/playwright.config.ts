@@ -18,6 +18,10 @@ function chromium(): string | undefined {
 }
 
 const executablePath = chromium();
+/** Each of these workers runs a `vivarium up`, which uses CPU time even while it is idle. So more workers are slower. */
+const sharingWorkers = Math.max(2, Math.floor(availableParallelism() / 2));
+/** These workers run the tests that start their own servers, and use the time in which the other workers wait. */
+const ownWorkers = Math.floor(sharingWorkers / 2);
 const OWN_SERVERS = 'own-servers/*.spec.ts';
 
 export default defineConfig({
@@ -26,12 +30,10 @@ export default defineConfig({
   // Do not transpile the compiled packages again; that would take seconds in each new clone.
   build: { external: ['**/packages/*/dist/**', '**/apps/*/dist/**'] },
   fullyParallel: false,
-  // Workers spend a part of their time waiting. More than these are slower, because even an idle ensemble uses the CPU.
-  workers: Math.max(3, Math.floor(availableParallelism() / 2)),
-  // Workers of the first project need no shared `vivarium up`, so they run beside the others (one on 2 cores).
+  workers: ownWorkers + sharingWorkers,
   projects: [
-    { name: 'own servers', testMatch: OWN_SERVERS, workers: '25%' },
-    { name: 'shared server', testIgnore: OWN_SERVERS },
+    { name: 'own servers', testMatch: OWN_SERVERS, workers: ownWorkers },
+    { name: 'shared server', testIgnore: OWN_SERVERS, workers: sharingWorkers },
   ],
   // CI repeats a failed test once and lists it as flaky.
   retries: process.env.CI === undefined ? 0 : 1,

@@ -1,0 +1,31 @@
+import { test } from '../reused-page.ts';
+import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
+
+test('the page shows a server that stops answering as stale, and as live when it returns', async ({
+  page,
+}) => {
+  const vivarium = await Vivarium.start('--members', '1');
+  try {
+    await vivarium.open(page);
+    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    vivarium.process.kill('SIGSTOP');
+    await expect(page.getByRole('alert').filter({ hasText: /No updates for \d+ s/ })).toBeVisible();
+    vivarium.process.kill('SIGCONT');
+    await expect(page.getByText('live', { exact: true })).toBeVisible();
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  } finally {
+    vivarium.process.kill('SIGCONT');
+    await vivarium.discard();
+  }
+});
+
+test('the page distinguishes a stopped server from a member that is down', async ({ page }) => {
+  const vivarium = await Vivarium.start('--members', '1');
+  await vivarium.open(page, treeUrl('/'));
+  await expect(row(page, '/zookeeper')).toBeVisible();
+  await vivarium.discard();
+  const alert = page.getByRole('alert').filter({ hasText: 'Vivarium server unreachable' });
+  await expect(alert).toContainText(/retrying (in \d+ s|now)/);
+  await expect(row(page, '/zookeeper')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Create child' })).toBeDisabled();
+});
