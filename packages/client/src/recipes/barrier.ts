@@ -3,7 +3,7 @@ import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ensurePath } from './ensure-path.ts';
 import { deleteIf } from './own-node.ts';
-import { hasCode, type RecipeOptions, within } from './term.ts';
+import { absent, hasCode, type RecipeOptions, within } from './term.ts';
 
 /** A barrier between processes that is closed while its znode exists, like Curator's DistributedBarrier. */
 export class Barrier {
@@ -38,12 +38,18 @@ export class Barrier {
     // Remember the znode that the first attempt finds, and delete only that znode. Otherwise a retry could lift a
     // barrier that another process has raised again.
     let first: Stat | undefined;
-    return within(client, options, (term) =>
-      deleteIf(term, path, (stat) => {
-        first ??= stat;
-        return stat.czxid === first.czxid;
-      }),
-    );
+    return within(client, options, async (term) => {
+      try {
+        await deleteIf(term, path, (stat) => {
+          first ??= stat;
+          return stat.czxid === first.czxid;
+        });
+      } catch (error) {
+        if (!hasCode(error, ErrorCode.noAuth)) throw error;
+        // The ACL may allow deleting the znode but not reading it. Then delete it without the check.
+        await term.repeat((call) => client.delete(path, call)).catch(absent);
+      }
+    });
   }
 
   /** Resolves when the barrier is open. */

@@ -1,11 +1,10 @@
 import type { Acl } from '@vivarium/jute';
-import { ErrorCode } from '@vivarium/jute';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { childOf } from './ensure-path.ts';
 import { Lease } from './lease.ts';
 import { inOrder, type Line, Place, theOneAhead } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
-import { hasCode, type RecipeOptions, Term, within } from './term.ts';
+import { absent, type RecipeOptions, Term, within } from './term.ts';
 
 /** Names of the candidates' nodes. `latch`: `_c_<uuid>-latch-…`, like Curator's LeaderLatch. `master`: `master-…`. */
 type ElectionLayout = 'latch' | 'master';
@@ -163,9 +162,4 @@ export class LeaderElection {
     this.current = state;
     for (const listener of [...this.listeners]) listener(state);
   }
-}
-
-function absent(error: unknown): null {
-  if (hasCode(error, ErrorCode.noNode)) return null;
-  throw error;
 }

@@ -132,3 +132,9 @@ function asSessionLost(client: ZooKeeper, error: unknown): unknown {
   }
   return hasCode(error, ErrorCode.authFailed) ? new SessionLostError('auth-failed') : error;
 }
+
+/** For `catch`: returns null if the error is NONODE, and throws any other error again. */
+export function absent(error: unknown): null {
+  if (hasCode(error, ErrorCode.noNode)) return null;
+  throw error;
+}

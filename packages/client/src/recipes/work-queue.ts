@@ -8,7 +8,7 @@ import { inOrder } from './line.ts';
 import { Lock } from './lock.ts';
 import { deleteIf, isOwnedBy } from './own-node.ts';
 import { unwrapItems, wrapItems } from './queue-envelope.ts';
-import { hasCode, type RecipeOptions, Term, within } from './term.ts';
+import { absent, hasCode, type RecipeOptions, Term, within } from './term.ts';
 
 /**
  * Znode layout of a queue.
@@ -353,9 +353,4 @@ export class WorkQueue {
     }
     return { data, rest: others.length === 0 ? null : wrapItems(others), version: read.stat.version };
   }
-}
-
-function absent(error: unknown): null {
-  if (hasCode(error, ErrorCode.noNode)) return null;
-  throw error;
 }

@@ -1,5 +1,6 @@
+import { Perms } from '@vivarium/jute';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Barrier, Configuration, Counter, Group, Membership } from '../../src/index.ts';
+import { Barrier, Configuration, Counter, Group, Membership, OPEN_ACL } from '../../src/index.ts';
 import { Rig } from './rig.ts';
 
 let rig: Rig;
@@ -132,6 +133,13 @@ describe('a counter and a barrier', () => {
     const passed = b.passed();
     await a.lift();
     await passed;
+  });
+
+  it('lift a barrier that the client may delete but not read', async () => {
+    const client = await rig.client();
+    await client.create('/gate', null, { acl: OPEN_ACL.map((entry) => ({ ...entry, perms: Perms.admin })) });
+    await new Barrier(client, '/gate').lift();
+    expect(await client.exists('/gate')).toBeNull();
   });
 
   it('keep a barrier that was raised again while the reply to lifting it was lost', async () => {

@@ -54,6 +54,23 @@ describe('a work queue', () => {
     await expect(claim.finish()).rejects.toMatchObject({ name: 'ItemLostError' });
   });
 
+  it('keeps the claim of the next consumer when the reply to giving an item back is lost', async () => {
+    const relay = await rig.relay();
+    const queue = new WorkQueue(await rig.client(relay.connectString), '/work');
+    await queue.put('job');
+    const claim = await queue.claim();
+    const other = new WorkQueue(await rig.client(), '/work');
+    const lost = relay.loseNextReply();
+    const givenBack = claim.giveBack();
+    await lost;
+    relay.cut();
+    const next = await other.claim();
+    relay.heal();
+    await givenBack;
+    await next.finish();
+    expect(await other.items()).toEqual([]);
+  });
+
   it('loses no item when a consumer crashes', async () => {
     const { client, expire } = await rig.mortal();
     const observer = await rig.client();
