@@ -61,6 +61,7 @@ export const en = {
   'largeZnode.next': 'Open znode',
   'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
   'outage.start': ({ names }) => `Start ${names}`,
+  'outage.start.some': ({ n, names }) => `Start ${n} of ${names}`,
   'outage.start.one': ({ needed, voters }) =>
     `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>

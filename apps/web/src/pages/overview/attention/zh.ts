@@ -58,6 +58,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'largeZnode.next': '打开 znode',
   'largeZnode.clause': ({ name }) => `${name} 接近大小上限。`,
   'outage.start': ({ names }) => `启动 ${names}`,
+  'outage.start.some': ({ n, names }) => `启动 ${names} 中的 ${n} 个`,
   'outage.start.one': ({ needed, voters }) =>
     `启动其中一个即可：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
   'outage.start.more': ({ n, needed, voters }) =>

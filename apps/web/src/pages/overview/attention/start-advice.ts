@@ -1,0 +1,36 @@
+import type { Translate } from '../../../shared/i18n/language.ts';
+import type { AttentionTranslate } from './en.ts';
+
+/** The voters of an ensemble that has lost its quorum. */
+interface Voters {
+  readonly voters: number;
+  readonly needed: number;
+  readonly answering: number;
+  readonly silent: readonly { readonly id: number; readonly name: string }[];
+}
+
+/**
+ * Says how many of the silent voters must be started to regain a quorum. Returns null if no voter is silent. Starting
+ * one of the `observers` would not help.
+ */
+export function startAdvice(
+  { voters, needed, answering, silent }: Voters,
+  observers: readonly number[],
+  at: AttentionTranslate,
+  t: Translate,
+): { readonly title: string; readonly text: string } | null {
+  const names = silent.filter(({ id }) => !observers.includes(id)).map(({ name }) => name);
+  const last = names.at(-1);
+  if (last === undefined) return null;
+  const n = needed - answering;
+  if (n > 1)
+    return {
+      title: at('outage.start.some', { n, names: names.join(t('between.items')) }),
+      text: at('outage.start.more', { n, needed, voters }),
+    };
+  const others = names.slice(0, -1).join(t('between.items'));
+  return {
+    title: at('outage.start', { names: others === '' ? last : others + at('outage.or') + last }),
+    text: at('outage.start.one', { needed, voters }),
+  };
+}
