@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { EnsembleTranslate } from '../../../src/pages/ensemble/en.ts';
 import { en } from '../../../src/pages/ensemble/en.ts';
 import { reasonSentences } from '../../../src/pages/ensemble/reason-sentences.ts';
 import type { Explain } from '../../../src/shared/i18n/language.ts';
+import { translate } from '../../translate.ts';
 import { ensemble, lost, member } from './members.ts';
 
-const say: EnsembleTranslate = (key, fill = {}) => {
-  const message = en[key];
-  return typeof message === 'function' ? message(fill) : message;
-};
+const say = translate(en);
 
 const explain: Explain = ({ cause }) => cause ?? '';
 

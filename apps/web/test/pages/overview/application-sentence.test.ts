@@ -4,15 +4,8 @@ import { applicationSentence } from '../../../src/pages/overview/application-sen
 import { en } from '../../../src/pages/overview/en.ts';
 import { zh } from '../../../src/pages/overview/zh.ts';
 import { en as sharedEn } from '../../../src/shared/i18n/en.ts';
-import type { Fill, Message } from '../../../src/shared/i18n/message.ts';
 import { zh as sharedZh } from '../../../src/shared/i18n/zh.ts';
-
-const translate =
-  (messages: Record<string, Message>) =>
-  (key: string, fill: Fill = {}) => {
-    const message = messages[key] as Message;
-    return typeof message === 'function' ? message(fill) : message;
-  };
+import { translate } from '../../translate.ts';
 
 const by = (name: string) => ({ is: 'held', by: name }) as const;
 

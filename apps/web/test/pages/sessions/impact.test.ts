@@ -4,14 +4,8 @@ import { en as sessionTexts } from '../../../src/pages/sessions/en.ts';
 import { impactOf } from '../../../src/pages/sessions/impact.ts';
 import { en as applicationTexts } from '../../../src/shared/applications/en.ts';
 import type { SessionRole } from '../../../src/shared/applications/session-roles.ts';
-import type { Message } from '../../../src/shared/i18n/message.ts';
+import { translate } from '../../translate.ts';
 
-const translate =
-  <K extends string>(texts: Readonly<Record<K, Message>>) =>
-  (key: K, fill = {}): string => {
-    const message = texts[key];
-    return typeof message === 'function' ? message(fill) : message;
-  };
 const st = translate(sessionTexts);
 const at = translate(applicationTexts);
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { deliveryCauseText } from '../../../src/shared/alerts/delivery-cause.ts';
 import { zh } from '../../../src/shared/alerts/zh.ts';
+import { translate } from '../../translate.ts';
 
 it.each([
   [{ code: 'redirected', status: 307 }, 'HTTP 307：不跟随重定向'],
@@ -13,9 +14,6 @@ it.each([
   [{ code: 'quoted', text: 'ECONNREFUSED' }, 'ECONNREFUSED'],
   [undefined, 'stored text'],
 ] as const)('shows the failed alert delivery %j on the Chinese page as "%s"', (reason, expected) => {
-  const text = deliveryCauseText('stored text', reason, (key, fill = {}) => {
-    const message = zh[key];
-    return typeof message === 'function' ? message(fill) : message;
-  });
+  const text = deliveryCauseText('stored text', reason, translate(zh));
   expect(text).toBe(expected);
 });

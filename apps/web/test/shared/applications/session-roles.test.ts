@@ -1,13 +1,10 @@
 import type { ApplicationList, ApplicationView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { type ApplicationTranslate, en } from '../../../src/shared/applications/en.ts';
+import { en } from '../../../src/shared/applications/en.ts';
 import { rolesIn } from '../../../src/shared/applications/session-roles.ts';
-import type { Message } from '../../../src/shared/i18n/message.ts';
+import { translate } from '../../translate.ts';
 
-const at: ApplicationTranslate = (key, fill = {}) => {
-  const message: Message = en[key];
-  return typeof message === 'function' ? message(fill) : message;
-};
+const at = translate(en);
 
 const client = (session: string, role: ApplicationView['clients'][number]['role'], name: string) => ({
   session,

@@ -4,16 +4,10 @@ import { effectOf } from '../../../src/shared/control/effect.ts';
 import { en } from '../../../src/shared/control/en.ts';
 import { needsIntent } from '../../../src/shared/control/use-control.ts';
 import { zh } from '../../../src/shared/control/zh.ts';
-import type { Fill, Message } from '../../../src/shared/i18n/message.ts';
 import { ensemble, member } from '../../pages/ensemble/members.ts';
+import { translate } from '../../translate.ts';
 
-const speaker =
-  (messages: Record<keyof typeof en, Message>) =>
-  (key: keyof typeof en, fill: Fill = {}): string => {
-    const message = messages[key];
-    return typeof message === 'function' ? message(fill) : message;
-  };
-const effect = (whole: EnsembleView, ...controls: ControlBody[]) => effectOf(whole, controls, speaker(en));
+const effect = (whole: EnsembleView, ...controls: ControlBody[]) => effectOf(whole, controls, translate(en));
 
 /** Returns an ensemble that zk-2 leads and in which zk-1 has the given properties. */
 const weakened = (facts: Parameters<typeof member>[1]): EnsembleView => {
@@ -62,7 +56,7 @@ describe('predicted effect of an action on the ensemble', () => {
   });
 
   it('has no spaces between Chinese sentences', () => {
-    const { text } = effectOf(ensemble(), [{ action: 'kill', member: 2 }], speaker(zh));
+    const { text } = effectOf(ensemble(), [{ action: 'kill', member: 2 }], translate(zh));
     expect(text).toMatch(/^zk-2 将停止运行。剩余 2 \/ 3/);
   });
 
