@@ -1,13 +1,9 @@
 // `npm run check`: checks types, lint, formatting, unused code, the repository rules (imports between packages and
-// layers, purity, file size) and commit subjects. `--beside-tests` lowers the priority and skips the repository
-// rules, because they also run as unit tests.
-import { constants, setPriority } from 'node:os';
+// layers, purity, file size) and commit subjects.
 import { checkSubjects } from './steps/commit-subjects.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { bin, must, npm } from './steps/run.mjs';
 
-const isBesideTests = process.argv.includes('--beside-tests');
-if (isBesideTests) setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
 await ensureInstalled();
 const tsc = bin('typescript/bin/tsc');
 await must('tsc', process.execPath, [tsc, '-b', 'packages/tooling/tsconfig.all.json']);
@@ -26,12 +22,11 @@ await must('knip', process.execPath, [
   '--no-progress',
   '--cache',
 ]);
-if (!isBesideTests)
-  await must('rules of the repository', process.execPath, [
-    bin('vitest/vitest.mjs'),
-    'run',
-    '--config=packages/tooling/vitest.config.ts',
-    '--reporter=dot',
-    'packages/tooling/test',
-  ]);
+await must('rules of the repository', process.execPath, [
+  bin('vitest/vitest.mjs'),
+  'run',
+  '--config=packages/tooling/vitest.config.ts',
+  '--reporter=dot',
+  'packages/tooling/test',
+]);
 if (checkSubjects() > 0) process.exit(1);

@@ -1,5 +1,5 @@
-// `npm test`: runs the unit tests, the static checks and the browser tests. `--quick` runs only tests that start no
-// server and no process; other arguments are passed to vitest. With any argument, only vitest runs.
+// `npm test`: runs the unit tests and the browser tests. `--quick` runs only tests that start no server and no
+// process; other arguments are passed to vitest. With any argument, only vitest runs.
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -50,8 +50,6 @@ const unit = await node(
 tally.addReport('vitest', unitReport, unit);
 
 if (isWhole) {
-  // Run the static checks at low priority beside the browser tests, which leave the CPU idle while they wait.
-  const checks = node(['packages/tooling/scripts/check.mjs', '--beside-tests']);
   const browserReport = join(reports, 'browser.json');
   const browser = await node(
     [
@@ -71,6 +69,5 @@ if (isWhole) {
     },
   );
   tally.addReport('Playwright', browserReport, browser);
-  tally.addCheck('the static checks', await checks);
 }
 tally.close();
