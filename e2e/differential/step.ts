@@ -46,7 +46,7 @@ export interface Outcome {
   /** Decoded frames that the step's own client received, in order. Zxids, times and owners are masked. */
   readonly frames: readonly unknown[];
   readonly closed: boolean;
-  /** What the other clients observed, by client number (`slot`): their frames in order, and any disconnect. */
+  /** Frames that each other client received, in order, and whether it was disconnected. The key is its `slot`. */
   readonly others: ReadonlyMap<number, { readonly frames: readonly unknown[]; readonly closed: boolean }>;
 }
 

@@ -60,7 +60,7 @@ interface Link {
 }
 
 /**
- * Holds one idle session at each member and sends a read over it once a second. These sessions show failures early,
+ * Holds one session at each member and sends a read over it once a second. These sessions show failures early,
  * because a member closes its connections as soon as it stops or loses its leader. Apache's servers log a line for each
  * four-letter command, but nothing for these reads.
  */

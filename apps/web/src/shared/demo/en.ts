@@ -44,7 +44,7 @@ export const en = {
     'Ends the sessions of all demo clients and deletes /demo and these paths, with everything below them:',
   'remove.other':
     'Znodes that other clients created there are deleted too, and there is no undo. Paths outside of /demo are deleted only if the demo created them.',
-  'remove.again': 'The demo can be started again from the command palette.',
+  'remove.again': 'The demo can be started again from “Search and commands” (Ctrl K).',
   'remove.submit': 'Remove',
   'remove.keep': 'Cancel',
   'remove.begun': 'Removing the demo data',

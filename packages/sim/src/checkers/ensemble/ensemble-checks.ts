@@ -8,7 +8,7 @@ import { LinkWatch, type Surroundings } from './link-watch.ts';
 import { type Logged, readRecords } from './member-log.ts';
 import { checkTypes, type Part } from './type-ok.ts';
 
-/** What a member did while it handled one input (one simulation step). */
+/** The effects of one simulation step, in which a member handled one input. */
 export interface Step {
   readonly sid: number;
   /** The member's quorum state if its role may have changed in this step; null otherwise. */
