@@ -6,7 +6,7 @@ export const en = {
   how: 'Connection details',
   servers: 'Connection string, or the text of a zoo.cfg',
   name: 'Display name (optional)',
-  tag: 'Tag',
+  tag: 'Environment tag',
   noTag: 'None',
   user: 'User for digest login (optional)',
   password: 'Password',
@@ -22,7 +22,7 @@ export const en = {
     'No server address recognised. Enter host:port pairs separated by commas, or paste a zoo.cfg that has server lines and a client port.',
   fromFile:
     'This Vivarium server reads the list of ensembles from its configuration file. Add an entry below “ensembles:” there.',
-  list: 'Added on this page',
+  list: 'Ensembles added on this page',
   remove: 'Remove',
   removeIt: ({ name }) => `Remove ${name}`,
   removeNote:

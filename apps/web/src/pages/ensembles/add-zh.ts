@@ -6,7 +6,7 @@ export const zh: Record<keyof typeof en, Message> = {
   how: '连接信息',
   servers: '连接字符串，或 zoo.cfg 的内容',
   name: '显示名称（可选）',
-  tag: '标签',
+  tag: '环境标签',
   noTag: '无',
   user: 'digest 登录用户（可选）',
   password: '密码',

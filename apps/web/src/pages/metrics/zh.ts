@@ -61,7 +61,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'pace.gap': ({ took, time }) => `${time} 的故障切换使写入中断了 ${took}。`,
   'slow.now': ({ member }) => `${member} 比较慢。`,
   'slow.was': ({ member, time }) => `${member} 在 ${time} 之前较慢。`,
-  'slow.nobody': '没有。',
+  'slow.nobody': '没有较慢的成员。',
   'slow.disk': ({ ms }) => `它的磁盘每次同步耗时 ${ms}。`,
   'slow.pauses': ({ ms }) => `它的 JVM 有停顿，请求耗时 ${ms}。`,
   'slow.requests': ({ ms }) => `它的请求耗时 ${ms}。`,

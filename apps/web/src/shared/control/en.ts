@@ -61,7 +61,7 @@ export const en = {
   'did.restart': ({ name }) => `${name} was restarted`,
   'did.start': ({ name }) => `${name} was started`,
   'did.isolate': ({ name }) => `${name} is isolated`,
-  'did.rejoin': ({ name }) => `${name} is connected again`,
+  'did.rejoin': ({ name }) => `${name} is connected to the other members again`,
   'did.handOver': ({ name, ms }) =>
     Number(ms) === 0
       ? `${name} has handed over leadership`

@@ -56,7 +56,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'did.restart': ({ name }) => `${name} 已重启`,
   'did.start': ({ name }) => `${name} 已启动`,
   'did.isolate': ({ name }) => `${name} 已隔离`,
-  'did.rejoin': ({ name }) => `${name} 已重新接入`,
+  'did.rejoin': ({ name }) => `${name} 已与其他成员恢复连接`,
   'did.handOver': ({ name, ms }) =>
     Number(ms) === 0 ? `${name} 已移交 leader 角色` : `${name} 已移交 leader 角色。写入最长中断 ${ms} 毫秒`,
   'did.cut': ({ n }) => `已切断 ${n} 条链路`,
