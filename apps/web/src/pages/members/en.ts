@@ -4,7 +4,7 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 
 const margin = ({ n, voters }: Fill): string => {
   if (Number(n) < 0) return 'no quorum, writes stop';
-  return `${Number(n) === 0 ? 'cannot lose any' : `can lose ${n}`} of ${voters} voters`;
+  return `the ensemble ${Number(n) === 0 ? 'cannot lose any' : `can lose ${n}`} of its ${voters} voters`;
 };
 
 export const en = {
@@ -24,13 +24,13 @@ export const en = {
   'change.replace': 'Replace',
   'change.add': 'Add',
   'change.remove': 'Remove',
-  old: 'Old member',
+  old: 'Member to remove',
   choose: 'Choose…',
   newId: 'Id of the new server',
   newAt: 'host:quorumPort:electionPort',
   newClient: 'Client port',
   'known.observer': ({ id }) => `Server ${id} is an observer of this ensemble.`,
-  'known.voter': ({ id }) => `Server ${id} has a vote in this ensemble.`,
+  'known.voter': ({ id }) => `Server ${id} is a voter in this ensemble.`,
   steps: 'Steps',
   fill: 'Choose a change and fill in its fields to see the steps.',
   'step.start': ({ id }) =>
@@ -54,12 +54,12 @@ export const en = {
     `Vivarium is not monitoring server ${ids}. If this message is still here in a minute, connect to the ensemble again and include that server’s address.`,
   stopsWrites: 'Not possible now: the ensemble would lose its quorum, and all writes would stop.',
   even: ({ voters, fewer }) =>
-    `${voters} voters tolerate no more failures than ${fewer} voters do. Use an odd number of voters; observers do not count.`,
+    `This change results in ${voters} voters, which tolerate only as many failures as ${fewer}. Use an odd number of voters; observers do not count.`,
   leaderLeaves: ({ old }) =>
     `Server ${old} is the leader. Hand over leadership on the Ensemble page first, so that clients stay connected.`,
   noConfiguration: 'The configuration of the ensemble cannot be read, so no change can be planned.',
   weighted:
-    'This ensemble has groups or weights. Vivarium plans changes only if all votes have equal weight.',
+    'This ensemble uses hierarchical quorums (groups or weights). Vivarium plans changes only if all votes have equal weight.',
   alone: 'This is a single server. It has no members to change.',
   embedded:
     'Vivarium started this ensemble itself, so members cannot be added or removed. To plan such changes, connect to an ensemble that runs outside Vivarium.',
@@ -71,7 +71,7 @@ export const en = {
   'hand.start': ({ id }) => `Start the new server ${id}, with ${id} in its myid file`,
   'hand.restart': ({ id }) => `Restart server ${id}`,
   'hand.leader': ({ id }) => `Restart server ${id}, the leader, last`,
-  'hand.next': 'Next',
+  'hand.next': '(restart this one next)',
   'hand.since': 'Track restarts',
   'hand.begin':
     'Click “Track restarts” before the first restart. Vivarium then marks each member that has restarted.',

@@ -25,7 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'change.replace': '替换',
   'change.add': '添加',
   'change.remove': '移除',
-  old: '旧成员',
+  old: '要移除的成员',
   choose: '请选择…',
   newId: '新服务器的 id',
   newAt: '主机:quorum 端口:选举端口',
@@ -55,11 +55,11 @@ export const zh: Record<keyof typeof en, Message> = {
     `Vivarium 没有监控服务器 ${ids}。如果一分钟后仍然如此，请重新连接集群，并在地址中加上该服务器。`,
   stopsWrites: '现在不能进行：集群会失去多数派，所有写入都会中断。',
   even: ({ voters, fewer }) =>
-    `${voters} 个投票成员能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
+    `变更后有 ${voters} 个投票成员，能容忍的故障并不比 ${fewer} 个多。建议使用奇数个投票成员；observer 不计入其中。`,
   leaderLeaves: ({ old }) =>
     `服务器 ${old} 是 leader。请先在“集群”页移交 leader 角色，这样客户端会保持连接。`,
   noConfiguration: '无法读取集群的配置，因此不能规划变更。',
-  weighted: '此集群使用了分组或权重。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
+  weighted: '此集群使用了分层 quorum（分组或权重）。只有每个投票成员权重相同时，Vivarium 才能规划变更。',
   alone: '这是单台服务器，没有可变更的成员。',
   embedded: '此集群由 Vivarium 自己启动，不能增减成员。要规划成员变更，请连接在 Vivarium 之外运行的集群。',
   addEnsemble: '连接集群…',
@@ -70,7 +70,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hand.start': ({ id }) => `启动新的服务器 ${id}，并在它的 myid 文件中写入 ${id}`,
   'hand.restart': ({ id }) => `重启服务器 ${id}`,
   'hand.leader': ({ id }) => `最后重启 leader（服务器 ${id}）`,
-  'hand.next': '下一步',
+  'hand.next': '（接下来重启这一台）',
   'hand.since': '跟踪重启',
   'hand.begin': '请在第一次重启前点击“跟踪重启”，之后 Vivarium 会标出已重启的成员。',
   'hand.blocked': ({ ids }) =>

@@ -4,7 +4,7 @@ import type { en } from './en.ts';
 export const zh: Record<keyof typeof en, Message> = {
   region: '所显示的时刻',
   asOf: ({ time }) => `${time} 时的状态`,
-  asOfZxid: ({ zxid }) => `${zxid} 之后的状态`,
+  asOfZxid: ({ zxid }) => `zxid ${zxid} 之后的状态`,
   facts: ({ day, age }) => `${day}，${age}，只读`,
   readOnly: '只读',
   before: '上一次更改',

@@ -5,7 +5,7 @@ import { createTexts } from '../i18n/texts.ts';
 export const en = {
   'export.title': 'Export a subtree',
   'export.note': ({ path }) =>
-    `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that the dashboard has no permission to read are left out and listed in the job’s result.`,
+    `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that Vivarium has no permission to read are left out and listed in the job’s result.`,
   'export.start': 'Export',
   'import.title': 'Import',
   'import.note':
@@ -24,13 +24,14 @@ export const en = {
   'finding.SYNTAX': ({ line }) => `Line ${line}: cannot be read`,
   'finding.FIELD': ({ line, about }) => `Line ${line}: “${about}” is missing or wrong`,
   'finding.PATH': ({ line }) => `Line ${line}: not a valid path`,
-  'finding.OUTSIDE_ROOT': ({ line }) => `Line ${line}: not under the root path that the file declares`,
-  'finding.BASE64': ({ line }) => `Line ${line}: data is not base64`,
+  'finding.OUTSIDE_ROOT': ({ line }) =>
+    `Line ${line}: the znode is not under the root path that the file declares`,
+  'finding.BASE64': ({ line }) => `Line ${line}: the znode’s data is not valid base64`,
   'finding.ACL': ({ line }) => `Line ${line}: the ACL is not valid`,
   'finding.REPEATED': ({ line }) => `Line ${line}: duplicate path; the first entry is used`,
   'finding.HIDDEN_VALUE': ({ line }) =>
     `Line ${line}: zkui masked the value in its export; export again as a zkui administrator`,
-  'finding.PARENT': ({ line }) => `Line ${line}: skipped because an ancestor was skipped`,
+  'finding.PARENT': ({ line }) => `Line ${line}: skipped because a znode above this one was skipped`,
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
     `Unknown field “${about}” is ignored (first at line ${line}).`,
   'finding.LIST': ({ line, about, times }) =>
@@ -52,7 +53,7 @@ export const en = {
   'import.overwrite': 'Overwrite existing nodes that differ from the file',
   'import.start': ({ n }) => `Import (${many(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything exists already.',
-  'import.another': 'Change target or file',
+  'import.another': 'Change target path or file',
   'import.done': ({ n }) => `Imported, ${many(n, 'znode', 'znodes')} written`,
   close: 'Close',
 } satisfies Catalogue;

@@ -22,7 +22,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.FIELD': ({ line, about }) => `第 ${line} 行：“${about}”缺失或有误`,
   'finding.PATH': ({ line }) => `第 ${line} 行：路径无效`,
   'finding.OUTSIDE_ROOT': ({ line }) => `第 ${line} 行：不在文件声明的根路径之下`,
-  'finding.BASE64': ({ line }) => `第 ${line} 行：数据不是 base64`,
+  'finding.BASE64': ({ line }) => `第 ${line} 行：节点数据不是有效的 base64`,
   'finding.ACL': ({ line }) => `第 ${line} 行：ACL 无效`,
   'finding.REPEATED': ({ line }) => `第 ${line} 行：路径重复，以第一条为准`,
   'finding.HIDDEN_VALUE': ({ line }) => `第 ${line} 行：zkui 导出时隐藏了该值，请以 zkui 管理员身份重新导出`,
@@ -44,7 +44,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.overwrite': '覆盖与文件内容不同的已有节点',
   'import.start': ({ n }) => `导入（写入 ${n} 次）`,
   'import.nothing': '无须写入：内容都已存在。',
-  'import.another': '更换目标或文件',
+  'import.another': '更换目标路径或文件',
   'import.done': ({ n }) => `已导入，写入 ${n} 个节点`,
   close: '关闭',
 };
