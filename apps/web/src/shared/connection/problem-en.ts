@@ -13,7 +13,8 @@ export const en = {
   noRoute: ({ server }) => `There is no route to ${server}.`,
   'fix.noRoute': 'Check the network or the VPN.',
   notTls: ({ server }) => `This connection uses TLS, but ${server} does not support it.`,
-  'fix.notTls': 'Connect to the secureClientPort of the server, or remove tls from the connect config.',
+  'fix.notTls':
+    'Connect to the secureClientPort of the server, or remove tls from the connection’s config file.',
   expired: ({ server }) => `The certificate of ${server} has expired.`,
   'fix.expired': 'Renew the certificate on the server.',
   notYetValid: ({ server }) => `The certificate of ${server} is not valid yet.`,
@@ -30,7 +31,8 @@ export const en = {
   handshake: ({ server, about }) => `${server} refused the TLS handshake: ${about}.`,
   'fix.handshake': 'If the server requires a client certificate, set tls.cert and tls.key.',
   ownFiles: ({ about }) => `A certificate, key or password of this connection cannot be used. ${about}`,
-  'fix.ownFiles': 'Fix the file that is named in the connect config. Vivarium rereads it automatically.',
+  'fix.ownFiles':
+    'Fix the certificate, key or password file named in the connection’s config file. Vivarium rereads it automatically.',
   wantsTls: ({ server }) => `${server} requires TLS, but this connection does not use it.`,
   'fix.wantsTls': 'Set tls in the file you pass to --connect-config, or connect to a port without TLS.',
   closed: ({ server }) => `${server} closed the connection without an answer.`,
@@ -40,7 +42,7 @@ export const en = {
   notServing: ({ server }) => `${server} is running, but has no quorum and serves no requests.`,
   'fix.notServing': 'Start more members of the ensemble.',
   credentials: ({ server }) => `${server} refused the login: wrong user name or password.`,
-  'fix.credentials': 'Correct the user name or the secret under auth in the connect config.',
+  'fix.credentials': 'Correct the user name or the secret under auth in the connection’s config file.',
   noSasl: ({ server }) => `${server} offers no SASL login by DIGEST-MD5.`,
   'fix.noSasl':
     'Add a "Server" section to the server’s JAAS file. ZooKeeper 3.9 and later also need -Dzookeeper.fips-mode=false.',
@@ -52,7 +54,7 @@ export const en = {
   mayNotRead: ({ about }) => `This login has no permission to read ${about}.`,
   'fix.mayNotRead':
     'Check the user name and password: ZooKeeper accepts a digest login with a wrong password, but then denies access. If both are correct, ask for read permission.',
-  other: ({ server, about }) => `${server}: ${about}`,
+  other: ({ server, about }) => `Connecting to ${server} failed: ${about}`,
   'fix.other': 'The log of the server may say more.',
   details: 'Test the connection',
 } satisfies Catalogue;

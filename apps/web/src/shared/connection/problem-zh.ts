@@ -13,7 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   noRoute: ({ server }) => `没有到 ${server} 的路由。`,
   'fix.noRoute': '请检查网络或 VPN。',
   notTls: ({ server }) => `此连接使用 TLS，但 ${server} 不支持。`,
-  'fix.notTls': '请连接服务器的 secureClientPort，或从连接配置中删除 tls。',
+  'fix.notTls': '请连接服务器的 secureClientPort，或从此连接的配置文件中删除 tls。',
   expired: ({ server }) => `${server} 的证书已过期。`,
   'fix.expired': '请在服务器上更新证书。',
   notYetValid: ({ server }) => `${server} 的证书尚未生效。`,
@@ -29,7 +29,7 @@ export const zh: Record<keyof typeof en, Message> = {
   handshake: ({ server, about }) => `${server} 拒绝了 TLS 握手：${about}。`,
   'fix.handshake': '如果服务器要求客户端证书，请设置 tls.cert 和 tls.key。',
   ownFiles: ({ about }) => `此连接的证书、密钥或密码无法使用。${about}`,
-  'fix.ownFiles': '请更正连接配置所指的文件，之后会自动重新读取。',
+  'fix.ownFiles': '请更正此连接的配置文件中引用的证书、密钥或密码文件，之后会自动重新读取。',
   wantsTls: ({ server }) => `${server} 要求 TLS，但此连接未启用 TLS。`,
   'fix.wantsTls': '请在 --connect-config 指定的文件中设置 tls，或改连不使用 TLS 的端口。',
   closed: ({ server }) => `${server} 没有应答就关闭了连接。`,
@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
   notServing: ({ server }) => `${server} 正在运行，但没有多数派，不处理请求。`,
   'fix.notServing': '请启动集群中更多的成员。',
   credentials: ({ server }) => `${server} 拒绝登录：用户名或密码错误。`,
-  'fix.credentials': '请更正连接配置中 auth 的用户名或密码。',
+  'fix.credentials': '请更正此连接的配置文件中 auth 的用户名或密码。',
   noSasl: ({ server }) => `${server} 不提供 SASL DIGEST-MD5 登录。`,
   'fix.noSasl':
     '请在服务器的 JAAS 文件中添加 "Server" 配置段；ZooKeeper 3.9 及以上版本还需要 -Dzookeeper.fips-mode=false。',
@@ -51,7 +51,7 @@ export const zh: Record<keyof typeof en, Message> = {
   mayNotRead: ({ about }) => `当前登录身份无权读取 ${about}。`,
   'fix.mayNotRead':
     '请检查用户名和密码：密码错误时，ZooKeeper 仍会接受 digest 登录，之后才拒绝访问。如果两者无误，请申请读取权限。',
-  other: ({ server, about }) => `${server}：${about}`,
+  other: ({ server, about }) => `连接 ${server} 失败：${about}`,
   'fix.other': '服务器日志里可能有更多信息。',
   details: '测试连接',
 };
