@@ -10,7 +10,7 @@ export const en = {
   reasons: 'Problems and risks',
   connections: ({ n }) => `${many(n, 'client', 'clients')}`,
   uptime: ({ span }) => `serving for ${span}`,
-  answer: 'answers in',
+  answer: 'response time',
   'answer.what': 'Response time to the srvr command over the last 30 s. All members’ charts use one scale.',
   seen: ({ command, ms }) =>
     `polled with ${command} every ${ms}; Vivarium cannot see traffic between members`,
@@ -20,19 +20,19 @@ export const en = {
   'reason.silent': ({ name, cause }) => `${name} does not answer: ${cause}`,
   'reason.killed': ({ name }) => `${name} is not running.`,
   'reason.paused': ({ name }) => `${name} is paused.`,
-  'reason.isolated': ({ name }) => `${name} is isolated: all its links are cut.`,
+  'reason.isolated': ({ name }) => `${name} is isolated: all its links to other members are cut.`,
   'reason.cuts': ({ n, names }) =>
     `${many(n, 'link is', 'links are')} cut: ${names}. These members cannot reach each other.`,
   'reason.noLeader': ({ n, needed }) =>
-    `No leader yet: ${n} voters answer, ${needed} must vote for the same candidate.`,
+    `No leader yet: ${n} voters are reachable, and ${needed} must vote for the same candidate.`,
   'reason.minority': ({ n, needed }) =>
-    `Only ${many(n, 'voter answers', 'voters answer')}; ${needed} are needed to elect a leader or commit a write.`,
+    `Only ${many(n, 'voter is', 'voters are')} reachable; ${needed} are needed to elect a leader or commit a write.`,
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
   'reason.behind': ({ name, n, leader }) => `${name} is ${n} transactions behind ${leader}.`,
   'reason.alone': ({ names }) => `Standalone servers: ${names}. They share no data with the others.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
-    `${n} voters are no safer than ${fewer}: both ensembles can lose ${spare}. Add a voter, or turn a voter into an observer.`,
+    `${n} voters are no safer than ${fewer}: either way, the ensemble can lose only ${voters(spare)}. Add a voter, or turn a voter into an observer.`,
   'reason.sidTwice': ({ sid, address }) =>
     `Two servers use the id ${sid}; one reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers use the id ${sid}. Check the myid files.`,

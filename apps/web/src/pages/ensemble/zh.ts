@@ -16,7 +16,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.silent': ({ name, cause }) => `${name} 没有应答：${cause}`,
   'reason.killed': ({ name }) => `${name} 未运行。`,
   'reason.paused': ({ name }) => `${name} 已暂停。`,
-  'reason.isolated': ({ name }) => `${name} 已被隔离：它的所有链路都已切断。`,
+  'reason.isolated': ({ name }) => `${name} 已被隔离：它与其他成员的所有链路都已切断。`,
   'reason.cuts': ({ n, names }) => `${n} 条链路已切断：${names}。两端无法互相连接。`,
   'reason.noLeader': ({ n, needed }) =>
     `尚无 leader：${n} 个投票成员有应答，需要 ${needed} 个投给同一个候选者。`,

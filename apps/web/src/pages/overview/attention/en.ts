@@ -21,7 +21,8 @@ export const en = {
   'sessionSilent.title': ({ who }) => `${who} has gone silent`,
   'sessionSilent.text': ({ heard, left }) =>
     `The client was last heard from ${heard} ago; its session expires in ${left}.`,
-  'sessionSilent.loses': ({ n }) => `Expiry deletes ${many(n, 'ephemeral znode', 'ephemeral znodes')}.`,
+  'sessionSilent.loses': ({ n }) =>
+    `If the session expires, ${many(n, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
   'sessionSilent.next': 'Show session',
   'role.other': ({ name }) => `The client at ${name}`,
   'replicationQueue.title': ({ replica }) => `ClickHouse ${replica} is lagging`,
@@ -40,7 +41,7 @@ export const en = {
   'lockHeld.text': ({ path, span, n }) =>
     `It has held ${path} for ${span}, and ${many(n, 'client is', 'clients are')} waiting. If the holder is stuck, end its session.`,
   'lockHeld.next': 'Show the lock',
-  'lockHeld.clause': ({ span }) => `Held for ${span}.`,
+  'lockHeld.clause': ({ span }) => `Lock held for ${span}.`,
   'queueGrows.title': ({ path }) => `Queue ${path} keeps growing`,
   'queueGrows.text': ({ n, rate, span }) =>
     `${many(n, 'item is', 'items are')} waiting; the queue has grown by ${rate} a minute for ${span}. Work is delayed, and the queue may get too long to list. Check that its consumers are running, or add more.`,
@@ -51,12 +52,12 @@ export const en = {
   'manyConnections.text': ({ name, limit }) =>
     `${name} accepts at most ${count(limit)} connections from one host (maxClientCnxns). Look for a client that opens too many.`,
   'manyConnections.next': 'Show sessions',
-  'largeZnode.title': ({ name, size }) => `${name} is ${size}`,
+  'largeZnode.title': ({ name, size }) => `Znode ${name} holds ${size}`,
   'largeZnode.text': ({ limit }) =>
     `ZooKeeper rejects writes larger than ${limit} (jute.maxbuffer), and this znode is near that limit. Store less in one znode.`,
   'largeZnode.list.title': ({ name, size }) => `The child names of ${name} total ${size}`,
   'largeZnode.list.text': ({ limit }) =>
-    `Above ${limit} (jute.maxbuffer) nobody can list the children. Delete some children, or spread them over several parents.`,
+    `If the list of child names exceeds ${limit} (jute.maxbuffer), clients cannot list the children. Delete some children, or spread them over several parents.`,
   'largeZnode.assumed': ' The limit shown is the default; the members may use a different one.',
   'largeZnode.next': 'Open znode',
   'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
@@ -66,7 +67,8 @@ export const en = {
     `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>
     `Start at least ${n} of these members: electing a leader needs ${needed} of ${voters} voters.`,
-  'outage.none': 'No voter answers. Check whether the servers are running and can be reached from here.',
+  'outage.none':
+    'No voter is reachable. Check whether the servers are running and whether Vivarium can connect to them.',
   'outage.next': 'Open Ensemble',
   'outage.or': ' or ',
   'outage.clients': ({ n }) => `${many(n, 'client is', 'clients are')} disconnected`,

@@ -38,7 +38,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'lockHeld.text': ({ path, span, n }) =>
     `它持有 ${path} 已 ${span}，${count(n)} 个客户端在等待。如果它已卡死，请结束其会话。`,
   'lockHeld.next': '查看锁',
-  'lockHeld.clause': ({ span }) => `已持有 ${span}。`,
+  'lockHeld.clause': ({ span }) => `锁已被持有 ${span}。`,
   'queueGrows.title': ({ path }) => `队列 ${path} 不断积压`,
   'queueGrows.text': ({ n, rate, span }) =>
     `${count(n)} 项在等待，过去 ${span}内每分钟增加 ${rate} 项。任务会延迟，队列还可能长到无法列出。请检查消费者是否在运行，或增加消费者。`,
@@ -48,12 +48,12 @@ export const zh: Record<keyof typeof en, Message> = {
   'manyConnections.text': ({ name, limit }) =>
     `${name} 对每台主机最多接受 ${count(limit)} 个连接（maxClientCnxns）。请查找打开过多连接的客户端。`,
   'manyConnections.next': '查看会话',
-  'largeZnode.title': ({ name, size }) => `${name} 达到 ${size}`,
+  'largeZnode.title': ({ name, size }) => `znode ${name} 的数据达到 ${size}`,
   'largeZnode.text': ({ limit }) =>
     `ZooKeeper 拒绝超过 ${limit} 的写入（jute.maxbuffer），此 znode 已接近该上限。请减少单个 znode 中的数据。`,
   'largeZnode.list.title': ({ name, size }) => `${name} 的子节点名称合计 ${size}`,
   'largeZnode.list.text': ({ limit }) =>
-    `超过 ${limit}（jute.maxbuffer）后将无法列出子节点。请删除一部分，或分散到多个父节点下。`,
+    `子节点名称列表超过 ${limit}（jute.maxbuffer）后，客户端将无法列出子节点。请删除一部分，或分散到多个父节点下。`,
   'largeZnode.assumed': '所示上限是默认值，成员的实际上限可能不同。',
   'largeZnode.next': '打开 znode',
   'largeZnode.clause': ({ name }) => `${name} 接近大小上限。`,
@@ -63,7 +63,7 @@ export const zh: Record<keyof typeof en, Message> = {
     `启动其中一个即可：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
   'outage.start.more': ({ n, needed, voters }) =>
     `请至少启动其中 ${n} 个：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
-  'outage.none': '没有投票成员应答。请检查服务器是否在运行，以及能否从这里访问。',
+  'outage.none': '没有投票成员应答。请检查服务器是否在运行，以及 Vivarium 能否连接到它们。',
   'outage.next': '打开集群页',
   'outage.or': ' 或 ',
   'outage.clients': ({ n }) => `${count(n)} 个客户端连接中断`,
