@@ -12,16 +12,16 @@ export const en = {
   well: 'no problem',
   since: ({ time }) => `since ${time}`,
 
-  'rule.no-leader': ({ time }) => `No leader can be reached for ${time}`,
+  'rule.no-leader': ({ time }) => `No leader has been reachable for ${time}`,
   'rule.two-leaders': ({ time }) => `Two members claim to be leader for ${time}`,
-  'rule.member-silent': ({ time }) => `A member does not answer for ${time}`,
+  'rule.member-silent': ({ time }) => `A member has been unreachable for ${time}`,
   'rule.leader-changes': ({ limit }) => `More than ${limit} leader changes in 10 min`,
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
   'rule.fsync': ({ time, limit }) => `Average fsync time stays above ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
   'rule.lag': ({ time, limit }) =>
     `A member is more than ${count(limit)} transactions behind, and the lag has been growing for ${time}`,
-  'rule.znodes': ({ limit }) => `${limit} % more znodes than a day ago`,
+  'rule.znodes': ({ limit }) => `The number of znodes grows by more than ${limit} % in a day`,
   'rule.certificate': ({ limit }) => `A certificate expires in less than ${limit} days`,
   'rule.audit': 'The audit log cannot be written',
   'rule.no-approval': 'An admin writes to a subtree without the required approval of a second person',
@@ -44,7 +44,7 @@ export const en = {
   'alert.audit': 'The audit log cannot be written, so Vivarium refuses all writes',
   'alert.no-approval': ({ about }) => `Written without a second person’s approval: ${about}`,
 
-  destinations: 'Messages go to',
+  destinations: 'Alert messages go to',
   noDestinations:
     'Alerts are shown only here. To send them to Slack, Alertmanager or a webhook, start Vivarium with:',
   'kind.webhook': 'Webhook',
@@ -63,8 +63,8 @@ export const en = {
   'cause.queueFull': 'too many messages are queued',
   fault: ({ cause }) => `last attempt failed: ${cause}`,
 
-  messages: 'Recent messages',
-  noMessages: 'No messages yet.',
+  messages: 'Recent alert messages',
+  noMessages: 'No alert messages yet.',
   over: ({ text }) => `Resolved: ${text}`,
   'delivery.sent': ({ kind }) => `${kind}: sent`,
   'delivery.waiting': ({ kind }) => `${kind}: sending`,

@@ -20,7 +20,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'rule.fsync': ({ time, limit }) => `平均 fsync 耗时超过 ${limit} 毫秒，持续 ${time}`,
   'rule.open-files': ({ time, limit }) => `文件描述符使用率超过 ${limit} %，持续 ${time}`,
   'rule.lag': ({ time, limit }) => `成员落后超过 ${count(limit)} 个事务，且差距持续扩大 ${time}`,
-  'rule.znodes': ({ limit }) => `znode 数比一天前多 ${limit} %`,
+  'rule.znodes': ({ limit }) => `znode 数一天内增长超过 ${limit} %`,
   'rule.certificate': ({ limit }) => `证书有效期不足 ${limit} 天`,
   'rule.audit': '审计日志无法写入',
   'rule.no-approval': '管理员未经另一人批准，写入了须审批的子树',
@@ -39,7 +39,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'alert.audit': '审计日志无法写入，因此 Vivarium 拒绝所有写入',
   'alert.no-approval': ({ about }) => `未经另一人批准的写入：${about}`,
 
-  destinations: '消息发送到',
+  destinations: '告警消息发送到',
   noDestinations: '告警只显示在这里。要发送到 Slack、Alertmanager 或 webhook，请用以下参数启动 Vivarium：',
   'kind.webhook': 'Webhook',
   'kind.slack': 'Slack',
@@ -57,8 +57,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.queueFull': '排队的消息过多',
   fault: ({ cause }) => `上次发送失败：${cause}`,
 
-  messages: '最近的消息',
-  noMessages: '还没有消息。',
+  messages: '最近的告警消息',
+  noMessages: '还没有告警消息。',
   over: ({ text }) => `已恢复：${text}`,
   'delivery.sent': ({ kind }) => `${kind}：已发送`,
   'delivery.waiting': ({ kind }) => `${kind}：发送中`,

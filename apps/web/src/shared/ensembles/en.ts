@@ -1,15 +1,15 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, many } from '../i18n/plural.ts';
+import { many } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
 const voters = (n: unknown, all: unknown) => `${n} of ${many(all, 'voter', 'voters')}`;
-const answer = (n: unknown) => (Number(n) === 1 ? 'answers' : 'answer');
+const answer = (n: unknown) => (Number(n) === 1 ? 'is reachable' : 'are reachable');
 
 export const en = {
   all: 'All ensembles',
   add: 'Add an ensemble…',
-  addPage: 'Add',
-  hour: 'last hour',
+  addPage: 'Add ensemble',
+  hour: 'writes, last hour',
   writes: ({ n }) => `${n} writes/s`,
   lost: 'no answer',
   locale: 'en',
@@ -20,7 +20,7 @@ export const en = {
   well: 'Healthy',
   here: 'you are here',
   noneFound: 'No ensemble matches.',
-  samePage: ({ page }) => `Opens that ensemble’s ${page} page`,
+  samePage: ({ page }) => `Opens the chosen ensemble’s ${page} page`,
   keys: 'Enter: open, Ctrl Enter: new tab',
 
   'for.s': ({ s }) => `${s} s`,
@@ -68,8 +68,8 @@ export const en = {
 
   'short.noQuorum': ({ time }) => `no quorum for ${time}`,
   'short.unknown': ({ time }) => `no answer for ${time}`,
-  'short.split': 'separate servers',
-  'short.silent': ({ n }) => `${count(n)} not answering`,
+  'short.split': 'not one ensemble',
+  'short.silent': ({ n }) => `${many(n, 'member', 'members')} not answering`,
   'short.no-leader': 'no leader',
   'short.two-leaders': 'two leaders',
   'short.member-silent': 'member not answering',
@@ -78,7 +78,7 @@ export const en = {
   'short.fsync': 'slow disk',
   'short.open-files': 'many open files',
   'short.lag': 'follower behind',
-  'short.znodes': 'fast tree growth',
+  'short.znodes': 'fast znode growth',
   'short.certificate': ({ value }) =>
     Number(value) < 0 ? 'certificate expired' : `cert expires in ${many(value, 'day', 'days')}`,
   'short.no-approval': 'unapproved write',

@@ -28,7 +28,7 @@ export const en = {
   byAdminServer: ({ word, url }) =>
     `${word} is not allowed as a four-letter command. This answer is from the AdminServer at ${url}`,
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
-  blind: 'Commands without an answer',
+  blind: 'Blocked or unanswered four-letter commands',
   noEvents: 'This member has had no events since you opened the page.',
 } satisfies Catalogue;
 
