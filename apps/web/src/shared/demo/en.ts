@@ -19,7 +19,7 @@ export const en = {
   paused: 'paused: no writes, sessions stay open',
   idle: 'all demo clients are off',
   about:
-    'Sample clients that Vivarium runs against its embedded members. Their nodes are below the paths listed here.',
+    'Vivarium runs these sample clients against its embedded ensemble. Their znodes are below the paths listed here.',
   switchAll: ({ actor }) => `Run ${actor}`,
   switchOne: ({ client }) => `Run ${client}`,
   clients: 'Clients',
@@ -27,11 +27,11 @@ export const en = {
   removing: 'deleting demo znodes',
   trouble: 'cannot write; retrying',
   taken: ({ path }) => `blocked: ${path} exists and is not demo data`,
-  'actor.locks': 'Workers and a lock',
+  'actor.locks': 'Workers sharing a lock',
   'actor.masters': 'Master election',
   'actor.queue': 'Work queue',
-  'actor.group': 'Group',
-  'actor.configuration': 'Configuration',
+  'actor.group': 'Group membership',
+  'actor.configuration': 'Shared configuration',
   'actor.registry': 'Kafka-style registry',
   'actor.kafka': 'Kafka, 18,000 znodes',
   'actor.clickhouse': 'ClickHouse, 16,000 znodes',
@@ -59,7 +59,7 @@ export const en = {
   failure: 'The example did not finish. Check that the ensemble has a quorum, then run it again.',
   'failure.details': 'Error message',
   show: 'Show diagram',
-  facts: 'What happens',
+  facts: 'Events of the example',
   'scenario.masterElection': 'Master election',
   'scenario.competingLock': 'Three clients, one lock',
   'scenario.configurationBroadcast': 'Configuration broadcast',
@@ -72,7 +72,7 @@ export const en = {
   'story.configurationBroadcast':
     'A publisher updates one znode. Every subscriber watches that znode and reads the new data after each change.',
   'story.groupMembership':
-    'Members join with ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
+    'Clients join a group by creating ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
   'story.workQueue':
     'A producer adds items, consumers claim them one by one. A consumer crashes while processing an item; another one finishes it, and none is lost.',
 
@@ -90,10 +90,10 @@ export const en = {
   'fact.published': ({ client, node, about }) =>
     `${client} updates${after('', node)}${aside(/^\d+$/.test(String(about)) ? `version ${about}` : about)}`,
   'fact.told': ({ client, about }) => `${client} is notified${after('of version', about)}`,
-  'fact.joined': ({ client, node }) => `${client} joins${after('as', node)}`,
-  'fact.left': ({ client }) => `${client} leaves`,
-  'fact.seesJoin': ({ client, about }) => `${client} sees ${about} join`,
-  'fact.seesLeave': ({ client, about }) => `${client} sees ${about} leave`,
+  'fact.joined': ({ client, node }) => `${client} joins the group${after('as', node)}`,
+  'fact.left': ({ client }) => `${client} leaves the group`,
+  'fact.seesJoin': ({ client, about }) => `${client} sees ${about} join the group`,
+  'fact.seesLeave': ({ client, about }) => `${client} sees ${about} leave the group`,
   'fact.put': ({ client, node, about }) => `${client} adds item${after('', node)}${aside(about)}`,
   'fact.claimed': ({ client, node, about }) => `${client} claims item${after('', node)}${aside(about)}`,
   'fact.finished': ({ client, node, about }) => `${client} finishes item${after('', node)}${aside(about)}`,

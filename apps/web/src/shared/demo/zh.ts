@@ -24,8 +24,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'actor.locks': '争用锁的客户端',
   'actor.masters': '选主',
   'actor.queue': '工作队列',
-  'actor.group': '组',
-  'actor.configuration': '配置',
+  'actor.group': '组成员',
+  'actor.configuration': '共享配置',
   'actor.registry': '类似 Kafka 的注册表',
   'actor.kafka': 'Kafka，1.8 万个 znode',
   'actor.clickhouse': 'ClickHouse，1.6 万个 znode',
@@ -52,7 +52,7 @@ export const zh: Record<keyof typeof en, Message> = {
   failure: '示例未能完成。请确认集群的多数派正常，然后重新运行。',
   'failure.details': '错误信息（英文）',
   show: '显示图示',
-  facts: '经过',
+  facts: '示例中的事件',
   'scenario.masterElection': '选主',
   'scenario.competingLock': '三方争用一把锁',
   'scenario.configurationBroadcast': '配置变更通知',
@@ -65,7 +65,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'story.configurationBroadcast':
     '发布者更新一个 znode。每个订阅者都 watch 这个 znode，并在每次变更后读取新数据。',
   'story.groupMembership':
-    '成员通过创建临时节点加入，彼此可见。一个正常离开，一个宕机，其余成员都会收到通知。',
+    '客户端通过创建临时节点加入组，彼此可见。一个正常离开，一个宕机，其余成员都会收到通知。',
   'story.workQueue':
     '生产者放入条目，消费者逐个认领。一个消费者在处理条目时宕机，该条目由另一个消费者完成，没有条目丢失。',
 
@@ -83,10 +83,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'fact.published': ({ client, node, about }) =>
     `${client} 更新${of(' ', node)}${of(/^\d+$/.test(String(about)) ? '（版本 ' : '（', about, '）')}`,
   'fact.told': ({ client, about }) => `${client} 收到通知${of('：版本 ', about)}`,
-  'fact.joined': ({ client, node }) => `${client} 加入${of('，节点 ', node)}`,
-  'fact.left': ({ client }) => `${client} 离开`,
-  'fact.seesJoin': ({ client, about }) => `${client} 看到 ${about} 加入`,
-  'fact.seesLeave': ({ client, about }) => `${client} 看到 ${about} 离开`,
+  'fact.joined': ({ client, node }) => `${client} 加入组${of('，节点 ', node)}`,
+  'fact.left': ({ client }) => `${client} 离开组`,
+  'fact.seesJoin': ({ client, about }) => `${client} 看到 ${about} 加入组`,
+  'fact.seesLeave': ({ client, about }) => `${client} 看到 ${about} 离开组`,
   'fact.put': ({ client, node, about }) => `${client} 放入条目${of(' ', node)}${of('（', about, '）')}`,
   'fact.claimed': ({ client, node, about }) => `${client} 认领条目${of(' ', node)}${of('（', about, '）')}`,
   'fact.finished': ({ client, node, about }) =>
