@@ -2,7 +2,7 @@ import type { Catalogue } from '../i18n/message.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  title: 'Undo this?',
+  title: 'Undo this change?',
   writes: ({ n }) =>
     Number(n) === 1 ? 'Undoing sends one write:' : `Undoing sends ${n} writes in a background job:`,
   more: ({ n }) => `and ${n} more`,
