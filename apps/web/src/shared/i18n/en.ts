@@ -130,7 +130,7 @@ export const en = {
   'timeline.openActivity': 'Open in Activity',
   'timeline.txns': ({ n }) => many(n, 'txn', 'txns'),
   'timeline.noTxn': 'no transactions',
-  'timeline.noAnswer': 'no answer from the members',
+  'timeline.noAnswer': 'no data (write outage, or ZooKeeper did not answer)',
   'timeline.fault': ({ id }) => `Failover ${id}: open its record`,
   'timeline.zxid': 'zxid',
   'timeline.rate': ({ n }) => `${n} txn/s`,

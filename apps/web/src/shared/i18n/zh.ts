@@ -124,7 +124,7 @@ export const zh = {
   'timeline.openActivity': '在“活动”页打开',
   'timeline.txns': ({ n }) => `${count(n)} 个事务`,
   'timeline.noTxn': '没有事务',
-  'timeline.noAnswer': '成员无应答',
+  'timeline.noAnswer': '无数据（写入中断或 ZooKeeper 无应答）',
   'timeline.fault': ({ id }) => `故障切换 ${id}：打开记录`,
   'timeline.zxid': 'zxid',
   'timeline.rate': ({ n }) => `${n} 事务/秒`,
