@@ -19,6 +19,8 @@ export interface EnsembleObserverOptions {
   readonly pollIntervalMs?: number;
   /** Poll interval during an election; see StatusPollerOptions. */
   readonly busyIntervalMs?: number;
+  /** Minimum time between two `mntr` commands to a member; see StatusPollerOptions. */
+  readonly mntrIntervalMs?: number;
   /**
    * Creates the client for the monitoring session that is kept open at each member; see MemberLinks. If omitted, no
    * such sessions are opened.
@@ -71,10 +73,11 @@ export class EnsembleObserver {
 
   private pollerOf(members: readonly PolledMember[]): StatusPoller {
     const { pollIntervalMs = 1_000, clock = systemClock, ask = askFourLetterWord } = this.options;
-    const { tellsFaults = true, busyIntervalMs, onPolled } = this.options;
+    const { tellsFaults = true, busyIntervalMs, mntrIntervalMs = 0, onPolled } = this.options;
     return new StatusPoller({
       members,
       intervalMs: pollIntervalMs,
+      mntrIntervalMs,
       ...(busyIntervalMs === undefined ? {} : { busyIntervalMs }),
       clock,
       ask,

@@ -30,6 +30,11 @@ export interface StatusPollerOptions {
    * (`srvr`, `mntr`, or a command queued by `inTurn`). If it is not set, every poll sends both `srvr` and `mntr`.
    */
   readonly busyIntervalMs?: number;
+  /**
+   * Minimum time between two `mntr` commands to a member that keeps serving. `mntr` costs both sides much more than
+   * `srvr`. Has no effect with `busyIntervalMs`. Default: 0.
+   */
+  readonly mntrIntervalMs?: number;
   readonly clock: Clock;
   readonly ask: Ask;
   readonly onEvent: (event: TimelineEvent) => void;
@@ -184,11 +189,18 @@ export class StatusPoller {
       const askedAtMs = this.options.clock.nowMs();
       const answer = await this.options.ask(each.member, 'srvr');
       const answeredAtMs = this.options.clock.nowMs();
-      if (answer.outcome === 'text' && (!isSpared || each.mntr === null)) await this.monitor(each);
+      if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
       if (this.pace.isRunning) this.take(each, answer, askedAtMs, answeredAtMs);
     } finally {
       each.busy = false;
     }
+  }
+
+  /** Whether to send `mntr` right after a `srvr` that the member has answered. */
+  private isMntrDue({ mntr, last, besideAtMs }: Watched): boolean {
+    const { busyIntervalMs, mntrIntervalMs = 0, clock } = this.options;
+    if (busyIntervalMs !== undefined) return mntr === null;
+    return last !== 'text' || mntr?.outcome !== 'text' || clock.nowMs() - besideAtMs >= mntrIntervalMs;
   }
 
   /** If a queued command or `mntr` is due, sends it in place of `srvr`. Returns true if the member answered it. */

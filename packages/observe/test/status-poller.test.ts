@@ -19,10 +19,11 @@ class Rig {
     [];
   readonly poller: StatusPoller;
 
-  constructor(members: number) {
+  constructor(members: number, mntrIntervalMs = 0) {
     this.poller = new StatusPoller({
       members: Array.from({ length: members }, (_, i) => member(i + 1)),
       intervalMs: 1_000,
+      mntrIntervalMs,
       clock: this.clock,
       onEvent: (event) => this.events.push(event),
       ask: ({ host }, word) =>
@@ -134,6 +135,22 @@ describe('StatusPoller', () => {
     await rig.answer('h1', 'srvr', { outcome: 'timeout', ...because({ code: 'quoted', text: 'no answer' }) });
     rig.clock.pass(1_000);
     expect(rig.asked.map(({ host }) => host).sort()).toEqual(['h1', 'h2']);
+  });
+
+  it('sends mntr only once in its interval, but at once when a member is back', async () => {
+    const rig = new Rig(1, 3_000);
+    const down: Answer = { outcome: 'refused', ...because({ code: 'quoted', text: 'nothing listens' }) };
+    const up = text(SRVR_STANDALONE);
+    const sentMntr: boolean[] = [];
+    rig.poller.start();
+    for (const answer of [up, up, up, up, down, up, up]) {
+      await rig.answer('h1', 'srvr', answer);
+      sentMntr.push(rig.asked.length > 0);
+      if (rig.asked.length > 0) await rig.answer('h1', 'mntr', text('zk_global_sessions\t3\n'));
+      rig.clock.pass(1_000);
+    }
+    expect(sentMntr).toEqual([true, false, false, true, false, true, false]);
+    expect(rig.events.at(-1)).toMatchObject({ type: 'statusPolled', status: { sessions: 3 } });
   });
 
   it('waits before it sends mntr again after a refusal', async () => {

@@ -6,6 +6,8 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 
 /** Timeout of the session held at each member. It is longer than an election, so that the session survives one. */
 const LINK_SESSION_MS = 30_000;
+/** `mntr` supplies only session counts, uptime and metrics, so it is sent less often than `srvr`. */
+const MNTR_INTERVAL_MS = 2_000;
 
 /**
  * Creates the `EnsembleObserver` that polls the members. If `busyPollMs` is set, the observer also keeps a session open
@@ -22,6 +24,7 @@ export function observeMembers(
   return new EnsembleObserver({
     members,
     pollIntervalMs,
+    mntrIntervalMs: MNTR_INTERVAL_MS,
     ask,
     failovers,
     tellsFaults: ensemble === undefined,

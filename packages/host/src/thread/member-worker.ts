@@ -14,6 +14,8 @@ import { TrafficMeter } from './traffic-meter.ts';
 /** How long to collect events before sending them, and how often to send message counts, ms. */
 const EVENTS_MS = 10;
 const TRAFFIC_MS = 50;
+/** How often a member without learners checks whether it has some, ms. Only the leader counts messages. */
+const NO_LEARNERS_MS = 500;
 
 /** Entry point of a member's worker thread: runs a server and handles calls from the parent thread. */
 if (parentPort === null) throw new Error('this file runs as a worker thread only');
@@ -49,11 +51,14 @@ function eventSender(): EventListener {
 /** Periodically sends the message counts per learner to the parent thread. Returns a function that stops the timer. */
 function sendTraffic(server: RunningServer): () => void {
   const meter = new TrafficMeter();
-  const timer = setInterval(() => {
-    const learners = meter.since(server.traffic());
+  const count = (): void => {
+    const totals = server.traffic();
+    const learners = meter.since(totals);
     if (learners.length > 0) send({ type: 'traffic', learners });
-  }, TRAFFIC_MS);
-  return () => clearInterval(timer);
+    timer = setTimeout(count, totals.length > 0 ? TRAFFIC_MS : NO_LEARNERS_MS);
+  };
+  let timer = setTimeout(count, TRAFFIC_MS);
+  return () => clearTimeout(timer);
 }
 
 /** Blocks the thread: no I/O handlers or timers run, but its sockets stay open. */
