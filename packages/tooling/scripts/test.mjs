@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { ensureTestBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
+import { memoryFolder } from './steps/memory-folder.mjs';
 import { bin, node } from './steps/run.mjs';
 import { Tally } from './steps/tally.mjs';
 
@@ -62,6 +63,7 @@ if (isWhole) {
     {
       env: {
         ...process.env,
+        TMPDIR: memoryFolder() ?? tmpdir(),
         VIVARIUM_CHROMIUM: chromium,
         PLAYWRIGHT_JSON_OUTPUT_NAME: browserReport,
         PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',
