@@ -39,7 +39,7 @@ export const en = {
   'title.newLeader': ({ name }) => `New leader ${name}`,
   'nav.more': 'More',
   'label.embedded': ({ voters, observers }) =>
-    `local · ${voters}${observers ? `+${observers}` : ''} embedded`,
+    `local · ${many(Number(voters) + Number(observers ?? 0), 'embedded server', 'embedded servers')}`,
   'poll.and': ' and ',
   'theme.label': 'Theme',
   'theme.system': 'System',

@@ -37,7 +37,7 @@ export const zh = {
   'title.noQuorum': '失去多数派',
   'nav.more': '更多',
   'label.embedded': ({ voters, observers }) =>
-    `本地 · 内嵌 ${voters}${observers ? `+${observers}` : ''} 个成员`,
+    `本地 · ${Number(voters) + Number(observers ?? 0)} 个内嵌服务器`,
   'poll.and': ' 与 ',
   'theme.label': '主题',
   'theme.system': '跟随系统',
