@@ -15,7 +15,7 @@ export const en = {
   reading: 'Reading the history…',
   noTap:
     'Writes by other clients are counted but not listed. To list them, Vivarium must connect as a ZooKeeper observer (--tap). Elections, member and session events, and actions taken in Vivarium are still listed.',
-  setUp: 'Set up the observer connection',
+  setUp: 'How to list all writes',
   quiet: ({ from, to }) => `No notable events between ${from} and ${to}, only writes`,
   'quiet.live': 'No notable events in the last 15 minutes, only writes',
   'quiet.none': ({ from, to }) => `Nothing happened between ${from} and ${to}`,

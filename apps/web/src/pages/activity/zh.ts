@@ -14,7 +14,7 @@ export const zh: Record<keyof typeof en, Message> = {
   reading: '正在读取历史记录…',
   noTap:
     '其他客户端的写入只统计次数，不逐条列出。要逐条列出，Vivarium 须以 ZooKeeper observer 的身份连接（--tap）。选举、成员和会话事件，以及在 Vivarium 中执行的操作仍会列出。',
-  setUp: '设置 observer 订阅',
+  setUp: '如何列出所有写入',
   quiet: ({ from, to }) => `${from} 到 ${to} 之间只有写入，没有值得注意的事件`,
   'quiet.live': '最近 15 分钟只有写入，没有值得注意的事件',
   'quiet.none': ({ from, to }) => `${from} 到 ${to} 之间没有任何活动`,
