@@ -23,7 +23,7 @@ test('a node that may not be read shows its ACL, and opens after authenticating'
   await expect(row(page, '/denied/kept')).toContainText('no permission to read');
   const refused = page.getByTestId('refused');
   await expect(refused.getByRole('alert')).toContainText('NOAUTH');
-  await expect(refused.getByRole('alert')).toContainText('Next:');
+  await expect(refused.getByRole('alert')).toContainText('What to do:');
   await expect(refused.getByRole('table').first()).toContainText('gardener');
   await expect(refused.getByTestId('acl-mine')).toContainText(
     'Permissions of Vivarium’s ZooKeeper session under this ACL: admin.',

@@ -88,7 +88,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'cancelled');
     await expect(page.locator('[data-count=deleted]')).toContainText((NODES - left).toLocaleString('en'));
     await page.getByTestId('job').getByRole('button', { name: /Undo/ }).click();
-    const question = page.getByRole('dialog', { name: 'Undo this?' });
+    const question = page.getByRole('dialog', { name: 'Undo this change?' });
     await question.getByRole('button', { name: 'Undo' }).click();
     await expect.poll(async () => (await other.getChildren('/long')).children.length).toBe(NODES);
   } finally {

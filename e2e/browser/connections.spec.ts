@@ -44,7 +44,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await expect(chip('observer-tap')).toHaveAttribute('data-state', 'off');
     await expect(page.getByRole('button', { name: 'Kill the leader' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Pause motion' })).toHaveCount(0);
+    await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
 
     const plate = page.locator('[data-testid^=plate-]').first();
     await expect(plate.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);

@@ -200,14 +200,14 @@ test('a link is cut and restored with the keyboard', async ({ page, vivarium }) 
       'plate-'.length,
     ) as string,
   ];
-  const cut = page.getByRole('button', { name: `Cut ${a} – ${b}` });
+  const cut = page.getByRole('button', { name: `Cut link ${a} – ${b}` });
   await cut.hover();
   await expect(page.locator('#link-consequence')).toContainText(
     `These members can no longer reach each other: ${a} – ${b}.`,
   );
   await cut.press('Enter');
   await confirm(page);
-  const heal = page.getByRole('table').getByRole('button', { name: `Heal ${a} – ${b}` });
+  const heal = page.getByRole('table').getByRole('button', { name: `Heal link ${a} – ${b}` });
   await expect(heal).toBeVisible();
   await expect(page.locator('line[data-look=cut]')).toHaveCount(1);
   await heal.press('Enter');
@@ -239,7 +239,7 @@ test('messages are animated between members, and counted on the links while paus
   try {
     await expect.poll(drawn).toBe(true);
     await expect(page.getByTestId('thinned')).toContainText(/showing 1 in \d+ messages/);
-    await page.getByRole('button', { name: 'Pause motion' }).click();
+    await page.getByRole('button', { name: 'Pause animation' }).click();
     await expect.poll(drawn).toBe(false);
     await expect(
       page

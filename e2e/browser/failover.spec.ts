@@ -41,7 +41,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   await page.getByRole('slider', { name: 'Position in the replay' }).press('Home');
   await expect(playhead).not.toHaveText(stood ?? '');
   await page.getByLabel('Compare with').selectOption({ index: 1 });
-  await expect(page.getByRole('img', { name: 'The other election, aligned' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'The election chosen for comparison, aligned' })).toBeVisible();
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -44,8 +44,8 @@ test('a pasted path opens its node', async ({ page, vivarium, other }) => {
   await other.create('/pasted');
   await other.create('/pasted/deep');
   await vivarium.open(page, treeUrl('/'));
-  await page.getByRole('button', { name: 'Path of the node' }).click();
-  await page.getByRole('textbox', { name: 'Path of the node' }).fill('/pasted/deep');
+  await page.getByRole('button', { name: 'Path of the znode' }).click();
+  await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/pasted/deep');
   await page.keyboard.press('Enter');
   await expect(row(page, '/pasted/deep')).toHaveAttribute('aria-selected', 'true');
 });

@@ -20,7 +20,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
   await vivarium.open(page, treeUrl('/lost'));
   await expect(editor(page)).toHaveText('kept');
   await editor(page).fill('typed');
-  const writes = ['Create child', 'Delete', 'Review'].map((name) =>
+  const writes = ['Create child', 'Delete', 'Review changes'].map((name) =>
     page.getByRole('button', { name, exact: true }),
   );
   for (const write of writes) await expect(write).toBeEnabled();
@@ -61,7 +61,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
   await row(page, '/lost').click();
   await expect(editor(page)).toHaveText('typed');
   for (const write of writes) await expect(write).toBeEnabled();
-  await page.getByRole('button', { name: 'Review' }).click();
+  await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect(await other.exists('/lost/never')).toBeNull();

@@ -60,9 +60,9 @@ test('the recipes page says that it found nothing, and shows a given node as a c
   await page.getByRole('button', { name: 'Inspect' }).click();
   await expect(page).toHaveURL(/path=\/pointed$/);
   await expect(page.getByTestId('recipe')).toContainText('This looks like a different recipe: Group.');
-  await page.getByLabel('Type').selectOption('queue');
+  await page.getByLabel('Recipe type').selectOption('queue');
   await expect(page).toHaveURL(/as=queue/);
-  await expect(page.getByTestId('recipe')).toContainText('Depth');
+  await expect(page.getByTestId('recipe')).toContainText('Queue length');
 });
 
 test('the holder of a lock is shown as unconfirmed without a quorum', async ({ page, vivarium, other }) => {

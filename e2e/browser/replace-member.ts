@@ -34,13 +34,13 @@ export async function replaceMember(
     await vivarium.open(page, '/c/local/ensemble');
     await page.getByRole('link', { name: 'Add, replace or remove members' }).click();
     const margin = page.getByTestId('members-margin');
-    await expect(margin).toHaveText('Now: can lose 1 of 3 voters.');
+    await expect(margin).toHaveText('Now: the ensemble can lose 1 of its 3 voters.');
     const stateOf = (sid: number) => page.getByTestId(`member-${sid}`);
     await expect(stateOf(3)).toHaveAttribute('data-state', 'leads');
 
     const [quorum, election, port] = [await freePort(), await freePort(), await freePort()];
     await page.getByRole('button', { name: 'Replace', exact: true }).click();
-    await page.getByLabel('Old member').selectOption('1');
+    await page.getByLabel('Member to remove').selectOption('1');
     await page.getByLabel('Id of the new server').pressSequentially('4');
     await page
       .getByLabel('host:quorumPort:electionPort')
@@ -79,9 +79,9 @@ export async function replaceMember(
     await ensemble.member(1).server.stop();
 
     // The new member counts towards the quorum: the ensemble survives another failure.
-    await expect(margin).toHaveText('Now: can lose 1 of 3 voters.');
+    await expect(margin).toHaveText('Now: the ensemble can lose 1 of its 3 voters.');
     await ensemble.member(2).server.kill();
-    await expect(margin).toHaveText('Now: cannot lose any of 3 voters.');
+    await expect(margin).toHaveText('Now: the ensemble cannot lose any of its 3 voters.');
     const client = await vivarium.client();
     await client.create('/after-the-change');
     await client.close();

@@ -12,7 +12,7 @@ test('a search finds names and data, links to the nodes, and is kept in the addr
   await vivarium.open(page, '/c/local/tree');
   await expect(row(page, '/zookeeper')).toBeVisible();
   await page.keyboard.press('Control+Shift+F');
-  await page.getByLabel('Text', { exact: true }).fill('needle');
+  await page.getByLabel('Text to find', { exact: true }).fill('needle');
   await page.keyboard.press('Enter');
   const hits = page.getByTestId('job-items');
   await expect(hits.locator('[data-what=name]')).toContainText('/find/needle-1');
@@ -20,7 +20,7 @@ test('a search finds names and data, links to the nodes, and is kept in the addr
   await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'done');
   await page.reload();
   await expect(hits.locator('[data-what=data]')).toContainText('/find/stack');
-  await expect(page.getByLabel('Text', { exact: true })).toHaveValue('needle');
+  await expect(page.getByLabel('Text to find', { exact: true })).toHaveValue('needle');
   await hits.getByRole('link', { name: '/find/stack' }).click();
   await expect(row(page, '/find/stack')).toHaveAttribute('aria-selected', 'true');
 });

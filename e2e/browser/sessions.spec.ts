@@ -36,7 +36,7 @@ test('a session is found from its znode, shows what will be deleted with it, and
 
   await radius.getByRole('button', { name: 'Close session' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText(`closeSession ${alias} at zk-`);
+  await expect(dialog).toContainText(`closeSession ${alias} on member zk-`);
   await expect(dialog.getByTestId('close-follows')).toContainText('1 ephemeral node is deleted');
   await dialog.getByLabel('Ticket').fill('OPS-12');
   await dialog.getByRole('button', { name: 'Close session' }).click();
@@ -129,7 +129,10 @@ test('a client that went away is listed with what it had held', async ({ page, v
   const id = 'sessionId' in leaving.state ? leaving.state.sessionId : '';
   await leaving.close();
   await vivarium.open(page, SESSIONS);
-  const row = page.getByRole('region', { name: 'Ended today' }).getByRole('listitem').filter({ hasText: id });
+  const row = page
+    .getByRole('region', { name: 'Sessions ended today' })
+    .getByRole('listitem')
+    .filter({ hasText: id });
   await expect(row).toContainText('/left/node');
   await expect(row).toContainText('closed · held 1 ephemeral node');
 });
@@ -159,7 +162,7 @@ test('sessions are found by id, log line and znode, and answers are shown until 
   await page.setViewportSize({ width: 1440, height: 900 });
   await vivarium.open(page, SESSIONS);
   const answers = page.getByTestId('answers');
-  const most = answers.getByRole('region', { name: 'Most ephemerals' });
+  const most = answers.getByRole('region', { name: 'Sessions with most ephemerals' });
   await expect(most.getByRole('button')).not.toHaveCount(0);
   const rows = page.getByTestId('sessions').locator('[data-testid^=session-]');
   const search = page.getByLabel('Search sessions');

@@ -73,7 +73,7 @@ test('an error shows its code, its meaning and the next step', async ({ page, vi
   await dialog.getByLabel('Name').fill('child');
   await dialog.getByRole('button', { name: 'Create' }).click();
   await expect(dialog.getByRole('alert')).toContainText('NODEEXISTS');
-  await expect(dialog.getByRole('alert')).toContainText('Next:');
+  await expect(dialog.getByRole('alert')).toContainText('What to do:');
 });
 
 test('edits of different lines by two users are merged without a loss', async ({ page, vivarium, other }) => {

@@ -30,7 +30,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
   await expect(recipe.getByText(/^leading for/)).toBeVisible();
   await expect(recipe.getByRole('list', { name: 'Leaders so far' })).toContainText('master-');
   await page.getByRole('link', { name: /^Queues/ }).click();
-  await expect(recipe.getByText('Depth')).toBeVisible();
+  await expect(recipe.getByText('Queue length')).toBeVisible();
   await page.getByRole('link', { name: /^Groups/ }).click();
   await page
     .getByRole('link', { name: /\/demo\/group\/search/ })
@@ -38,14 +38,14 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
     .click();
   await expect(recipe.getByRole('row', { name: /^search-\d .* s-/ }).first()).toBeVisible();
   await page.getByRole('link', { name: /^Config/ }).click();
-  await expect(recipe.getByText(/^version \d+, set/)).toBeVisible();
+  await expect(recipe.getByText(/^version \d+, written/)).toBeVisible();
   await expect(recipe.getByRole('link', { name: /^s-/ }).first()).toBeVisible();
 });
 
 test('a scenario runs and lists its events as they happen', async ({ page }) => {
   await playing.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
-  const facts = page.getByRole('list', { name: 'What happens' });
+  const facts = page.getByRole('list', { name: 'Events of the example' });
   await expect(facts).toContainText('A leads as master-0000');
   // The page automatically opens the election znode that the scenario created.
   await expect(page).toHaveURL(/path=\/demo\/scenarios\/masterElection-/);
@@ -128,7 +128,7 @@ test('the demo’s Kafka data are shown and labelled as simulated', async ({ pag
   await broker.click();
   await expect(broker).toHaveAttribute('aria-checked', 'false');
   await page.keyboard.press('Escape');
-  await expect(page.getByText('Broker 2 left')).toBeVisible();
+  await expect(page.getByText('Broker 2 went offline')).toBeVisible();
   await expect(partitions.getByText('broker 2 out of sync').first()).toBeVisible();
 });
 

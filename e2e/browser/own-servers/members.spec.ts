@@ -26,15 +26,17 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await page.getByLabel('Id of the new server').fill('4');
     await page.getByLabel('host:quorumPort:electionPort').fill('zk4:2888:3888');
     await expect(page.getByTestId('lines')).toContainText('server.4=zk4:2888:3888:participant');
-    await expect(page.getByText('4 voters tolerate no more failures than 3 voters do.')).toBeVisible();
+    await expect(
+      page.getByText('This change results in 4 voters, which tolerate only as many failures as 3.'),
+    ).toBeVisible();
     const restart = (sid: number) => page.getByTestId(`restart-${sid}`);
     await expect(restart(3)).toContainText('Restart server 3, the leader, last');
-    await expect(restart(1)).toContainText('cannot lose any of 4 voters');
+    await expect(restart(1)).toContainText('cannot lose any of its 4 voters');
     await page.getByRole('button', { name: 'Track restarts' }).click();
-    await expect(restart(1)).toContainText('Next');
+    await expect(restart(1)).toContainText('restart this one next');
     await ensemble.member(1).server.restart();
     await expect(restart(1)).toHaveAttribute('data-done', 'true');
-    await expect(restart(2)).toContainText('Next');
+    await expect(restart(2)).toContainText('restart this one next');
     await expect(restart(2)).toHaveAttribute('data-done', 'false');
   } finally {
     await vivarium.discard();

@@ -34,12 +34,12 @@ describe('explanation of the ensemble’s state', () => {
     const given = lost();
     const standing = { ...given.standing, cuts: [{ a: 1, b: 2 }] };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
-      'Only 1 voter answers; 2 are needed to elect a leader or commit a write.',
+      'Only 1 voter is reachable; 2 are needed to elect a leader or commit a write.',
       '1 link is cut: zk-1 – zk-2. These members cannot reach each other.',
     ]);
     const members = given.members.map((each) => (each.id === 1 ? { ...each, isolated: true } : each));
     expect(reasonSentences({ ...given, members, standing }, say, explain)).toContain(
-      'zk-1 is isolated: all its links are cut.',
+      'zk-1 is isolated: all its links to other members are cut.',
     );
   });
 
@@ -61,7 +61,7 @@ describe('explanation of the ensemble’s state', () => {
       ],
     };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
-      '4 voters are no safer than 3: both ensembles can lose 1. Add a voter, or turn a voter into an observer.',
+      '4 voters are no safer than 3: either way, the ensemble can lose only 1 voter. Add a voter, or turn a voter into an observer.',
       'Two servers use the id 3. Check the myid files.',
       'The configurations disagree about server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
       'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',

@@ -28,8 +28,8 @@ it.each<[ApplicationFacts, string, string]>([
   ],
   [
     { kind: 'flink', jobManagers: 2, leader: by('f-1:8081'), jobs: 1 },
-    '2 JobManagers online, f-1:8081 leads, 1 job',
-    '2 个 JobManager 在线，f-1:8081 是 leader，1 个作业',
+    '2 JobManagers online, f-1:8081 leads, 1 Flink job',
+    '2 个 JobManager 在线，f-1:8081 是 leader，1 个 Flink 作业',
   ],
   [
     { kind: 'pulsar', brokers: 3, leader: by('p-1:8080'), bookies: null },
@@ -51,7 +51,7 @@ it.each<[ApplicationFacts, string, string]>([
     '2 services, 3 instances online',
     '2 个服务，3 个实例在线',
   ],
-  [{ kind: 'group', members: 4 }, '4 members online', '4 个成员在线'],
+  [{ kind: 'group', members: 4 }, '4 group members online', '4 个组成员在线'],
 ])('says in one sentence what %j does', (facts, english, chinese) => {
   expect(applicationSentence(facts, translate(en), translate(sharedEn))).toBe(english);
   expect(applicationSentence(facts, translate(zh), translate(sharedZh))).toBe(chinese);
