@@ -299,7 +299,10 @@ export const ensembleView = Type.Object(
 );
 export type EnsembleView = Static<typeof ensembleView>;
 
-/** One bar of the transaction timeline: the transactions between two polls. `txns` is null if the poll failed. */
+/**
+ * One bar of the transaction timeline: the transactions between two polls. `txns` is null if the poll failed, during a
+ * write outage, and while there is no leader.
+ */
 export const stratum = Type.Object(
   {
     atMs: wallMs,
