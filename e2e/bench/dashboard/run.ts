@@ -52,6 +52,7 @@ const LIVE_CASES = [
   'past',
   'outage',
 ];
+const ALL_CASES = ['start', 'rest', 'team', ...LIVE_CASES, 'sessions', 'memory'];
 
 /**
  * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
@@ -62,6 +63,8 @@ export async function measureDashboard(
   wanted: (name: string) => boolean,
   named: readonly string[],
 ): Promise<boolean> {
+  const unknown = named.find((text) => !ALL_CASES.some((name) => name.includes(text)));
+  if (unknown !== undefined) throw new Error(`--cells ${unknown}: must be one of ${ALL_CASES.join(', ')}`);
   const sizes = isQuick ? QUICK : FULL;
   const outcomes = new Outcomes();
   const before = loadavg()[0] as number;

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Page } from 'playwright';
+import type { Page, Request } from 'playwright';
 import { createFrame } from '../load/requests.ts';
 import { FRAME_MS_MAX, framesText, ms, type Outcomes, quantile, spread } from './outcome.ts';
 import type { Meter, Stage } from './stage.ts';
@@ -130,17 +130,19 @@ export async function measureValue(stage: Stage, sizes: TreeSizes, outcomes: Out
     const page = await stage.tree('/zookeeper');
     await page.locator(rowOf('/value')).waitFor();
     await page.waitForLoadState('networkidle');
-    let bytes = 0;
-    page.on('requestfinished', async (request) => {
-      if (request.url().includes('/api/tree/')) bytes += (await request.sizes()).responseBodySize;
+    const requests: Request[] = [];
+    page.on('request', (request) => {
+      if (request.url().includes('/api/c/local/tree/')) requests.push(request);
     });
     const selector = '#editor, .cm-line, [data-testid=hex]';
     const painted = page.evaluate(`meter.painted(${JSON.stringify(selector)}, 'a line of')`);
     await page.locator(rowOf('/value')).click();
     const paintedAtMs = (await painted) as number;
     times.push(paintedAtMs - ((await page.evaluate('meter.pressedAtMs()')) as number));
-    await page.waitForLoadState('networkidle');
-    wire.push(bytes);
+    // Leave time for a second transfer of the data, which would be a fault.
+    await page.waitForTimeout(500);
+    const transfers = await Promise.all(requests.map((request) => request.sizes()));
+    wire.push(transfers.reduce((sum, { responseBodySize }) => sum + responseBodySize, 0));
     await page.close();
   }
   const most = Math.max(...wire);
@@ -154,6 +156,6 @@ export async function measureValue(stage: Stage, sizes: TreeSizes, outcomes: Out
     name: 'open a 1 MB value, bytes on the wire',
     reach: 'once',
     figure: `${(most / 1e6).toFixed(2)} MB`,
-    isReached: most < TWICE * VALUE_BYTES,
+    isReached: most >= VALUE_BYTES && most < TWICE * VALUE_BYTES,
   });
 }
