@@ -2,7 +2,7 @@ import type { Fault, FaultCode, FaultText } from '@vivarium/contract';
 import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
-import type { Fill, Message } from './message.ts';
+import { type Fill, type Message, translate } from './message.ts';
 
 export type Language = 'en' | 'zh';
 export type Key = keyof typeof en;
@@ -74,10 +74,7 @@ export function useLanguage(): Language {
 
 export function useTranslate(): Translate {
   const messages = useStore(speech, (now) => now.messages);
-  return (key, fill = {}) => {
-    const message = messages[key];
-    return typeof message === 'function' ? message(fill) : message;
-  };
+  return translate(messages);
 }
 
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */

@@ -1,6 +1,6 @@
 import { use } from 'react';
 import { registerArea, useLanguage } from './language.ts';
-import type { Catalogue, Fill, Message } from './message.ts';
+import { type Catalogue, type Fill, type Message, translate } from './message.ts';
 
 export type TranslateArea<C extends Catalogue> = (key: keyof C & string, fill?: Fill) => string;
 
@@ -32,9 +32,6 @@ export function createTexts<const C extends Catalogue>(
   registerArea(load);
   return () => {
     const messages: Record<keyof C, Message> = useLanguage() === 'zh' ? (zh ?? use(load())) : en;
-    return (key, fill = {}) => {
-      const message = messages[key];
-      return typeof message === 'function' ? message(fill) : message;
-    };
+    return translate(messages);
   };
 }

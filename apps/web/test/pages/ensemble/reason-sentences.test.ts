@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { en } from '../../../src/pages/ensemble/en.ts';
 import { reasonSentences } from '../../../src/pages/ensemble/reason-sentences.ts';
 import type { Explain } from '../../../src/shared/i18n/language.ts';
-import { translate } from '../../translate.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { ensemble, lost, member } from './members.ts';
 
 const say = translate(en);

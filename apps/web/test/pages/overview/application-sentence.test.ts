@@ -4,8 +4,8 @@ import { applicationSentence } from '../../../src/pages/overview/application-sen
 import { en } from '../../../src/pages/overview/en.ts';
 import { zh } from '../../../src/pages/overview/zh.ts';
 import { en as sharedEn } from '../../../src/shared/i18n/en.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { zh as sharedZh } from '../../../src/shared/i18n/zh.ts';
-import { translate } from '../../translate.ts';
 
 const by = (name: string) => ({ is: 'held', by: name }) as const;
 

@@ -3,8 +3,8 @@ import { en } from '../../../src/pages/overview/attention/en.ts';
 import { startAdvice } from '../../../src/pages/overview/attention/start-advice.ts';
 import { zh } from '../../../src/pages/overview/attention/zh.ts';
 import { en as sharedEn } from '../../../src/shared/i18n/en.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { zh as sharedZh } from '../../../src/shared/i18n/zh.ts';
-import { translate } from '../../translate.ts';
 
 const OBSERVER = 9;
 

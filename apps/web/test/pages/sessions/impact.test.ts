@@ -4,7 +4,7 @@ import { en as sessionTexts } from '../../../src/pages/sessions/en.ts';
 import { impactOf } from '../../../src/pages/sessions/impact.ts';
 import { en as applicationTexts } from '../../../src/shared/applications/en.ts';
 import type { SessionRole } from '../../../src/shared/applications/session-roles.ts';
-import { translate } from '../../translate.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 
 const st = translate(sessionTexts);
 const at = translate(applicationTexts);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { deliveryCauseText } from '../../../src/shared/alerts/delivery-cause.ts';
 import { zh } from '../../../src/shared/alerts/zh.ts';
-import { translate } from '../../translate.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 
 it.each([
   [{ code: 'redirected', status: 307 }, 'HTTP 307：不跟随重定向'],

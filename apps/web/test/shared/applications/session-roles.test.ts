@@ -2,7 +2,7 @@ import type { ApplicationList, ApplicationView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { en } from '../../../src/shared/applications/en.ts';
 import { rolesIn } from '../../../src/shared/applications/session-roles.ts';
-import { translate } from '../../translate.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 
 const at = translate(en);
 

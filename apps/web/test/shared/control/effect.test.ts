@@ -4,8 +4,8 @@ import { effectOf } from '../../../src/shared/control/effect.ts';
 import { en } from '../../../src/shared/control/en.ts';
 import { needsIntent } from '../../../src/shared/control/use-control.ts';
 import { zh } from '../../../src/shared/control/zh.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { ensemble, member } from '../../pages/ensemble/members.ts';
-import { translate } from '../../translate.ts';
 
 const effect = (whole: EnsembleView, ...controls: ControlBody[]) => effectOf(whole, controls, translate(en));
 
