@@ -11,7 +11,7 @@ test('opens a moment of the timeline, and lists only what matches a filter', asy
   await other.create('/kept/below');
   await other.create('/elsewhere');
   await vivarium.open(page);
-  await expect(page.getByTestId('strata-zxid')).toContainText('0x');
+  await expect(page.getByTestId('timeline-zxid')).toContainText('0x');
   const slider = page.getByRole('slider', { name: /Transaction history/ });
   await slider.press('End');
   await page.getByRole('link', { name: 'Open in Activity' }).click();
@@ -19,10 +19,10 @@ test('opens a moment of the timeline, and lists only what matches a filter', asy
   await page.getByRole('button', { name: /^Path/ }).click();
   await page.getByLabel('At or below this path').fill('/kept');
   await page.keyboard.press('Enter');
-  const story = page.getByTestId('story');
-  await expect(story).toContainText('/kept/below created');
-  await expect(story).not.toContainText('/elsewhere');
-  await story.getByRole('button', { name: /\/kept changed/ }).focus();
+  const activity = page.getByTestId('activity-list');
+  await expect(activity).toContainText('/kept/below created');
+  await expect(activity).not.toContainText('/elsewhere');
+  await activity.getByRole('button', { name: /\/kept changed/ }).focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('two');
   await inBothStyles(page, () => expectClean(page));

@@ -8,7 +8,7 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
 }) => {
   await vivarium.open(page, '/c/local/connections');
   for (const name of ['member-feed', 'status-poll', 'election-probe', 'observer-tap']) {
-    await expect(page.getByTestId(`means-${name}`)).toHaveAttribute('data-state', 'on');
+    await expect(page.getByTestId(`data-source-${name}`)).toHaveAttribute('data-state', 'on');
   }
   await expect(page.getByTestId('safe-mode')).toHaveText('Direct');
   await expect(page.getByTestId('storage-members')).toHaveText(/^[\d.]+ [KMG]iB$/);
@@ -19,8 +19,8 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
   await expect(reached).toContainText(/Mode: (leader|follower)/);
   await expect(refused.locator('li[data-ok=false]')).toHaveCount(1);
   await vivarium.open(page, '/c/local/ensemble');
-  await expect(page.getByTestId('plate-zk-1')).toBeVisible();
-  await expect(page.getByTestId('means')).toHaveCount(0);
+  await expect(page.getByTestId('member-card-zk-1')).toBeVisible();
+  await expect(page.getByTestId('data-sources')).toHaveCount(0);
   expect(strays).toEqual([]);
 });
 
@@ -38,7 +38,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await vivarium.open(page, '/c/local/ensemble');
     await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
     await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
-    const chip = (means: string) => page.getByTestId('means').locator(`[data-means=${means}]`);
+    const chip = (source: string) => page.getByTestId('data-sources').locator(`[data-source=${source}]`);
     await expect(chip('status-poll')).toHaveAttribute('data-state', 'on');
     await expect(chip('election-probe')).toHaveAttribute('data-state', 'off');
     await expect(chip('observer-tap')).toHaveAttribute('data-state', 'off');
@@ -46,11 +46,11 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await expect(page.getByRole('button', { name: 'Simulate a network partition' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: 'Pause animation' })).toHaveCount(0);
 
-    const plate = page.locator('[data-testid^=plate-]').first();
-    await expect(plate.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
-    await plate.locator('button[aria-expanded]').click();
-    await expect(plate.getByRole('button', { name: 'Kill' })).toHaveCount(0);
-    await plate.getByRole('button', { name: 'mntr' }).click();
+    const card = page.locator('[data-testid^=member-card-]').first();
+    await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', /safe|newElection/);
+    await card.locator('button[aria-expanded]').click();
+    await expect(card.getByRole('button', { name: 'Kill' })).toHaveCount(0);
+    await card.getByRole('button', { name: 'mntr' }).click();
     await expect(page.getByTestId('member-panel')).toContainText(
       'blocks mntr. To allow it, set this in zoo.cfg',
     );
@@ -65,7 +65,7 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
     await page.getByRole('link', { name: /^Watches/ }).click();
     await expect(page.getByText('No member reports its number of watches.')).toBeVisible();
     await page.getByRole('link', { name: /^Connections/ }).click();
-    await expect(page.getByTestId('means-election-probe')).toContainText('with --probe');
+    await expect(page.getByTestId('data-source-election-probe')).toContainText('with --probe');
     await expect(page.getByTestId('safe-mode')).toHaveText('Confirm first');
   } finally {
     await vivarium.discard();

@@ -4,7 +4,7 @@ import { amber, confirm, expect, pressAtOnce, row, test, treeUrl, type Vivarium 
 
 const ENSEMBLE = '/c/local/ensemble';
 
-const plate = (page: Page, name: string) => page.getByTestId(`plate-${name}`);
+const card = (page: Page, name: string) => page.getByTestId(`member-card-${name}`);
 const nameOf = (index: number) => `zk-${index + 1}`;
 
 /** Asks a member for its mode with `srvr`, as `zkServer.sh status` does. Returns null if the member is not serving. */
@@ -19,7 +19,7 @@ async function expectModes(page: Page, vivarium: Vivarium, running: readonly num
     .poll(async () => {
       const told = await Promise.all(running.map((index) => modeOf(vivarium, index)));
       const shown = await Promise.all(
-        running.map((index) => plate(page, nameOf(index)).getByTestId('mode').textContent()),
+        running.map((index) => card(page, nameOf(index)).getByTestId('mode').textContent()),
       );
       modes = told.map((mode) => mode ?? '');
       return modes.every((mode, at) => mode !== '' && mode === shown[at]);
@@ -49,7 +49,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
 
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
-  await expect(plate(page, nameOf(leader)).getByTestId('mode')).toHaveText('not running');
+  await expect(card(page, nameOf(leader)).getByTestId('mode')).toHaveText('not running');
   const note = page.getByTestId('gap-note');
   await expect(note).toContainText('Writes work again after');
   await expect(page.getByTestId('failover-numbers')).not.toHaveAttribute('data-id', recorded ?? '');
@@ -73,7 +73,7 @@ test('killing the leader from the page shows the new modes, the failover times, 
   const after = await expectModes(page, vivarium, survivors);
   expect(after.filter((mode) => mode === 'Mode: leader').length).toBe(1);
 
-  await plate(page, nameOf(leader)).getByRole('button', { expanded: false }).click();
+  await card(page, nameOf(leader)).getByRole('button', { expanded: false }).click();
   await page.getByRole('button', { name: 'Start' }).click();
   await expectModes(page, vivarium, all);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
@@ -110,15 +110,15 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const act = async (name: string, action: string) => {
-    const toggle = plate(page, name).locator('button[aria-expanded]');
+    const toggle = card(page, name).locator('button[aria-expanded]');
     if ((await toggle.getAttribute('aria-expanded')) === 'false') await toggle.click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: action }).click();
   };
   await act('zk-1', 'Isolate');
   await confirm(page);
-  await expect(plate(page, 'zk-1')).toHaveAttribute('data-kind', 'isolated');
+  await expect(card(page, 'zk-1')).toHaveAttribute('data-kind', 'isolated');
   await expectLed(page);
-  await plate(page, 'zk-2').locator('button[aria-expanded]').click();
+  await card(page, 'zk-2').locator('button[aria-expanded]').click();
   await expect(page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' })).toBeVisible();
   await page.getByTestId('actions-zk-2').getByRole('button', { name: 'Isolate' }).hover();
   await expect(page.getByTestId('consequence')).toContainText('all writes stop');
@@ -161,7 +161,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await expect(stop('observer')).toHaveText('Safe to stop; the ensemble can then still lose 1 voter');
 
   const follower = page.locator('li[data-kind=follower]').first();
-  const name = (await follower.getAttribute('data-testid'))?.slice('plate-'.length) as string;
+  const name = (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string;
   await follower.locator('button[aria-expanded]').click();
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Pause 60 s' }).click();
   await confirm(page);
@@ -171,7 +171,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Resume' }).click();
   await expect(page.getByTestId('margin')).toHaveAttribute('data-margin', '1');
 
-  await plate(page, name).getByRole('button', { name: 'mntr' }).click();
+  await card(page, name).getByRole('button', { name: 'mntr' }).click();
   await expect(page).toHaveURL(/panel=mntr/);
   const panel = page.getByTestId('member-panel');
   await expect(panel.getByTestId('word-pairs')).toContainText('zk_server_state');
@@ -195,9 +195,9 @@ test('a link is cut and restored with the keyboard', async ({ page, vivarium }) 
   await page.getByText('Links between members').first().click();
   const follower = page.locator('li[data-kind=follower]').first();
   const [a, b] = [
-    (await follower.getAttribute('data-testid'))?.slice('plate-'.length) as string,
+    (await follower.getAttribute('data-testid'))?.slice('member-card-'.length) as string,
     (await page.locator('li[data-kind=observer]').getAttribute('data-testid'))?.slice(
-      'plate-'.length,
+      'member-card-'.length,
     ) as string,
   ];
   const cut = page.getByRole('button', { name: `Cut link ${a} – ${b}` });
@@ -256,7 +256,7 @@ test('messages are animated between members, and counted on the links while paus
 
 test('the leader hands over from its card, and another one leads', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
-  const leader = page.locator('[data-testid^=plate-][data-leads=true]');
+  const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);
   const before = (await leader.getAttribute('data-testid')) as string;
   await leader.locator('button[aria-expanded]').click();

@@ -11,7 +11,7 @@ test('a failover is replayed, compared with another, saved as a file and opened 
   const numbers = page.getByTestId('failover-numbers');
   const recorded = await numbers.getAttribute('data-id');
   const led = page.locator('[data-leads=true]');
-  const killed = /^plate-(.*)$/.exec((await led.getAttribute('data-testid')) ?? '')?.[1] ?? '';
+  const killed = /^member-card-(.*)$/.exec((await led.getAttribute('data-testid')) ?? '')?.[1] ?? '';
   await page.getByRole('button', { name: 'Kill the leader' }).click();
   await confirm(page);
   await page.getByTitle('Failover (G F)').click();

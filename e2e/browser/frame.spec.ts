@@ -82,23 +82,23 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
 }) => {
   await vivarium.open(page, '/c/local');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
-  await expect(page.getByTestId('strata-zxid')).toContainText('0x');
-  await other.create('/strata');
+  await expect(page.getByTestId('timeline-zxid')).toContainText('0x');
+  await other.create('/timeline');
   const slider = page.getByRole('slider', { name: /^Transaction history/ });
   await slider.focus();
   await page.keyboard.press('End');
   await expect(slider).toHaveAttribute('aria-valuetext', /^\d\d:\d\d:\d\d/);
   await page.keyboard.press('Shift+Home');
   await expect(slider).toHaveAttribute('aria-valuetext', /^\S+ – \S+ · [\d,]+ txns? · 0x[0-9a-f]+/);
-  await expect(page.getByTestId('strata-words')).toBeVisible();
+  await expect(page.getByTestId('timeline-words')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByTestId('strata-words')).toHaveCount(0);
+  await expect(page.getByTestId('timeline-words')).toHaveCount(0);
   const box = await slider.boundingBox();
   if (box === null) throw new Error('the transaction timeline is not drawn');
   await page.mouse.move(box.x + box.width - 6, box.y + 40);
-  await expect(page.getByTestId('strata-words')).toBeVisible();
+  await expect(page.getByTestId('timeline-words')).toBeVisible();
   await page.mouse.move(5, 5);
-  await expect(page.getByTestId('strata-words')).toHaveCount(0);
+  await expect(page.getByTestId('timeline-words')).toHaveCount(0);
 
   const verdict = page.getByTestId('verdict');
   const leader = Number(await found(verdict, /(?<=zk-)\d(?= leads)/));

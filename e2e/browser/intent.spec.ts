@@ -43,7 +43,7 @@ test('Enter in the palette does not pause a member before it is confirmed', asyn
   await runCommand(page, 'Pause zk-1');
   const dialog = page.getByRole('dialog', { name: 'Pause zk-1 for 15 s?' });
   await expect(dialog).toContainText('zk-1 will not answer for 15 s.');
-  await expect(page.getByTestId('plate-zk-1')).not.toHaveAttribute('data-kind', 'paused');
+  await expect(page.getByTestId('member-card-zk-1')).not.toHaveAttribute('data-kind', 'paused');
   await page.keyboard.press('Escape');
   await expect(dialog).toHaveCount(0);
 });

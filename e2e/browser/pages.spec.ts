@@ -4,7 +4,7 @@ import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from 
 import { expect, test, type Vivarium } from './vivarium.ts';
 
 /** Screenshots are opt-in: they take half of the run time, and no test checks them. */
-const takesPictures = process.env.VIVARIUM_PICTURES === '1';
+const takesScreenshots = process.env.VIVARIUM_PICTURES === '1';
 
 /** Creates data for every page to show. */
 async function furnish(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<void> {
@@ -66,15 +66,15 @@ async function look(page: Page, address: string, info: TestInfo): Promise<string
     for (const size of [WIDE, PHONE]) {
       await page.setViewportSize(size);
       await expectFitting(page);
-      if (takesPictures)
-        await takePictures(page, `${nameOf(address)}-${style.slice(0, 2)}-${size.width}`, info);
+      if (takesScreenshots)
+        await takeScreenshots(page, `${nameOf(address)}-${style.slice(0, 2)}-${size.width}`, info);
     }
     await page.setViewportSize(WIDE);
   });
   return wrong;
 }
 
-async function takePictures(page: Page, name: string, info: TestInfo): Promise<void> {
+async function takeScreenshots(page: Page, name: string, info: TestInfo): Promise<void> {
   const isDark = await page.evaluate(() => matchMedia('(prefers-color-scheme: dark)').matches);
   const [usual, other] = isDark ? (['dark', 'light'] as const) : (['light', 'dark'] as const);
   for (const colorScheme of [other, usual]) {

@@ -11,11 +11,11 @@ test('a lock is found, and the next client is shown when its holder releases it'
   other,
 }) => {
   const second = await vivarium.client();
-  const held = await new Lock(other, '/story/locks/till').acquire({ data: 'first' });
-  const waiting = new Lock(second, '/story/locks/till').acquire({ data: 'second' });
+  const held = await new Lock(other, '/kiosk/locks/till').acquire({ data: 'first' });
+  const waiting = new Lock(second, '/kiosk/locks/till').acquire({ data: 'second' });
   await vivarium.open(page, recipes('locks'));
   await page
-    .getByRole('link', { name: /\/story\/locks\/till/ })
+    .getByRole('link', { name: /\/kiosk\/locks\/till/ })
     .first()
     .click();
   const recipe = page.getByTestId('recipe');
@@ -37,13 +37,13 @@ test('several clients that watch one node are shown as a thundering herd', async
   vivarium,
   other,
 }) => {
-  await other.create('/herd');
-  await other.create('/herd/locks');
+  await other.create('/crowded');
+  await other.create('/crowded/locks');
   for (const name of ['__WRIT__0000000000', '__READ__0000000001', '__READ__0000000002'])
-    await other.create(`/herd/locks/_c_0b0f6b5e-6d0e-4c57-8b7e-0d8a0c3e5f1a-${name}`, null, {
+    await other.create(`/crowded/locks/_c_0b0f6b5e-6d0e-4c57-8b7e-0d8a0c3e5f1a-${name}`, null, {
       mode: 'ephemeral',
     });
-  await vivarium.open(page, recipes('locks', '/herd/locks'));
+  await vivarium.open(page, recipes('locks', '/crowded/locks'));
   await expect(page.getByTestId('recipe')).toContainText('2 clients watch __WRIT__0000');
 });
 

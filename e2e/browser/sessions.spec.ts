@@ -210,8 +210,8 @@ test('the last known sessions are shown with their age without a quorum, and can
   await page.getByRole('link', { name: /^Ensemble/ }).click();
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const isolate = async (name: string, stopsWrites: boolean) => {
-    const plate = page.getByTestId(`plate-${name}`);
-    await plate.locator('button[aria-expanded]').click();
+    const card = page.getByTestId(`member-card-${name}`);
+    await card.locator('button[aria-expanded]').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Isolate' }).click();
     await confirm(page, stopsWrites);
   };
@@ -227,7 +227,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByRole('button', { name: 'Close session' })).toHaveCount(0);
   await page.getByRole('link', { name: /^Ensemble/ }).click();
   for (const name of ['zk-1', 'zk-2']) {
-    await page.getByTestId(`plate-${name}`).locator('button[aria-expanded]').click();
+    await page.getByTestId(`member-card-${name}`).locator('button[aria-expanded]').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Rejoin' }).click();
   }
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');

@@ -1,6 +1,6 @@
 import { expect, test } from './vivarium.ts';
 
-const HERD = 12;
+const WATCHERS = 12;
 
 test('watches are listed by path and session, very many only on request, and a thundering herd is named', async ({
   page,
@@ -10,7 +10,7 @@ test('watches are listed by path and session, very many only on request, and a t
 }) => {
   await other.create('/crowd');
   await other.create('/alone');
-  const crowd = await Promise.all(Array.from({ length: HERD }, () => vivarium.client()));
+  const crowd = await Promise.all(Array.from({ length: WATCHERS }, () => vivarium.client()));
   try {
     for (const each of crowd) await each.exists('/crowd', { watch: () => undefined });
     await other.exists('/alone', { watch: () => undefined });
@@ -23,7 +23,7 @@ test('watches are listed by path and session, very many only on request, and a t
     const totals = page.getByTestId('watch-totals');
     await expect
       .poll(async () => Number(await totals.locator('[data-figure=watches]').textContent()))
-      .toBeGreaterThan(HERD);
+      .toBeGreaterThan(WATCHERS);
     const answers = page.getByTestId('watch-answers');
     await expect(answers.getByRole('region', { name: 'Paths with most watchers' })).toContainText('/crowd');
 
@@ -39,9 +39,11 @@ test('watches are listed by path and session, very many only on request, and a t
     await expect(page.getByText(/only on request/)).toBeVisible();
     expect(lists).toEqual([]);
     await page.getByRole('button', { name: 'By path' }).click();
-    await expect(page.getByTestId('herds')).toContainText(`one change of /crowd wakes ${HERD} sessions`);
+    await expect(page.getByTestId('thundering-herds')).toContainText(
+      `one change of /crowd wakes ${WATCHERS} sessions`,
+    );
     const rows = page.getByTestId('watch-rows');
-    await expect(rows.locator('tr[data-key="/crowd"]')).toContainText(`${HERD}`);
+    await expect(rows.locator('tr[data-key="/crowd"]')).toContainText(`${WATCHERS}`);
     await expect(rows.locator('tr[data-key="/alone"]')).toContainText('s-');
 
     await page.getByRole('button', { name: 'By session' }).click();

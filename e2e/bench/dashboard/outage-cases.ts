@@ -15,7 +15,7 @@ async function openPage(
     const page = await context.newPage();
     const startedMs = performance.timeOrigin + performance.now();
     await stage.vivarium.open(page, '/c/local/ensemble');
-    const last = `[data-testid^="plate-"]:nth-of-type(${stage.ensemble.members.length})`;
+    const last = `[data-testid^="member-card-"]:nth-of-type(${stage.ensemble.members.length})`;
     const paintedAtMs = (await page.evaluate(`meter.painted(${JSON.stringify(last)})`)) as number;
     const causes = await page.getByTestId('cause').allInnerTexts();
     await context.close();

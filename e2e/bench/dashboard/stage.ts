@@ -10,7 +10,7 @@ import { Generators } from '../generators.ts';
 import { LoadConnection } from '../load/load-connection.ts';
 import { createFrame } from '../load/requests.ts';
 
-const DASHBOARD = fileURLToPath(new URL('./many-doors.js', import.meta.url));
+const DASHBOARD = fileURLToPath(new URL('./sign-in-links.js', import.meta.url));
 const METER = fileURLToPath(new URL('./in-page.js', import.meta.url));
 const NODE_BYTES = 100;
 const TICKS_PER_SECOND = 100;

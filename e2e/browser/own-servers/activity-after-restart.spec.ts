@@ -41,15 +41,15 @@ test('says after a restart what changed between two minutes, and who did it', as
     await page.getByLabel('From').fill(fieldTime(fromMs));
     await page.getByLabel('To', { exact: true }).fill(fieldTime(fromMs + 180_000));
     await page.getByRole('button', { name: 'Show' }).click();
-    const story = page.getByTestId('story');
-    await expect(story).toContainText(`zk-${next} took over from zk-${leader}`);
+    const activity = page.getByTestId('activity-list');
+    await expect(activity).toContainText(`zk-${next} took over from zk-${leader}`);
     await expect(page.getByTestId('activity-heading')).toContainText('/config deleted, with 9 descendants');
-    await story.getByRole('button', { name: /\/config deleted, with 9 descendants/ }).click();
+    await activity.getByRole('button', { name: /\/config deleted, with 9 descendants/ }).click();
     const details = page.getByRole('region', { name: 'Details' }).first();
     await expect(details).toContainText('127.0.0.1:');
     await expect(details).toContainText('not sent through Vivarium');
 
-    await story.getByRole('button', { name: /took over from/ }).click();
+    await activity.getByRole('button', { name: /took over from/ }).click();
     await details.getByRole('link', { name: 'Open failover record' }).click();
     await expect(page.getByTestId('failover-numbers')).toBeVisible();
   } finally {

@@ -7,11 +7,11 @@ import { expect, Vivarium } from '../vivarium.ts';
  * All tests in this file share one `vivarium up` with the demo. It is not a worker fixture, because Playwright would
  * then run this file last, with no other file in parallel.
  */
-let playing: Vivarium;
+let withDemo: Vivarium;
 test.beforeAll(async () => {
-  playing = await Vivarium.up();
+  withDemo = await Vivarium.up();
 });
-test.afterAll(() => playing.discard());
+test.afterAll(() => withDemo.discard());
 
 /** Locates the client count (`running/all`) that the demo menu shows for an actor, such as "Work queue". */
 const clientsOf = (page: Page, actor: string) =>
@@ -21,7 +21,7 @@ const clientsOf = (page: Page, actor: string) =>
     .getByText(/^Clients/);
 
 test('the demo’s locks, leaders and waiting clients are shown', async ({ page }) => {
-  await playing.open(page, '/c/local/recipes/locks?path=/demo/locks/orders');
+  await withDemo.open(page, '/c/local/recipes/locks?path=/demo/locks/orders');
   const recipe = page.getByTestId('recipe');
   await expect(recipe.getByText(/^held for/).first()).toBeVisible();
   await expect(recipe.getByText(/^lock-\d{4}$/).first()).toBeVisible();
@@ -43,7 +43,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
 });
 
 test('a scenario runs and lists its events as they happen', async ({ page }) => {
-  await playing.open(page, '/c/local/recipes/elections');
+  await withDemo.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const facts = page.getByRole('list', { name: 'Events of the example' });
   await expect(facts).toContainText('A leads as master-0000');
@@ -55,7 +55,7 @@ test('a scenario runs and lists its events as they happen', async ({ page }) => 
 });
 
 test('a demo client is switched off and on, and the demo is paused and resumed', async ({ page }) => {
-  await playing.open(page, '/c/local');
+  await withDemo.open(page, '/c/local');
   await page.getByRole('button', { name: 'Demo clients' }).click();
   await expect(clientsOf(page, 'Work queue')).toHaveText('Clients 3/3');
   const work = page.getByRole('switch', { name: 'Run Work queue' });
@@ -74,8 +74,8 @@ test('a demo client is switched off and on, and the demo is paused and resumed',
 test('the overview acquires and releases a lock, and opens a configuration in the editor', async ({
   page,
 }) => {
-  await playing.open(page, '/c/local');
-  const client = await playing.client();
+  await withDemo.open(page, '/c/local');
+  const client = await withDemo.client();
   const taken = page.getByRole('button', {
     name: /^Stop waiting \(\d+ ahead\)$|^Release the lock$/,
   });
@@ -95,7 +95,7 @@ test('the overview acquires and releases a lock, and opens a configuration in th
 });
 
 test('names in the overview never cover each other, with the demo at any width', async ({ page }) => {
-  await playing.open(page, '/c/local');
+  await withDemo.open(page, '/c/local');
   const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   await expect(
     plants.getByRole('button', { name: /^\/demo\/kafka\/brokers\/topics\/orders\/partitions/ }).first(),
@@ -112,7 +112,7 @@ test('names in the overview never cover each other, with the demo at any width',
 });
 
 test('the demo’s Kafka data are shown and labelled as simulated', async ({ page }) => {
-  await playing.open(page, '/c/local/kafka?root=/demo/kafka&topic=orders');
+  await withDemo.open(page, '/c/local/kafka?root=/demo/kafka&topic=orders');
   await expect(page.getByText('simulated by the demo: no Kafka runs here')).toBeVisible();
   await expect(page.getByText(/^Broker \d is the controller$/)).toBeVisible();
   const partitions = page.getByRole('region', { name: 'Partitions of orders' });
@@ -133,8 +133,8 @@ test('the demo’s Kafka data are shown and labelled as simulated', async ({ pag
 });
 
 test('deleting the demo lists its data first and then removes them', async ({ page }) => {
-  await playing.open(page, '/c/local');
-  const client = await playing.client();
+  await withDemo.open(page, '/c/local');
+  const client = await withDemo.client();
   await expect.poll(async () => (await client.exists('/demo')) !== null).toBe(true);
   await page.getByRole('button', { name: 'Demo clients' }).click();
   await page.getByRole('button', { name: 'Remove demo data' }).click();

@@ -13,7 +13,7 @@ test('the first change of a znode that is older than the history shows the old d
     await client.close();
     vivarium = await Vivarium.connectedTo(ensemble.address, '--tap');
     await vivarium.open(page, '/c/local/connections');
-    await expect(page.getByTestId('means-observer-tap')).toHaveAttribute('data-state', 'on');
+    await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
     await vivarium.open(page, treeUrl('/older'));
     await editor(page).fill('second');
     await page.getByRole('button', { name: 'Review' }).click();
@@ -32,7 +32,7 @@ test('the first change of a znode that is older than the history shows the old d
 
     await vivarium.open(page, '/c/local/activity?path=/older');
     await page
-      .getByTestId('story')
+      .getByTestId('activity-list')
       .getByRole('button', { name: /\/older/ })
       .click();
     await expect(page.getByRole('region', { name: 'Details' }).first()).toContainText('− first');

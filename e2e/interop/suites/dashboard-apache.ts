@@ -108,7 +108,7 @@ async function sameModes(page: Page, vivarium: Vivarium, ensemble: Ensemble): Pr
   const theirs = await statusModes(ensemble);
   for (const { sid, server } of ensemble.members) {
     const mode = theirs.get(sid);
-    const shown = page.getByTestId(`plate-${server.address}`).getByTestId('mode');
+    const shown = page.getByTestId(`member-card-${server.address}`).getByTestId('mode');
     await expect(shown).toHaveText(mode === undefined ? 'no answer' : `Mode: ${mode}`, {
       timeout: PATIENCE_MS,
     });

@@ -50,10 +50,10 @@ class Exchange {
     const client = new Conversation('java', [...this.#program, `127.0.0.1:${clientPort}`]);
     let running: RunningServer | undefined;
     try {
-      let before: Picture | undefined;
+      let before: Contents | undefined;
       for (const [round, side] of [first, second, first, second].entries()) {
         running = await this.#start(side, clientPort);
-        const found = await this.#picture(running, client);
+        const found = await this.#contents(running, client);
         if (before !== undefined) {
           const step = `${this.#name}: what ${kindOf[side]} reads in round ${round + 1}`;
           this.#report.compare(`${step}: tree`, before.tree, found.tree);
@@ -61,7 +61,7 @@ class Exchange {
         }
         await tell(client, round === 0 ? 'hold' : 'check');
         await tell(client, `write /round-${round + 1}`);
-        before = await this.#picture(running, client);
+        before = await this.#contents(running, client);
         await (ending === 'stop' ? running.stop() : running.kill());
       }
       this.#expectFiles();
@@ -87,7 +87,7 @@ class Exchange {
     });
   }
 
-  async #picture(server: RunningServer, client: Conversation): Promise<Picture> {
+  async #contents(server: RunningServer, client: Conversation): Promise<Contents> {
     const file = join(this.#dir, 'dump.txt');
     await tell(client, `dump ${file}`);
     const monitored = await fourLetterWord(server.port, 'mntr');
@@ -108,7 +108,7 @@ class Exchange {
   }
 }
 
-interface Picture {
+interface Contents {
   readonly tree: string;
   readonly counts: string;
 }

@@ -97,10 +97,10 @@ async function killOnce(
   const records = view.failovers.filter(({ id }) => id > known.id);
   known.id = view.failovers.at(-1)?.id ?? 0;
   const [record] = records;
-  const story = `${leader.sid} killed, ${next.sid} leads; measured ${JSON.stringify(measured)}; recorded `;
-  if (record === undefined || records.length !== 1) throw new Error(story + JSON.stringify(records));
+  const summary = `${leader.sid} killed, ${next.sid} leads; measured ${JSON.stringify(measured)}; recorded `;
+  if (record === undefined || records.length !== 1) throw new Error(summary + JSON.stringify(records));
   const error = judge(record, measured, performance.now() - startedMs, leader, next);
-  if (error === null) throw new Error(story + JSON.stringify(record));
+  if (error === null) throw new Error(summary + JSON.stringify(record));
   const how = paused === null ? '' : `, ${paused.sid} paused for ${pausedMs} ms before`;
   return {
     error,

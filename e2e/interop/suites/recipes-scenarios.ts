@@ -8,7 +8,7 @@ export const recipesScenariosSuite: Suite = { name: 'recipes-scenarios', run };
 
 /** The timeout is longer than an election on a busy machine, so that only killed clients lose their session. */
 const SESSION_TIMEOUT_MS = 8_000;
-const PLAY_DEADLINE_MS = 120_000;
+const RUN_DEADLINE_MS = 120_000;
 
 async function run(report: SuiteReport): Promise<void> {
   for (const kind of new Set<ServerKind>([reference, subject])) {
@@ -21,7 +21,7 @@ async function run(report: SuiteReport): Promise<void> {
         const isLeader = at % 2 === 0;
         const whom = isLeader ? 'the leader' : 'a follower';
         await report.check(`${name} on three of ${kind}, ${whom} killed`, () =>
-          play(ensemble, name, isLeader),
+          runScenario(ensemble, name, isLeader),
         );
       }
     } finally {
@@ -30,7 +30,7 @@ async function run(report: SuiteReport): Promise<void> {
   }
 }
 
-async function play(ensemble: Ensemble, name: ScenarioName, isLeader: boolean): Promise<void> {
+async function runScenario(ensemble: Ensemble, name: ScenarioName, isLeader: boolean): Promise<void> {
   await ensemble.untilServing();
   const leader = await ensemble.untilLed();
   const victim = isLeader ? leader : ensemble.members.find((member) => member !== leader);
@@ -52,7 +52,7 @@ async function play(ensemble: Ensemble, name: ScenarioName, isLeader: boolean): 
     isKilled = true;
   };
   try {
-    await perform(name, `/${name}`, { stage, signal: AbortSignal.timeout(PLAY_DEADLINE_MS), disturb });
+    await perform(name, `/${name}`, { stage, signal: AbortSignal.timeout(RUN_DEADLINE_MS), disturb });
     if (!isKilled) throw new Error('the scenario was over before a member was killed');
   } finally {
     if (isKilled) victim.server.launch();

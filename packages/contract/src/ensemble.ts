@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { connectionProblem } from './connection.ts';
+import { dataSourceName } from './data-sources.ts';
 import { failoverSummary } from './failover.ts';
-import { meansName } from './means.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
@@ -303,7 +303,7 @@ export type EnsembleView = Static<typeof ensembleView>;
  * One bar of the transaction timeline: the transactions between two polls. `txns` is null if the poll failed, during a
  * write outage, and while there is no leader.
  */
-export const stratum = Type.Object(
+export const txnBucket = Type.Object(
   {
     atMs: wallMs,
     spanMs: Type.Number(),
@@ -312,11 +312,11 @@ export const stratum = Type.Object(
     /**
      * Data source of the zxids from which `txns` is computed; absent if no committed zxid was known in this interval.
      */
-    means: Type.Optional(meansName),
+    means: Type.Optional(dataSourceName),
   },
   closed,
 );
-export type Stratum = Static<typeof stratum>;
+export type TxnBucket = Static<typeof txnBucket>;
 
 export const znodeChange = Type.Union([
   Type.Literal('created'),

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { meansName } from './means.ts';
+import { dataSourceName } from './data-sources.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs } from './scalars.ts';
 
@@ -106,7 +106,7 @@ export type VoteDecision = Static<typeof voteDecision>;
  * uncertainty of the event's time in ± ms. Both are absent if the member itself reported the event.
  */
 const seenBy = {
-  means: Type.Optional(meansName),
+  means: Type.Optional(dataSourceName),
   resolutionMs: Type.Optional(Type.Number()),
 };
 const at = { n: Type.Integer(), tMs: Type.Number(), member: Type.Integer(), ...seenBy };

@@ -118,6 +118,16 @@ export {
   membersView,
 } from './control.ts';
 export {
+  type ConnectionView,
+  connectionView,
+  type DataSourceName as MeansName,
+  type DataSourceStateName as MeansStateName,
+  type DataSourceView,
+  type DataSourceView as MeansView,
+  dataSourceName as meansName,
+  dataSourceView as meansView,
+} from './data-sources.ts';
+export {
   type DemoActorId,
   type DemoActorView,
   type DemoClientView,
@@ -156,9 +166,10 @@ export {
   type ReasonView,
   reasonView,
   type StandingView,
-  type Stratum,
   standingView,
-  stratum,
+  type TxnBucket,
+  type TxnBucket as Stratum,
+  txnBucket as stratum,
   type VerdictView,
   type VoteView,
   verdictView,
@@ -294,7 +305,8 @@ export {
   SHELL_READ_MS,
   SHELL_WAIT_MS,
   SHELL_WRITE_MS,
-  STRATA_KEPT,
+  TXN_BUCKETS_KEPT,
+  TXN_BUCKETS_KEPT as STRATA_KEPT,
   TYPED_NAME_ABOVE,
   UNDO_BYTES_MAX,
   UNDO_OFFER_MS,
@@ -307,15 +319,6 @@ export {
 } from './limits.ts';
 export { type LinkCounts, linkCounts } from './link-counts.ts';
 export { type LeaveResult, leaveResult, type Me, me, type SignInWay, signInWay } from './me.ts';
-export {
-  type ConnectionView,
-  connectionView,
-  type MeansName,
-  type MeansStateName,
-  type MeansView,
-  meansName,
-  meansView,
-} from './means.ts';
 export {
   type AccessView,
   type AclView,

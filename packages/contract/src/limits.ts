@@ -103,7 +103,7 @@ export const MESSAGE_BYTES_MAX = 262_144;
 /** Number of entries that the server and the page keep in the list of recent znode and member events. */
 export const EVENTS_KEPT = 200;
 /** Number of bars of the transaction timeline that a page receives initially and keeps. */
-export const STRATA_KEPT = 480;
+export const TXN_BUCKETS_KEPT = 480;
 /** Largest upload in bytes, before and after unpacking. */
 export const UPLOAD_BYTES_MAX = 268_435_456;
 /** Largest YAML file in bytes; it is parsed as a whole. */

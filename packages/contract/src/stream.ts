@@ -1,5 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { attentionItem } from './attention.ts';
+import { dataSourceView } from './data-sources.ts';
 import { demoView, scenarioView } from './demo.ts';
 import {
   clientView,
@@ -7,7 +8,7 @@ import {
   eventView,
   memberView,
   standingView,
-  stratum,
+  txnBucket,
   znodeChange,
 } from './ensemble.ts';
 import { failoverMark, failoverSummary } from './failover.ts';
@@ -16,7 +17,6 @@ import { guardView } from './guard.ts';
 import { jobView } from './job.ts';
 import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX } from './limits.ts';
 import { linkCounts } from './link-counts.ts';
-import { meansView } from './means.ts';
 import { statView } from './node.ts';
 import { noticeView } from './notice.ts';
 import { outlineView } from './outline.ts';
@@ -85,7 +85,7 @@ export const change = Type.Union([
     closed,
   ),
   /** New states of all data sources. */
-  Type.Object({ kind: Type.Literal('means'), means: Type.Array(meansView) }, closed),
+  Type.Object({ kind: Type.Literal('means'), means: Type.Array(dataSourceView) }, closed),
   /**
    * Committed transactions that the dashboard received as a ZooKeeper observer. If there are too many for one message,
    * `left` is the number of transactions that were omitted from `txns`.
@@ -94,7 +94,7 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
   Type.Object({ kind: Type.Literal('client'), client: clientView }, closed),
   Type.Object({ kind: Type.Literal('event'), event: eventView }, closed),
-  Type.Object({ kind: Type.Literal('stratum'), stratum }, closed),
+  Type.Object({ kind: Type.Literal('stratum'), stratum: txnBucket }, closed),
   /**
    * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
    * `data` is the node's data in base64. It is included only if it is short and the dashboard received it from the
@@ -142,11 +142,11 @@ export const resetMessage = Type.Object(
     nowMs: wallMs,
     ensemble: ensembleView,
     events: Type.Array(eventView),
-    strata: Type.Array(stratum),
+    strata: Type.Array(txnBucket),
     jobs: Type.Array(jobView),
     guard: guardView,
     /** State of each data source. Later updates arrive as changes of kind `means`. */
-    means: Type.Optional(Type.Array(meansView)),
+    means: Type.Optional(Type.Array(dataSourceView)),
   },
   closed,
 );

@@ -7,7 +7,7 @@ import { fetched } from '../shared/ui/fetched.ts';
 import { ToastLine } from '../shared/ui/toast-line.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { useAt } from '../shared/url/moment-search.ts';
-import { ControlDoor } from './control-door.tsx';
+import { ControlPrompt } from './control-prompt.tsx';
 import { DoubtBanner } from './doubt-banner.tsx';
 import css from './frame.module.css';
 import { LinkBanner } from './link-banner.tsx';
@@ -92,7 +92,7 @@ export function Frame() {
         {standing}
       </div>
       <ToastLine />
-      <ControlDoor />
+      <ControlPrompt />
     </div>
   );
 }

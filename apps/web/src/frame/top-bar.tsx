@@ -1,8 +1,8 @@
 import { useMatch } from '@tanstack/react-router';
-import { GuardDoor } from '../shared/guard/guard-door.tsx';
+import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
-import { DemoDoor, useDemo } from './demo/demo-door.tsx';
-import { PaletteDoor } from './palette/palette-door.tsx';
+import { DemoButton, useDemo } from './demo/demo-button.tsx';
+import { PaletteButton } from './palette/palette-button.tsx';
 import { PathBar } from './path-bar.tsx';
 import { Settings } from './settings.tsx';
 import { Switcher } from './switcher/switcher.tsx';
@@ -20,10 +20,10 @@ export function TopBar() {
   return (
     <div className={css.bar}>
       <Switcher />
-      <GuardDoor />
-      {isPhone ? null : <DemoDoor />}
+      <GuardButton />
+      {isPhone ? null : <DemoButton />}
       {isTree ? <PathBar /> : null}
-      <PaletteDoor />
+      <PaletteButton />
       {isPhone ? null : (
         <div className={css.switches}>
           <Settings />

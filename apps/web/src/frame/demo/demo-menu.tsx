@@ -60,7 +60,7 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
   const { id, state, roots, clients, isSimulated, trouble, takenRoot } = actor;
   const name = dt(`actor.${id}`);
   const isOn = clients.some((client) => client.isOn);
-  const play = (client: string | null, on: boolean) =>
+  const switchClient = (client: string | null, on: boolean) =>
     void order(() => demoApi.switch({ actor: id, client, isOn: on }));
   return (
     <li className={css.actor}>
@@ -68,7 +68,7 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
         isOn={isOn}
         isDisabled={state === 'removing'}
         label={dt('switchAll', { actor: name })}
-        onSwitch={() => play(null, !isOn)}
+        onSwitch={() => switchClient(null, !isOn)}
       />
       <span className={css.name}>{name}</span>
       <span className={css.roots}>
@@ -105,7 +105,7 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
                 isOn={client.isOn}
                 isDisabled={state === 'removing'}
                 label={dt('switchOne', { client: client.id })}
-                onSwitch={() => play(client.id, !client.isOn)}
+                onSwitch={() => switchClient(client.id, !client.isOn)}
               />
               <span className={css.last}>
                 {client.lastFact === null ? client.id : factSentence(client.lastFact, dt)}

@@ -6,7 +6,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
 import frameCss from '../frame.module.css';
 import { Logo } from '../logo.tsx';
-import { PaletteDoor } from '../palette/palette-door.tsx';
+import { PaletteButton } from '../palette/palette-button.tsx';
 import { Settings } from '../settings.tsx';
 import { useIcon } from '../standing-signs.tsx';
 import { Switcher } from '../switcher/switcher.tsx';
@@ -31,7 +31,7 @@ export function HomeFrame() {
         </a>
         <div className={barCss.bar}>
           <Switcher />
-          <PaletteDoor />
+          <PaletteButton />
           {isPhone ? null : (
             <div className={barCss.switches}>
               <Settings />

@@ -2,7 +2,7 @@ import type { MouseEvent } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
-import { DemoDoor } from '../demo/demo-door.tsx';
+import { DemoButton } from '../demo/demo-button.tsx';
 import { HomePages } from '../home/home-pages.tsx';
 import { PageGroups } from '../page-groups.tsx';
 import { Settings } from '../settings.tsx';
@@ -25,7 +25,7 @@ export function MorePages({ onClose }: { readonly onClose: () => void }) {
         </div>
       </div>
       <div className={css.settings}>
-        <DemoDoor />
+        <DemoButton />
         <Settings />
       </div>
       <div className={dialogCss.actions}>

@@ -42,7 +42,7 @@ export function TimelineBar() {
   const t = useTranslate();
   const language = useLanguage();
   // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
-  const strata = useOfNow(() => live.get().strata);
+  const buckets = useOfNow(() => live.get().txnBuckets);
   const failovers = useStore(live, (now) => now.ensemble?.failovers ?? NO_FAILOVERS);
   const gapSinceMs = useStore(live, (now) => now.ensemble?.standing.gapSinceMs ?? null);
   const isKeeper = useIsKeeper();
@@ -52,8 +52,8 @@ export function TimelineBar() {
   const nowMs = useNowMs();
   const faults = useMemo(() => faultsOf(failovers, gapSinceMs), [failovers, gapSinceMs]);
   const [field, { width: seenPx }] = useSize<HTMLDivElement>(UNMEASURED);
-  const shape = useMemo(() => timelineShape(strata, faults, seenPx), [strata, faults, seenPx]);
-  const zxid = strata.findLast((stratum) => stratum.zxid !== null)?.zxid ?? null;
+  const shape = useMemo(() => timelineShape(buckets, faults, seenPx), [buckets, faults, seenPx]);
+  const zxid = buckets.findLast((bucket) => bucket.zxid !== null)?.zxid ?? null;
   const span = poll ? formatSpan(poll.stratumMs ?? poll.intervalMs) : '';
   const title = poll
     ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
@@ -62,7 +62,7 @@ export function TimelineBar() {
     <section aria-label={t('timeline.label')} className={css.bar}>
       <div className={css.side}>
         <span className={`label ${css.zxidLabel}`}>{t('timeline.zxid')}</span>
-        <span className={`mono ${css.zxid}`} data-testid="strata-zxid">
+        <span className={`mono ${css.zxid}`} data-testid="timeline-zxid">
           {zxid ?? '—'}
         </span>
         <span className="label" title={title}>
@@ -72,7 +72,7 @@ export function TimelineBar() {
       </div>
       <TimelineField
         box={field}
-        strata={strata}
+        buckets={buckets}
         faults={shape.faultLines.map(({ id, fromPx, toPx }) => (
           <Link
             key={id}

@@ -1,5 +1,5 @@
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
-import type { Stratum } from '@vivarium/contract';
+import type { TxnBucket } from '@vivarium/contract';
 import { type KeyboardEvent, type PointerEvent, type ReactNode, type Ref, useRef, useState } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Language, type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -24,7 +24,7 @@ interface Range {
 export interface TimelineFieldProps {
   /** Ref of the element whose width is measured. */
   readonly box: Ref<HTMLDivElement>;
-  readonly strata: readonly Stratum[];
+  readonly buckets: readonly TxnBucket[];
   /** The chart of the timeline. */
   readonly children: ReactNode;
   /** Links to the recorded outages. */
@@ -36,7 +36,7 @@ export interface TimelineFieldProps {
  * select bars and show a link to the Activity page; Esc clears the selection. On a phone, a tap opens the Activity page
  * directly.
  */
-export function TimelineField({ box, strata, children, faults }: TimelineFieldProps) {
+export function TimelineField({ box, buckets, children, faults }: TimelineFieldProps) {
   const t = useTranslate();
   const language = useLanguage();
   const [range, setRange] = useState<Range | null>(null);
@@ -45,12 +45,12 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
   const isPhone = useIsPhone();
   const navigate = useNavigate();
   const shown = range ?? (hoverMs === null ? null : { anchorMs: hoverMs, headMs: hoverMs });
-  const bars = shown === null ? null : barsOf(strata, shown);
-  const pick = bars === null ? null : pickOf(strata, bars.first, bars.last);
+  const bars = shown === null ? null : barsOf(buckets, shown);
+  const pick = bars === null ? null : pickOf(buckets, bars.first, bars.last);
   const under = ({ clientX }: PointerEvent): number | null => {
     const box = field.current?.getBoundingClientRect();
-    if (box === undefined || strata.length === 0) return null;
-    return strata[barAt(box.right - clientX, strata.length)]?.atMs ?? null;
+    if (box === undefined || buckets.length === 0) return null;
+    return buckets[barAt(box.right - clientX, buckets.length)]?.atMs ?? null;
   };
   const onPointerDown = (event: PointerEvent) => {
     const atMs = under(event);
@@ -75,13 +75,13 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
       setRange(null);
       return;
     }
-    const next = steppedBar(event.key, bars?.head ?? strata.length - 1, strata.length);
-    const atMs = next === null ? undefined : strata[next]?.atMs;
+    const next = steppedBar(event.key, bars?.head ?? buckets.length - 1, buckets.length);
+    const atMs = next === null ? undefined : buckets[next]?.atMs;
     if (atMs === undefined) return;
     event.preventDefault();
     setRange((now) => ({ anchorMs: event.shiftKey && now !== null ? now.anchorMs : atMs, headMs: atMs }));
   };
-  const onPage = useBarsOfPage(strata);
+  const onPage = useBarsOfPage(buckets);
   const words = pick === null ? '' : pickWords(pick, t, language);
   return (
     <div ref={box} className={css.field}>
@@ -89,12 +89,12 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
         <span
           className={css.mark}
           data-kept="true"
-          data-testid="strata-page"
-          style={placeOf(onPage, strata.length)}
+          data-testid="timeline-page"
+          style={placeOf(onPage, buckets.length)}
         />
       )}
       {bars === null ? null : (
-        <span className={css.mark} data-kept={range !== null} style={placeOf(bars, strata.length)} />
+        <span className={css.mark} data-kept={range !== null} style={placeOf(bars, buckets.length)} />
       )}
       {children}
       <div
@@ -103,8 +103,8 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
         tabIndex={0}
         aria-label={t('timeline.look')}
         aria-valuemin={0}
-        aria-valuemax={Math.max(0, strata.length - 1)}
-        aria-valuenow={bars?.head ?? Math.max(0, strata.length - 1)}
+        aria-valuemax={Math.max(0, buckets.length - 1)}
+        aria-valuenow={bars?.head ?? Math.max(0, buckets.length - 1)}
         aria-valuetext={words === '' ? t('timeline.now') : words}
         className={css.reach}
         onPointerDown={onPointerDown}
@@ -117,9 +117,9 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
       {bars === null || words === '' ? null : (
         <span
           className={`mono ${css.words}`}
-          style={{ right: rightOf(field.current?.clientWidth ?? 0, (strata.length - bars.last) * BAR_PX) }}
+          style={{ right: rightOf(field.current?.clientWidth ?? 0, (buckets.length - bars.last) * BAR_PX) }}
         >
-          <span data-testid="strata-words">{words}</span>
+          <span data-testid="timeline-words">{words}</span>
           {range === null || pick === null ? null : (
             <Link {...ACTIVITY} search={searchOfTime(pick.fromMs, pick.toMs)} className={css.open}>
               {t('timeline.openActivity')}
@@ -134,18 +134,18 @@ export function TimelineField({ box, strata, children, faults }: TimelineFieldPr
 /**
  * Returns the timeline bars for the time (`at`) or range (`from`, `to`) in the URL; null if the page shows live data.
  */
-function useBarsOfPage(strata: readonly Stratum[]): Bars | null {
+function useBarsOfPage(buckets: readonly TxnBucket[]): Bars | null {
   const { from, to, at } = useSearch({ strict: false });
-  if (at !== undefined) return barOfMoment(strata, at);
-  return from === undefined || to === undefined ? null : barsWithin(strata, Number(from), Number(to));
+  if (at !== undefined) return barOfMoment(buckets, at);
+  return from === undefined || to === undefined ? null : barsWithin(buckets, Number(from), Number(to));
 }
 
 function placeOf({ first, last }: Bars, bars: number) {
   return { right: (bars - 1 - last) * BAR_PX, width: (last - first + 1) * BAR_PX };
 }
 
-function barsOf(strata: readonly Stratum[], { anchorMs, headMs }: Range) {
-  const [anchor, head] = [barOf(strata, anchorMs), barOf(strata, headMs)];
+function barsOf(buckets: readonly TxnBucket[], { anchorMs, headMs }: Range) {
+  const [anchor, head] = [barOf(buckets, anchorMs), barOf(buckets, headMs)];
   if (anchor < 0 || head < 0) return null;
   return { first: Math.min(anchor, head), last: Math.max(anchor, head), head };
 }

@@ -1,4 +1,4 @@
-import type { Stratum } from '@vivarium/contract';
+import type { TxnBucket } from '@vivarium/contract';
 import { BAR_PX } from './timeline-shape.ts';
 
 /** Summary of one bar of the transaction timeline, or of several adjacent bars. */
@@ -18,11 +18,11 @@ export function barAt(fromRightPx: number, bars: number): number {
 }
 
 /** Returns the index of the bar whose end time is closest to `atMs`; -1 if there are no bars. */
-export function barOf(strata: readonly Stratum[], atMs: number): number {
+export function barOf(buckets: readonly TxnBucket[], atMs: number): number {
   let nearest = -1;
-  for (const [bar, stratum] of strata.entries()) {
-    const best = strata[nearest];
-    if (best === undefined || Math.abs(stratum.atMs - atMs) <= Math.abs(best.atMs - atMs)) nearest = bar;
+  for (const [bar, bucket] of buckets.entries()) {
+    const best = buckets[nearest];
+    if (best === undefined || Math.abs(bucket.atMs - atMs) <= Math.abs(best.atMs - atMs)) nearest = bar;
   }
   return nearest;
 }
@@ -34,9 +34,9 @@ export interface Bars {
 }
 
 /** Returns the bars that overlap a time range; null if the range is outside the timeline. */
-export function barsWithin(strata: readonly Stratum[], fromMs: number, toMs: number): Bars | null {
-  const first = strata.findIndex(({ atMs }) => atMs >= fromMs);
-  const last = strata.findLastIndex(({ atMs, spanMs }) => atMs - spanMs <= toMs);
+export function barsWithin(buckets: readonly TxnBucket[], fromMs: number, toMs: number): Bars | null {
+  const first = buckets.findIndex(({ atMs }) => atMs >= fromMs);
+  const last = buckets.findLastIndex(({ atMs, spanMs }) => atMs - spanMs <= toMs);
   return first < 0 || last < first ? null : { first, last };
 }
 
@@ -44,19 +44,19 @@ export function barsWithin(strata: readonly Stratum[], fromMs: number, toMs: num
  * Returns the bar that contains `at`, or null if `at` is outside the timeline. `at` is a URL parameter: a zxid, ms
  * since 1970 or an ISO time.
  */
-export function barOfMoment(strata: readonly Stratum[], at: string): Bars | null {
+export function barOfMoment(buckets: readonly TxnBucket[], at: string): Bars | null {
   if (!at.startsWith('0x')) {
     const ms = /^\d+$/.test(at) ? Number(at) : Date.parse(at);
-    return barsWithin(strata, ms, ms);
+    return barsWithin(buckets, ms, ms);
   }
-  const [wanted, oldest] = [Number(at), Number(strata.find(({ zxid }) => zxid !== null)?.zxid ?? at)];
-  const bar = strata.findIndex(({ zxid }) => zxid !== null && Number(zxid) >= wanted);
+  const [wanted, oldest] = [Number(at), Number(buckets.find(({ zxid }) => zxid !== null)?.zxid ?? at)];
+  const bar = buckets.findIndex(({ zxid }) => zxid !== null && Number(zxid) >= wanted);
   return bar < 0 || wanted < oldest ? null : { first: bar, last: bar };
 }
 
 /** Summarises the bars from `first` to `last`. */
-export function pickOf(strata: readonly Stratum[], first: number, last: number): Pick | null {
-  const bars = strata.slice(first, last + 1);
+export function pickOf(buckets: readonly TxnBucket[], first: number, last: number): Pick | null {
+  const bars = buckets.slice(first, last + 1);
   const [oldest] = bars;
   const newest = bars.at(-1);
   if (oldest === undefined || newest === undefined) return null;
@@ -68,7 +68,7 @@ export function pickOf(strata: readonly Stratum[], first: number, last: number):
     txns = (txns ?? 0) + bar.txns;
     if (bar.txns === 0) continue;
     lastZxid = bar.zxid;
-    firstZxid ??= firstOf(bar, strata[first + at - 1]?.zxid ?? null);
+    firstZxid ??= firstOf(bar, buckets[first + at - 1]?.zxid ?? null);
   }
   const zxids = firstZxid === null || lastZxid === null ? null : ([firstZxid, lastZxid] as const);
   return { fromMs: oldest.atMs - oldest.spanMs, toMs: newest.atMs, txns, zxids };
@@ -78,7 +78,7 @@ export function pickOf(strata: readonly Stratum[], first: number, last: number):
  * Returns the first zxid of a bar. `before` is the last zxid before the bar, so this is normally `before` + 1. If
  * `before` is null or from another epoch, counts back from the bar's last zxid by its number of transactions.
  */
-function firstOf({ zxid, txns }: Stratum, before: string | null): string {
+function firstOf({ zxid, txns }: TxnBucket, before: string | null): string {
   const last = BigInt(zxid ?? '0x0');
   const previous = before === null ? null : BigInt(before);
   const isSameEpoch = previous !== null && previous >> 32n === last >> 32n;

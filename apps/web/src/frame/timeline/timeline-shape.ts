@@ -1,4 +1,4 @@
-import type { Stratum } from '@vivarium/contract';
+import type { TxnBucket } from '@vivarium/contract';
 import { epochOfHex } from '../../shared/zxid.ts';
 
 /** Width of a bar including its gap, px. */
@@ -48,29 +48,29 @@ const LEAST_PEAK = 12;
  * other bars. The right edge is now; `seenPx` is the visible width, measured from that edge.
  */
 export function timelineShape(
-  strata: readonly Stratum[],
+  buckets: readonly TxnBucket[],
   faults: readonly Fault[] = [],
   seenPx = Number.POSITIVE_INFINITY,
 ): TimelineShape {
-  const peak = strata.reduce((most, stratum) => Math.max(most, stratum.txns ?? 0), 0);
+  const peak = buckets.reduce((most, bucket) => Math.max(most, bucket.txns ?? 0), 0);
   let odd = '';
   let even = '';
   const epochs: EpochSpan[] = [];
   const gaps: Gap[] = [];
-  for (const [index, stratum] of strata.entries()) {
+  for (const [index, bucket] of buckets.entries()) {
     const x = index * BAR_PX;
-    if (stratum.txns === null || stratum.zxid === null) {
+    if (bucket.txns === null || bucket.zxid === null) {
       extend(gaps, x);
       continue;
     }
-    const epoch = epochOfHex(stratum.zxid);
+    const epoch = epochOfHex(bucket.zxid);
     const last = epochs.at(-1);
     if (last?.epoch === epoch) epochs[epochs.length - 1] = { ...last, toPx: x + BAR_PX };
     else epochs.push({ epoch, fromPx: x, toPx: x + BAR_PX });
-    if (stratum.txns === 0) continue;
+    if (bucket.txns === 0) continue;
     const height = Math.max(
       2,
-      Math.round((Math.log1p(stratum.txns) / Math.log1p(Math.max(peak, LEAST_PEAK))) * (TIMELINE_PX - 24)),
+      Math.round((Math.log1p(bucket.txns) / Math.log1p(Math.max(peak, LEAST_PEAK))) * (TIMELINE_PX - 24)),
     );
     const bar = `M${x} ${TIMELINE_PX - 3}h2v-${height}h-2z`;
     if (epoch % 2 === 1) odd += bar;
@@ -78,12 +78,12 @@ export function timelineShape(
   }
   const faultLines: { id: number; fromPx: number; toPx: number }[] = [];
   for (const fault of faults) {
-    const laid = layFault(strata, fault);
+    const laid = layFault(buckets, fault);
     if (laid === null) continue;
     gaps.push(laid);
     if (fault.id != null) faultLines.push({ id: fault.id, ...laid });
   }
-  const widthPx = strata.length * BAR_PX;
+  const widthPx = buckets.length * BAR_PX;
   const labels = labelsOf(epochs, widthPx, widthPx - seenPx);
   return {
     widthPx,
@@ -94,7 +94,7 @@ export function timelineShape(
     gaps: merged(gaps),
     faultLines,
     peak,
-    perSecond: rateOf(strata),
+    perSecond: rateOf(buckets),
   };
 }
 
@@ -126,11 +126,11 @@ interface Gap {
 }
 
 /** Returns the px range of the bars that an outage overlaps, at least two bars wide so that it is visible. */
-function layFault(strata: readonly Stratum[], { fromMs, toMs }: Fault): Gap | null {
-  const first = strata.findIndex((stratum) => stratum.atMs >= fromMs);
-  if (first < 0 || (toMs !== null && toMs < (strata[0]?.atMs ?? 0) - (strata[0]?.spanMs ?? 0))) return null;
-  const after = toMs === null ? -1 : strata.findIndex((stratum) => stratum.atMs > toMs);
-  const end = after < 0 ? strata.length : after;
+function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: Fault): Gap | null {
+  const first = buckets.findIndex((bucket) => bucket.atMs >= fromMs);
+  if (first < 0 || (toMs !== null && toMs < (buckets[0]?.atMs ?? 0) - (buckets[0]?.spanMs ?? 0))) return null;
+  const after = toMs === null ? -1 : buckets.findIndex((bucket) => bucket.atMs > toMs);
+  const end = after < 0 ? buckets.length : after;
   return { fromPx: first * BAR_PX, toPx: Math.max(end, first + 2) * BAR_PX };
 }
 
@@ -151,14 +151,14 @@ function extend(gaps: Gap[], x: number): void {
 }
 
 /** Returns transactions per second, averaged over the last five seconds or since the last gap in the data. */
-function rateOf(strata: readonly Stratum[]): number {
+function rateOf(buckets: readonly TxnBucket[]): number {
   let txns = 0;
   let spanMs = 0;
-  for (let index = strata.length - 1; index >= 0 && spanMs < 5_000; index -= 1) {
-    const stratum = strata[index];
-    if (stratum?.txns === undefined || stratum.txns === null) break;
-    txns += stratum.txns;
-    spanMs += stratum.spanMs;
+  for (let index = buckets.length - 1; index >= 0 && spanMs < 5_000; index -= 1) {
+    const bucket = buckets[index];
+    if (bucket?.txns === undefined || bucket.txns === null) break;
+    txns += bucket.txns;
+    spanMs += bucket.spanMs;
   }
   return spanMs === 0 ? 0 : Math.round((txns / spanMs) * 10_000) / 10;
 }

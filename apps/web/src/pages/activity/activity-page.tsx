@@ -15,12 +15,12 @@ import { say } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/call.ts';
+import css from './activity.module.css';
+import { ActivityList } from './activity-list.tsx';
 import { DetailsPane } from './details-pane.tsx';
 import { useActivityTexts } from './en.ts';
 import { Filters, type Go } from './filters.tsx';
 import { Heading, seriousFirst } from './heading.tsx';
-import css from './story.module.css';
-import { StoryList } from './story-list.tsx';
 import { treeBefore } from './tree-before.ts';
 import { keyOfEntry, useActivity } from './use-activity.ts';
 
@@ -105,7 +105,7 @@ export function ActivityPage() {
                 : null}
             </p>
           ) : null}
-          <StoryList
+          <ActivityList
             key={isLive ? 'live' : `${search.from}-${search.to}`}
             entries={entries}
             isLive={isLive}

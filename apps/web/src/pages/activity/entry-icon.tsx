@@ -13,8 +13,8 @@ import {
   Unplug,
 } from 'lucide-react';
 import { Glyph } from '../../shared/ui/glyph.tsx';
+import css from './activity.module.css';
 import type { Single } from './entry-line.ts';
-import css from './story.module.css';
 
 const OPS: Readonly<Record<string, LucideIcon>> = {
   create: Plus,

@@ -1,5 +1,5 @@
+import css from './activity.module.css';
 import type { EntryLine } from './entry-line.ts';
-import css from './story.module.css';
 
 /** Renders the sentence of an activity entry, with a znode path in monospace or a leader's name in amber. */
 export function EntryText({ line: { text, name, look } }: { readonly line: EntryLine }) {

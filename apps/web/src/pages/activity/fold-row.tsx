@@ -9,10 +9,10 @@ import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import { faultOf } from '../../shared/wire/call.ts';
+import css from './activity.module.css';
 import { activityApi } from './activity-api.ts';
 import { clientName, writeLine } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
-import css from './story.module.css';
 import { useSpeech } from './use-speech.ts';
 
 type Fold = Extract<ActivityEntry, { kind: 'fold' }>;

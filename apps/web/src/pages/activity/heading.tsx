@@ -4,9 +4,9 @@ import { formatTime } from '../../shared/i18n/format.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { isQuorumLost, live } from '../../shared/stores/live.ts';
+import css from './activity.module.css';
 import { type EntryLine, entryLine, type Single } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
-import css from './story.module.css';
 import { keyOfEntry, timeOf } from './use-activity.ts';
 import { useSpeech } from './use-speech.ts';
 

@@ -1,7 +1,7 @@
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { useConnection } from '../../shared/connection/use-connection.ts';
 import { useGuardTexts } from '../../shared/guard/en.ts';
-import { GuardDoor } from '../../shared/guard/guard-door.tsx';
+import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -14,7 +14,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { faultOf } from '../../shared/wire/call.ts';
 import css from './connections.module.css';
-import { MeansList } from './means-list.tsx';
+import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';
 import { StoragePane } from './storage-pane.tsx';
 
@@ -30,10 +30,10 @@ export function ConnectionsPage() {
       <Panes className={css.columns}>
         <WhatPane />
         <GuardPane />
-        <Pane title={ct('means')} className={css.wide}>
+        <Pane title={ct('sources')} className={css.wide}>
           {error === null ? null : <FaultNote fault={faultOf(error)} />}
           {data !== undefined ? (
-            <MeansList view={data} />
+            <DataSourceList view={data} />
           ) : error === null ? (
             <p className={css.body}>{t('verdict.connecting')}</p>
           ) : null}
@@ -96,7 +96,7 @@ function GuardPane() {
         </p>
         <div className={css.modes}>
           <span>{ct('guardChange')}</span>
-          <GuardDoor />
+          <GuardButton />
         </div>
         <p className="label">{ct('prefixes')}</p>
         <ul className={`mono ${css.prefixes}`}>

@@ -1,5 +1,5 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { MeansChips } from '../../shared/connection/means-chips.tsx';
+import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
@@ -47,7 +47,7 @@ export function EnsemblePage() {
     <>
       <Verdict />
       <Reasons ensemble={ensemble} />
-      <MeansChips />
+      <DataSourceChips />
       <div className={css.page}>
         <div className={css.left}>
           <RingPane ensemble={ensemble} selected={selected} onSelect={select} />

@@ -56,9 +56,9 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
         </Button>
       }
     >
-      <ul className={css.plates}>
+      <ul className={css.cards}>
         {ensemble.members.map((member) => (
-          <Plate
+          <MemberCard
             key={member.id}
             ensemble={ensemble}
             member={member}
@@ -80,7 +80,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   );
 }
 
-interface PlateProps {
+interface MemberCardProps {
   readonly ensemble: EnsembleView;
   readonly member: MemberView;
   readonly isOpen: boolean;
@@ -89,7 +89,7 @@ interface PlateProps {
   readonly onToggle: () => void;
 }
 
-function Plate({ ensemble, member, isOpen, panel, onPanel, onToggle }: PlateProps) {
+function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: MemberCardProps) {
   const t = useTranslate();
   const et = useEnsembleTexts();
   const wt = useWordTexts();
@@ -98,10 +98,10 @@ function Plate({ ensemble, member, isOpen, panel, onPanel, onToggle }: PlateProp
   const keeper = keeperRelease(member);
   return (
     <li
-      className={css.plate}
+      className={css.card}
       data-leads={leads(member, ensemble.standing)}
       data-open={isOpen}
-      data-testid={`plate-${member.name}`}
+      data-testid={`member-card-${member.name}`}
       data-kind={kind}
     >
       <button type="button" className={css.head} aria-expanded={isOpen} onClick={onToggle}>
@@ -172,7 +172,7 @@ function Lag({ member }: { readonly member: MemberView }) {
   const t = useTranslate();
   const language = useLanguage();
   if (member.lagTxns === null || isSilent(member))
-    return <span className={css.lag}>{t('plate.lagUnknown')}</span>;
+    return <span className={css.lag}>{t('member.lagUnknown')}</span>;
   return (
     <span className={css.lag} data-figure="lag" data-far={member.lagTxns > 10}>
       {lagText(member.lagTxns, t, language)}
@@ -202,7 +202,7 @@ function Age({ member }: { readonly member: MemberView }) {
   const nowMs = useNowMs();
   if (member.thread === 'paused' && member.pausedUntilMs !== null) {
     const s = Math.max(0, Math.ceil((member.pausedUntilMs - nowMs - skewMs) / 1_000));
-    return <span>{t('plate.pausedFor', { s })}</span>;
+    return <span>{t('member.pausedFor', { s })}</span>;
   }
   if (member.polledAtMs === null) return <span>{t('member.never')}</span>;
   const ageS = Math.floor((nowMs + skewMs - member.polledAtMs) / 1_000);

@@ -1,6 +1,6 @@
 import { Link, useNavigate, useParams, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, FailoverSummary, FailoverView } from '@vivarium/contract';
-import { MeansChips } from '../../shared/connection/means-chips.tsx';
+import { DataSourceChips } from '../../shared/connection/data-source-chips.tsx';
 import { causeSentence, FailoverNumbers } from '../../shared/failover/failover-summary.tsx';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
@@ -32,7 +32,7 @@ export function FailoverPage() {
   return (
     <>
       <Heading ensemble={ensemble} />
-      <MeansChips />
+      <DataSourceChips />
       <div className={css.page}>
         {ensemble === null ? (
           <Pane title={t('failover.records')} className={css.records}>
@@ -134,13 +134,13 @@ function Record({ ensemble, id }: { readonly ensemble: EnsembleView; readonly id
     >
       {summary === undefined ? null : <FailoverNumbers summary={summary} />}
       {error === null ? null : <FaultNote fault={faultOf(error)} />}
-      {data === undefined ? null : <Played view={data} ensemble={ensemble} />}
+      {data === undefined ? null : <Playback view={data} ensemble={ensemble} />}
     </Pane>
   );
 }
 
 /** Plays back a recorded failover. The playback position is stored in the URL. */
-function Played({ view, ensemble }: { readonly view: FailoverView; readonly ensemble: EnsembleView }) {
+function Playback({ view, ensemble }: { readonly view: FailoverView; readonly ensemble: EnsembleView }) {
   const search = useSearch({ strict: false });
   const navigate = useNavigate();
   const { id } = view.summary;

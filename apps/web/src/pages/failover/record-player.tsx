@@ -9,12 +9,12 @@ import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
+import { extentOf } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import { FailoverDiagram } from './failover-diagram.tsx';
 import { phaseStep } from './phase-step.ts';
 import { recordingName, recordingText } from './recording-file.ts';
-import { Theatre } from './theatre.tsx';
-import { extentOf } from './theatre-shape.ts';
 import { SPEEDS, usePlayer } from './use-player.ts';
 import { usePlayerKeys } from './use-player-keys.ts';
 
@@ -68,7 +68,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
   });
   return (
     <>
-      <Theatre
+      <FailoverDiagram
         view={view}
         current={at}
         extent={extent}
@@ -78,7 +78,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
         onChoose={choose}
       />
       {other === undefined ? null : (
-        <Theatre
+        <FailoverDiagram
           view={other}
           current={null}
           extent={extent}

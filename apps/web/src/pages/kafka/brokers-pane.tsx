@@ -26,7 +26,7 @@ export interface BrokersPaneProps {
 export function BrokersPane({ registry, group, epochs, nowMs, kt }: BrokersPaneProps) {
   const { brokers, controller } = registry;
   const controllerId = controller?.broker.is === 'known' ? String(controller.broker.value) : null;
-  const plates = [
+  const cards = [
     ...brokers.map((broker) => ({ id: broker.id, broker, leftAtMs: 0 })),
     ...(group === null ? [] : leftBrokers(group))
       .filter(({ id }) => brokers.every((broker) => broker.id !== id))
@@ -37,13 +37,13 @@ export function BrokersPane({ registry, group, epochs, nowMs, kt }: BrokersPaneP
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <div className={css.scroll} tabIndex={0}>
         <Controller registry={registry} epochs={epochs} kt={kt} />
-        {plates.length === 0 ? <p className={css.note}>{kt('broker.none')}</p> : null}
-        <ul className={css.plates}>
-          {plates.map(({ id, broker, leftAtMs }) =>
+        {cards.length === 0 ? <p className={css.note}>{kt('broker.none')}</p> : null}
+        <ul className={css.cards}>
+          {cards.map(({ id, broker, leftAtMs }) =>
             broker === null ? (
               <Gap key={id} id={id} atMs={leftAtMs} kt={kt} />
             ) : (
-              <Plate
+              <BrokerCard
                 key={id}
                 broker={broker}
                 isController={id === controllerId}
@@ -101,7 +101,7 @@ function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: C
   );
 }
 
-interface PlateProps {
+interface BrokerCardProps {
   readonly broker: BrokerNode;
   readonly isController: boolean;
   readonly session: string | null;
@@ -109,12 +109,18 @@ interface PlateProps {
   readonly kt: KafkaTranslate;
 }
 
-function Plate({ broker: { id, path, broker, sinceMs }, isController, session, nowMs, kt }: PlateProps) {
+function BrokerCard({
+  broker: { id, path, broker, sinceMs },
+  isController,
+  session,
+  nowMs,
+  kt,
+}: BrokerCardProps) {
   const t = useTranslate();
   const language = useLanguage();
   return (
-    <li className={css.plate}>
-      <p className={css.plateHead}>
+    <li className={css.card}>
+      <p className={css.cardHead}>
         <NodeLink path={path}>
           <strong>{kt('broker.id', { id: visible(id) })}</strong>
         </NodeLink>
@@ -154,8 +160,8 @@ function Plate({ broker: { id, path, broker, sinceMs }, isController, session, n
 function Gap({ id, atMs, kt }: { readonly id: string; readonly atMs: number; readonly kt: KafkaTranslate }) {
   const language = useLanguage();
   return (
-    <li className={`${css.plate} ${css.gap}`}>
-      <p className={css.plateHead}>
+    <li className={`${css.card} ${css.gap}`}>
+      <p className={css.cardHead}>
         <strong>{kt('broker.left', { id: visible(id) })}</strong>
       </p>
       <p className="label">{kt('broker.leftAt', { time: formatTime(atMs, language) })}</p>

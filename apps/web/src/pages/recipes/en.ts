@@ -132,9 +132,10 @@ export const en = {
   'lock.free': 'Nobody holds the lock.',
   'lock.and': ' and ',
   'lock.line': 'Lock queue, holder first',
-  'herd.title': 'Thundering herd.',
-  herd: ({ n, name }) => `${count(n)} clients watch ${name} and all wake up when that node is deleted.`,
-  'herd.readers': 'This is normal for readers that wait for a read-write lock.',
+  'thunderingHerd.title': 'Thundering herd.',
+  thunderingHerd: ({ n, name }) =>
+    `${count(n)} clients watch ${name} and all wake up when that node is deleted.`,
+  'thunderingHerd.readers': 'This is normal for readers that wait for a read-write lock.',
 
   'election.lineage': 'Leaders so far',
   'election.line': 'The leader, then the candidates in order of succession',

@@ -15,8 +15,9 @@ export function LockPart({ facts, moment, hosts, rt }: PartProps<LockFacts>) {
         <p key={path} className={css.warning}>
           <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
           <span>
-            <strong>{rt('herd.title')}</strong> {rt('herd', { n: waiters, name: recipeName(path) })}
-            {facts.isReadWrite ? ` ${rt('herd.readers')}` : ''}
+            <strong>{rt('thunderingHerd.title')}</strong>{' '}
+            {rt('thunderingHerd', { n: waiters, name: recipeName(path) })}
+            {facts.isReadWrite ? ` ${rt('thunderingHerd.readers')}` : ''}
           </span>
         </p>
       ))}

@@ -10,7 +10,7 @@ import { faultOf } from '../../shared/wire/call.ts';
 import { factSentence } from './fact-sentence.ts';
 import css from './scenario.module.css';
 import { stageOf } from './scenario-stage.ts';
-import { playScenario, useScenario } from './use-scenario.ts';
+import { runScenario, useScenario } from './use-scenario.ts';
 
 export interface ScenarioPaneProps {
   readonly scenario: ScenarioId;
@@ -42,10 +42,10 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   useEffect(() => {
     if (isMine && stage !== null) show.current(stage);
   }, [isMine, stage]);
-  const play = async () => {
+  const start = async () => {
     setFault(null);
     try {
-      setMine((await playScenario(scenario)).id);
+      setMine((await runScenario(scenario)).id);
     } catch (error) {
       setFault(faultOf(error));
     }
@@ -53,17 +53,17 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const isRunning = run?.state === 'running';
   return (
     <Pane title={dt('textbook')} caption={dt('textbook.caption')} className={css.pane}>
-      <div className={css.story}>
+      <div className={css.description}>
         <h3>{dt(`scenario.${scenario}`)}</h3>
-        <p>{dt(`story.${scenario}`)}</p>
+        <p>{dt(`description.${scenario}`)}</p>
         <span className={css.act}>
           <Button
             disabled={isRunning || block !== null}
             title={block ?? undefined}
-            onClick={() => void play()}
+            onClick={() => void start()}
           >
             <Play size={14} strokeWidth={1.75} aria-hidden="true" />
-            {dt(isRunning ? 'playing' : 'play')}
+            {dt(isRunning ? 'scenarioRunning' : 'runScenario')}
           </Button>
           {shown?.state === 'running' && stage !== null ? (
             <Button look="quiet" onClick={() => onShow(stage)}>

@@ -32,7 +32,7 @@ export function useScenario(): ScenarioView | null {
 }
 
 /** Starts a demo scenario and returns its state. Rejects with `ApiFault`. */
-export async function playScenario(scenario: ScenarioView['scenario']): Promise<ScenarioView> {
+export async function runScenario(scenario: ScenarioView['scenario']): Promise<ScenarioView> {
   const next = await demoApi.perform(scenario);
   take(next);
   return next;

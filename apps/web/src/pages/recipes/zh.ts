@@ -128,10 +128,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'lock.free': '无人持有锁。',
   'lock.and': '、',
   'lock.line': '锁的等待队列，持有者在前',
-  'herd.title': '惊群。',
-  herd: ({ n, name }) =>
+  'thunderingHerd.title': '惊群。',
+  thunderingHerd: ({ n, name }) =>
     `${count(n)} 个客户端对 ${name} 设有 watch：该节点被删除时，这些客户端会全部被唤醒。`,
-  'herd.readers': '对于等待读写锁的读者，这是正常现象。',
+  'thunderingHerd.readers': '对于等待读写锁的读者，这是正常现象。',
 
   'election.lineage': '历任主节点',
   'election.line': '当前主备，按接替顺序排列',

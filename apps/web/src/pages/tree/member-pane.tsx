@@ -27,7 +27,7 @@ export function MemberPane() {
   }
   return (
     <Pane title={nt('member.label')} caption={nt(ensemble.embedded ? 'member.embedded' : 'member.connected')}>
-      <Plate member={member} standing={ensemble.standing} />
+      <MemberCard member={member} standing={ensemble.standing} />
       <Figures ensemble={ensemble} member={member} />
     </Pane>
   );
@@ -39,11 +39,11 @@ function shownMember({ members, standing }: EnsembleView): MemberView | undefine
   return leader ?? members.find(({ state }) => state === 'up') ?? members[0];
 }
 
-function Plate({ member, standing }: { readonly member: MemberView; readonly standing: StandingView }) {
+function MemberCard({ member, standing }: { readonly member: MemberView; readonly standing: StandingView }) {
   const t = useTranslate();
   const kind = glyphOf(member, standing);
   return (
-    <div className={css.plate} data-state={member.state}>
+    <div className={css.card} data-state={member.state}>
       <Glyph kind={kind} size={30} />
       <div>
         <div className={`mono ${css.name}`}>{member.name}</div>

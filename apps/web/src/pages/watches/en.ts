@@ -40,9 +40,9 @@ export const en = {
   noMatch: 'Nothing matches the filter.',
   cut: ({ shown, total }) => `${shown} of ${total} shown. Filter to see the others.`,
   and: ({ n }) => `and ${n} more`,
-  herd: ({ n, path }) =>
+  thunderingHerd: ({ n, path }) =>
     `Thundering herd: one change of ${path} wakes ${many(n, 'session', 'sessions')} at once.`,
-  herdAdvice: 'In a lock or election, have each client watch only the node just before its own.',
+  thunderingHerdAdvice: 'In a lock or election, have each client watch only the node just before its own.',
 } satisfies Catalogue;
 
 export const useWatchTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

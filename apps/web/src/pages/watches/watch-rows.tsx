@@ -8,7 +8,7 @@ import { Scroller } from '../../shared/ui/scroller.tsx';
 import table from '../../shared/ui/table.module.css';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useWatchTexts } from './en.ts';
-import { byCrowd, herdsOf } from './herd.ts';
+import { byCrowd, thunderingHerdsOf } from './thundering-herd.ts';
 import css from './watches.module.css';
 
 /** Maximum number of rendered rows. The filter also searches the rows beyond this limit. */
@@ -42,7 +42,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   if (lines.length === 0) return <p className={css.wait}>{wt('empty')}</p>;
   return (
     <>
-      {isByPath ? <Herds list={list} /> : null}
+      {isByPath ? <ThunderingHerds list={list} /> : null}
       <div className={css.rowTools}>
         <input
           type="search"
@@ -111,18 +111,21 @@ function Watcher({ session }: { readonly session: string }) {
   return <SessionName session={session}>{known?.role === 'member' ? known.text : undefined}</SessionName>;
 }
 
-function Herds({ list }: { readonly list: WatchList }) {
+function ThunderingHerds({ list }: { readonly list: WatchList }) {
   const wt = useWatchTexts();
   const roles = useSessionRoles();
-  const herds = herdsOf(list.byPath, (session) => (roles.get(session)?.role ?? 'member') !== 'member');
-  if (herds.length === 0) return null;
+  const crowded = thunderingHerdsOf(
+    list.byPath,
+    (session) => (roles.get(session)?.role ?? 'member') !== 'member',
+  );
+  if (crowded.length === 0) return null;
   return (
-    <ul className={css.herds} data-testid="herds">
-      {herds.slice(0, 5).map(({ path, sessions }) => (
+    <ul className={css.thunderingHerds} data-testid="thundering-herds">
+      {crowded.slice(0, 5).map(({ path, sessions }) => (
         <li key={path}>
           <TriangleAlert size={15} strokeWidth={1.75} aria-hidden="true" />
           <span>
-            {wt('herd', { n: sessions.length, path: visible(path) })} {wt('herdAdvice')}
+            {wt('thunderingHerd', { n: sessions.length, path: visible(path) })} {wt('thunderingHerdAdvice')}
           </span>
         </li>
       ))}

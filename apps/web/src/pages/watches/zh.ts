@@ -37,6 +37,6 @@ export const zh: Record<keyof typeof en, Message> = {
   noMatch: '没有匹配的内容。',
   cut: ({ shown, total }) => `共 ${total} 项，已显示 ${shown} 项，其余可通过筛选查看。`,
   and: ({ n }) => `另有 ${n} 个`,
-  herd: ({ n, path }) => `惊群：${path} 的一次变化会同时唤醒 ${n} 个会话。`,
-  herdAdvice: '在锁或选主中，请让每个客户端只对排在自己前一位的节点设置 watch。',
+  thunderingHerd: ({ n, path }) => `惊群：${path} 的一次变化会同时唤醒 ${n} 个会话。`,
+  thunderingHerdAdvice: '在锁或选主中，请让每个客户端只对排在自己前一位的节点设置 watch。',
 };

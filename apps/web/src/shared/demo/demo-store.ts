@@ -19,11 +19,11 @@ export const demo = createStore<DemoState>({ view: null, wasSeen: false });
 function take(view: DemoView): void {
   // The stream delays updates, so a state from before a command can arrive after the response to that command.
   if ((view.asOfMs ?? 0) < (demo.get().view?.asOfMs ?? 0)) return;
-  const plays = view.actors.some(({ state }) => state !== 'off');
-  demo.set({ view, wasSeen: demo.get().wasSeen || plays });
+  const isRunning = view.actors.some(({ state }) => state !== 'off');
+  demo.set({ view, wasSeen: demo.get().wasSeen || isRunning });
 }
 
-/** Keeps the state of the demo up to date. Called by only one component, in `frame/demo/demo-door.tsx`. */
+/** Keeps the state of the demo up to date. Called by only one component, in `frame/demo/demo-button.tsx`. */
 export function useDemoFeed(): void {
   const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);
   useEffect(() => {

@@ -51,8 +51,8 @@ export const en = {
 
   textbook: 'Try an example',
   'textbook.caption': 'uses znodes below /demo',
-  play: 'Run',
-  playing: 'Running…',
+  runScenario: 'Run',
+  scenarioRunning: 'Running…',
   'state.running': 'running',
   'state.done': 'finished',
   'state.failed': 'stopped early',
@@ -65,15 +65,15 @@ export const en = {
   'scenario.configurationBroadcast': 'Configuration broadcast',
   'scenario.groupMembership': 'Group membership',
   'scenario.workQueue': 'A work queue',
-  'story.masterElection':
+  'description.masterElection':
     'Client A creates master-0000000000 and leads. Client B creates master-0000000001 and waits. A crashes; when its session expires, its znode is deleted and B takes over. A restarts, creates master-0000000002 and waits.',
-  'story.competingLock':
+  'description.competingLock':
     'Three processes ask for one lock. Each creates an ephemeral sequential node and watches the one ahead of it, so that a release wakes one client and not all.',
-  'story.configurationBroadcast':
+  'description.configurationBroadcast':
     'A publisher updates one znode. Every subscriber watches that znode and reads the new data after each change.',
-  'story.groupMembership':
+  'description.groupMembership':
     'Clients join a group by creating ephemeral nodes and see each other. One leaves, one crashes, and the others are notified of both.',
-  'story.workQueue':
+  'description.workQueue':
     'A producer adds items, consumers claim them one by one. A consumer crashes while processing an item; another one finishes it, and none is lost.',
 
   'fact.connected': ({ client }) => `${client} connects`,

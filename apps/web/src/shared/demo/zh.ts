@@ -44,8 +44,8 @@ export const zh: Record<keyof typeof en, Message> = {
 
   textbook: '示例演示',
   'textbook.caption': '使用 /demo 下的节点',
-  play: '运行',
-  playing: '运行中…',
+  runScenario: '运行',
+  scenarioRunning: '运行中…',
   'state.running': '运行中',
   'state.done': '已结束',
   'state.failed': '提前停止',
@@ -58,15 +58,15 @@ export const zh: Record<keyof typeof en, Message> = {
   'scenario.configurationBroadcast': '配置变更通知',
   'scenario.groupMembership': '组成员',
   'scenario.workQueue': '工作队列',
-  'story.masterElection':
+  'description.masterElection':
     '客户端 A 创建 master-0000000000，成为主节点；客户端 B 创建 master-0000000001，作为备节点等待。A 宕机，会话过期后它的 znode 被删除，由 B 接替。A 重启后创建 master-0000000002，作为备节点等待。',
-  'story.competingLock':
+  'description.competingLock':
     '三个进程申请同一把锁。每个进程创建一个临时顺序节点，只对前一个节点设置 watch，因此释放时只唤醒一个客户端。',
-  'story.configurationBroadcast':
+  'description.configurationBroadcast':
     '发布者更新一个 znode。每个订阅者都 watch 这个 znode，并在每次变更后读取新数据。',
-  'story.groupMembership':
+  'description.groupMembership':
     '客户端通过创建临时节点加入组，彼此可见。一个正常离开，一个宕机，其余成员都会收到通知。',
-  'story.workQueue':
+  'description.workQueue':
     '生产者放入条目，消费者逐个认领。一个消费者在处理条目时宕机，该条目由另一个消费者完成，没有条目丢失。',
 
   'fact.connected': ({ client }) => `${client} 已连接`,

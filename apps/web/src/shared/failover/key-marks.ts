@@ -1,6 +1,6 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 
-const STORY: readonly FailoverMark['kind'][] = [
+const KEY_KINDS: readonly FailoverMark['kind'][] = [
   'looking',
   'elected',
   'epochAccepted',
@@ -18,7 +18,7 @@ const STORY: readonly FailoverMark['kind'][] = [
 /** Returns the important events, oldest first. A received vote counts only if it changed the receiver's own vote. */
 export function keyMarks(view: FailoverView): FailoverMark[] {
   return inOrder(view.marks).filter(
-    (mark) => STORY.includes(mark.kind) || (mark.kind === 'voteReceived' && mark.won),
+    (mark) => KEY_KINDS.includes(mark.kind) || (mark.kind === 'voteReceived' && mark.won),
   );
 }
 

@@ -32,15 +32,15 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
 
 /** Formats a member's lag behind the leader, in transactions. */
 export function lagText(lagTxns: number, t: Translate, language: Language): string {
-  return lagTxns === 0 ? t('plate.inStep') : t('plate.behind', { n: formatCount(lagTxns, language) });
+  return lagTxns === 0 ? t('member.inStep') : t('member.behind', { n: formatCount(lagTxns, language) });
 }
 
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or why the member reports no mode. */
 export function modeLine(member: MemberView, t: Translate): string {
-  if (member.thread === 'killed') return t('plate.notRunning');
+  if (member.thread === 'killed') return t('member.notRunning');
   if (member.state === 'unknown') return t('member.noMode');
-  if (isSilent(member)) return t('plate.noAnswer');
-  if (member.mode === null || member.mode === 'looking') return t('plate.notServing');
+  if (isSilent(member)) return t('member.noAnswer');
+  if (member.mode === null || member.mode === 'looking') return t('member.notServing');
   return `Mode: ${member.mode}`;
 }
 

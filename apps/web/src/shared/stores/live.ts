@@ -9,9 +9,9 @@ import type {
   JobView,
   MemberView,
   ServerMessage,
-  Stratum,
+  TxnBucket,
 } from '@vivarium/contract';
-import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, STRATA_KEPT } from '@vivarium/contract';
+import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { createStore } from '../store.ts';
 
 /** Connection between the page and the Vivarium server, not the state of the members. */
@@ -31,7 +31,7 @@ export interface Live {
   readonly skewMs: number;
   readonly ensemble: EnsembleView | null;
   readonly events: readonly EventView[];
-  readonly strata: readonly Stratum[];
+  readonly txnBuckets: readonly TxnBucket[];
   /** Oldest first. */
   readonly jobs: readonly JobView[];
   readonly guard: GuardView | null;
@@ -43,7 +43,7 @@ const BEFORE_FIRST: Live = {
   skewMs: 0,
   ensemble: null,
   events: [],
-  strata: [],
+  txnBuckets: [],
   jobs: [],
   guard: null,
 };
@@ -83,7 +83,7 @@ export function foldMessage(state: Live, message: ServerMessage, nowMs: number):
       ...heard,
       ensemble: message.ensemble,
       events: message.events.toReversed(),
-      strata: message.strata,
+      txnBuckets: message.strata,
       jobs: message.jobs,
       guard: message.guard,
     };
@@ -104,7 +104,7 @@ function foldChange(state: Live, change: Change): Live {
     case 'event':
       return { ...state, events: withEvent(state.events, change.event) };
     case 'stratum':
-      return { ...state, strata: [...state.strata, change.stratum].slice(-STRATA_KEPT) };
+      return { ...state, txnBuckets: [...state.txnBuckets, change.stratum].slice(-TXN_BUCKETS_KEPT) };
     case 'standing':
       return {
         ...state,

@@ -48,9 +48,9 @@ describe('member appearance', () => {
 
   it('shows the mode like zkServer.sh status, and none for a member that serves no clients', () => {
     expect(modeLine(member(1), key)).toBe('Mode: follower');
-    expect(modeLine(member(1, { mode: 'looking' }), key)).toBe('plate.notServing');
-    expect(modeLine(member(1, { thread: 'killed' }), key)).toBe('plate.notRunning');
-    expect(modeLine(member(1, { thread: 'paused' }), key)).toBe('plate.noAnswer');
+    expect(modeLine(member(1, { mode: 'looking' }), key)).toBe('member.notServing');
+    expect(modeLine(member(1, { thread: 'killed' }), key)).toBe('member.notRunning');
+    expect(modeLine(member(1, { thread: 'paused' }), key)).toBe('member.noAnswer');
   });
 
   it('shows only participating voters as in sync', () => {

@@ -26,7 +26,7 @@ const before: Live = {
   skewMs: 0,
   ensemble: null,
   events: [],
-  strata: [],
+  txnBuckets: [],
   jobs: [],
   guard: null,
 };
@@ -79,7 +79,7 @@ describe('state of the page', () => {
       [2, 1],
       [1, 1],
     ]);
-    expect(now.strata.length).toBe(1);
+    expect(now.txnBuckets.length).toBe(1);
   });
 
   it('keeps events of members, however many znodes are written', () => {

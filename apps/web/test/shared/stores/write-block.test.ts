@@ -9,7 +9,7 @@ const live = (facts: Partial<Live>): Live => ({
   skewMs: 0,
   ensemble: ensemble(),
   events: [],
-  strata: [],
+  txnBuckets: [],
   jobs: [],
   guard: null,
   ...facts,

@@ -14,7 +14,7 @@ import { faultOf } from '../../../shared/wire/call.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';
-import { AuthDoor } from './auth-door.tsx';
+import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 import { aclText, isMasked, PERMS, permsFor } from './perms.ts';
@@ -36,7 +36,7 @@ export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly 
         <Identities acl={node.aclFault === null ? node.acl : null} />
         {isMasked(node.acl) ? <p className={css.warn}>{nt('acl.masked')}</p> : null}
         <div className={css.actions}>
-          <AuthDoor acl={node.acl} />
+          <AuthButton acl={node.acl} />
           <Button disabled={!mayEdit} onClick={() => setDraft([...node.acl])}>
             {nt('acl.edit')}
           </Button>

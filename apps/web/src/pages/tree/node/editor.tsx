@@ -8,7 +8,7 @@ import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import type { View } from '../../../shared/url/tree-search.ts';
 import { useNodeTexts } from '../en.ts';
-import { AuthDoor } from './auth-door.tsx';
+import { AuthButton } from './auth-button.tsx';
 import { lineBreakOf } from './code/line-breaks.ts';
 import { Conflict } from './conflict.tsx';
 import type { Charset } from './decode/charsets.ts';
@@ -90,7 +90,7 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
       {fault !== null ? <FaultNote fault={fault} /> : null}
       {fault?.code === 'NOAUTH' ? (
         <div>
-          <AuthDoor acl={node.acl} />
+          <AuthButton acl={node.acl} />
         </div>
       ) : null}
       {isStale ? (

@@ -6,7 +6,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
 import { Identities } from './acl-part.tsx';
 import { AclTable } from './acl-table.tsx';
-import { AuthDoor } from './auth-door.tsx';
+import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
 import { nodeApi } from './node-api.ts';
 import { StatTable } from './stat-table.tsx';
@@ -63,7 +63,7 @@ function NoAccess({ path, fault }: { readonly path: string; readonly fault: Faul
           <div className={css.foot}>
             <Identities acl={data.aclFault === null ? data.acl : null} />
             <div className={css.refusedActs}>
-              <AuthDoor acl={data.acl} />
+              <AuthButton acl={data.acl} />
             </div>
           </div>
           {data.stat === null ? null : (

@@ -1,7 +1,7 @@
-import type { ConnectionView, MeansView } from '@vivarium/contract';
+import type { ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { ReasonCode } from '@vivarium/timeline';
+import { DataSourceMark } from '../../shared/connection/data-source-chips.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
-import { MeansMark } from '../../shared/connection/means-chips.tsx';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { type Explain, useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
@@ -9,7 +9,7 @@ import { live } from '../../shared/stores/live.ts';
 import css from './connections.module.css';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
-export function MeansList({ view }: { readonly view: ConnectionView }) {
+export function DataSourceList({ view }: { readonly view: ConnectionView }) {
   const ct = useConnectionTexts();
   const blind = view.refusedWords.map(({ id, word, cause, reason }) => {
     const line = reason.code === 'notWhitelisted' ? `4lw.commands.whitelist=srvr, ${word}` : null;
@@ -19,26 +19,26 @@ export function MeansList({ view }: { readonly view: ConnectionView }) {
     <>
       {view.embedded ? null : <p className={css.note}>{ct('cost')}</p>}
       <BlindList blind={blind} />
-      <ul className={css.means}>
-        {view.means.map((means) => (
-          <Means key={means.name} means={means} />
+      <ul className={css.sources}>
+        {view.means.map((source) => (
+          <DataSource key={source.name} source={source} />
         ))}
       </ul>
     </>
   );
 }
 
-function Means({ means }: { readonly means: MeansView }) {
+function DataSource({ source }: { readonly source: DataSourceView }) {
   const t = useTranslate();
   const explain = useExplain();
   const ct = useConnectionTexts();
   const members = useStore(live, (now) => now.ensemble?.members);
-  const { name, state, cause, resolutionMs, members: seen } = means;
+  const { name, state, cause, resolutionMs, members: seen } = source;
   const nameOf = (id: number) => members?.find((each) => each.id === id)?.name ?? String(id);
   return (
-    <li data-testid={`means-${name}`} data-state={state}>
-      <MeansMark state={state} />
-      <span className={css.meansName}>{ct(`means.${name}`)}</span>
+    <li data-testid={`data-source-${name}`} data-state={state}>
+      <DataSourceMark state={state} />
+      <span className={css.sourceName}>{ct(`source.${name}`)}</span>
       <span>
         {ct(`state.${state}`)}
         {state === 'on' && resolutionMs !== null
@@ -49,13 +49,13 @@ function Means({ means }: { readonly means: MeansView }) {
             }`
           : null}
       </span>
-      <span className={css.meansTold}>{ct(`gives.${name}`)}</span>
-      {cause === null ? null : <span className={css.meansCause}>{whyNotOn(means, ct, explain)}</span>}
+      <span className={css.sourceProvides}>{ct(`gives.${name}`)}</span>
+      {cause === null ? null : <span className={css.sourceCause}>{whyNotOn(source, ct, explain)}</span>}
       {seen.length === 0 ? null : (
-        <ul className={css.meansMembers} aria-label={t('members.title')}>
+        <ul className={css.sourceMembers} aria-label={t('members.title')}>
           {seen.map((each) => (
             <li key={each.id}>
-              <MeansMark state={each.state} />
+              <DataSourceMark state={each.state} />
               <span className="mono">{nameOf(each.id)}</span>
               {each.cause === null ? null : <span>{explain(each)}</span>}
             </li>
@@ -82,7 +82,7 @@ const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>>
   copyCutOff: 'waiting.cutOff',
 };
 
-function whyNotOn({ cause, reason }: MeansView, ct: ConnectionTranslate, explain: Explain): string {
+function whyNotOn({ cause, reason }: DataSourceView, ct: ConnectionTranslate, explain: Explain): string {
   const sentence = reason === null ? undefined : SENTENCES[reason.code];
   if (sentence === undefined) return explain({ cause, reason });
   return ct(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});

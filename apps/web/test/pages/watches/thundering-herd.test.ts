@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { byCrowd, HERD_SESSIONS, herdsOf } from '../../../src/pages/watches/herd.ts';
+import {
+  byCrowd,
+  THUNDERING_HERD_SESSIONS,
+  thunderingHerdsOf,
+} from '../../../src/pages/watches/thundering-herd.ts';
 
 const watched = (path: string, n: number) => ({
   path,
@@ -13,13 +17,13 @@ describe('watched paths', () => {
   });
 
   it('count as a thundering herd from ten sessions on', () => {
-    const rows = [watched('/few', HERD_SESSIONS - 1), watched('/many', HERD_SESSIONS)];
-    expect(herdsOf(rows, () => false).map(({ path }) => path)).toEqual(['/many']);
+    const rows = [watched('/few', THUNDERING_HERD_SESSIONS - 1), watched('/many', THUNDERING_HERD_SESSIONS)];
+    expect(thunderingHerdsOf(rows, () => false).map(({ path }) => path)).toEqual(['/many']);
   });
 
   it('do not count if every session is a client of an application that watches this way', () => {
-    const rows = [watched('/controller', HERD_SESSIONS)];
-    expect(herdsOf(rows, () => true)).toEqual([]);
-    expect(herdsOf(rows, (session) => session !== 's-0')).toHaveLength(1);
+    const rows = [watched('/controller', THUNDERING_HERD_SESSIONS)];
+    expect(thunderingHerdsOf(rows, () => true)).toEqual([]);
+    expect(thunderingHerdsOf(rows, (session) => session !== 's-0')).toHaveLength(1);
   });
 });

@@ -7,12 +7,12 @@ import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import { takeEarlyText } from './early-keys.ts';
 import { Palette } from './palette.tsx';
-import css from './palette-door.module.css';
+import css from './palette-button.module.css';
 
 const KeysHelp = lazy(async () => ({ default: (await fetched(() => import('./keys-help.tsx'))).KeysHelp }));
 
 /** Button that opens the command palette. Also handles Ctrl+K for the palette and `?` for the list of shortcuts. */
-export function PaletteDoor() {
+export function PaletteButton() {
   const t = useTranslate();
   const [shown, setShown] = useState<'palette' | 'keys' | null>(null);
   /** Text to open the palette with. */
@@ -49,7 +49,7 @@ export function PaletteDoor() {
     <>
       <button
         type="button"
-        className={css.door}
+        className={css.button}
         aria-label={`${t('palette.open')} Ctrl K`}
         aria-keyshortcuts="Control+K Meta+K"
         onClick={() => setShown('palette')}

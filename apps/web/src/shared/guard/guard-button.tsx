@@ -17,7 +17,7 @@ const GuardDialog = lazy(async () => ({
 const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 
 /** Button that shows the ensemble's write protection mode and opens the dialog to change it. */
-export function GuardDoor() {
+export function GuardButton() {
   const t = useGuardTexts();
   const guard = useStore(live, (now) => now.guard);
   const skewMs = useStore(live, (now) => now.skewMs);
@@ -42,18 +42,18 @@ export function GuardDoor() {
   return (
     <>
       <Button
-        className={css.door}
+        className={css.button}
         data-mode={mode}
         data-unlocked={left !== null}
         data-testid="guard"
-        aria-label={left === null ? `${t('door.writes')}${t(`door.${mode}`)}` : t('unlocked', { left })}
+        aria-label={left === null ? `${t('button.writes')}${t(`button.${mode}`)}` : t('unlocked', { left })}
         title={left === null ? t(`says.${mode}`) : t('unlocked', { left })}
         onClick={() => setOpen(true)}
       >
         <Icon size={14} strokeWidth={1.75} aria-hidden="true" />
         <span className={css.mode}>
-          {left === null ? <span className={css.writes}>{t('door.writes')}</span> : null}
-          {left ?? t(`door.${mode}`)}
+          {left === null ? <span className={css.writes}>{t('button.writes')}</span> : null}
+          {left ?? t(`button.${mode}`)}
         </span>
       </Button>
       {dialog}

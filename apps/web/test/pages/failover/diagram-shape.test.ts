@@ -1,12 +1,12 @@
 import type { FailoverMark } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { markAt, theatreShape } from '../../../src/pages/failover/theatre-shape.ts';
+import { diagramShape, markAt } from '../../../src/pages/failover/diagram-shape.ts';
 import { keyMarks, stepFrom } from '../../../src/shared/failover/key-marks.ts';
 import { summary, view } from './failovers.ts';
 
 describe('failover diagram', () => {
   it('has a lane per member, and arrows from sender to receiver, forward in time', () => {
-    const shape = theatreShape(view, 900);
+    const shape = diagramShape(view, 900);
     expect(shape.lanes.map(({ name }) => name)).toEqual(['zk-1', 'zk-2', 'zk-3']);
     const y = new Map(shape.lanes.map((lane) => [lane.member, lane.y]));
     const [arrow] = shape.votes.filter(({ mark }) => mark.won);
@@ -17,7 +17,7 @@ describe('failover diagram', () => {
   it('keeps everything inside its width, also a phase or an outage that still lasts', () => {
     const running = { ...view, summary: { ...summary, gapMs: null } };
     for (const width of [320, 900]) {
-      const shape = theatreShape(running, width);
+      const shape = diagramShape(running, width);
       for (const { x, width: wide } of [...shape.lanes.flatMap(({ bands }) => bands), shape.gap]
         .filter((each) => each !== null)
         .values()) {
@@ -52,7 +52,7 @@ describe('diagram of a long outage', () => {
     const again = Array.from({ length: 2_000 }, (_, at) =>
       marks.map((mark) => ({ ...mark, n: at * marks.length + mark.n, tMs: mark.tMs + at * 400 })),
     ).flat();
-    const shape = theatreShape({ ...view, marks: again }, 900);
+    const shape = diagramShape({ ...view, marks: again }, 900);
     expect(shape.votes.length).toBeLessThan(900);
     expect(shape.votes.length).toBeGreaterThan(100);
     const xs = shape.marks.filter(({ mark }) => mark.kind === 'looking').map(({ x }) => x);
@@ -71,24 +71,24 @@ describe('repeated votes during an outage', () => {
       })),
     ).flat();
     const end: FailoverMark = { n: 100, tMs: 421_000, member: 2, kind: 'established', epoch: 7 };
-    const shape = theatreShape({ ...view, marks: [...view.marks, ...repeated, end] }, 900);
+    const shape = diagramShape({ ...view, marks: [...view.marks, ...repeated, end] }, 900);
     expect(shape.breaks.map(({ toTMs }) => Math.round(toTMs / 1_000))).toEqual([421]);
     expect(shape.votes.map(({ mark }) => mark.n)).toEqual([3, 4]);
   });
 });
 
 describe('steps of a failover', () => {
-  const story = keyMarks(view);
+  const steps = keyMarks(view);
 
   it('include the votes that changed a decision, in order of time', () => {
-    expect(story.map(({ n }) => n)).toEqual([0, 1, 3, 5]);
+    expect(steps.map(({ n }) => n)).toEqual([0, 1, 3, 5]);
   });
 
   it('move one event at a time and stop at both ends', () => {
-    expect(stepFrom(story, null, 1)?.n).toBe(0);
-    expect(stepFrom(story, 1, 1)?.n).toBe(3);
-    expect(stepFrom(story, 3, -1)?.n).toBe(1);
-    expect(stepFrom(story, 5, 1)?.n).toBe(5);
-    expect(stepFrom(story, 0, -1)?.n).toBe(0);
+    expect(stepFrom(steps, null, 1)?.n).toBe(0);
+    expect(stepFrom(steps, 1, 1)?.n).toBe(3);
+    expect(stepFrom(steps, 3, -1)?.n).toBe(1);
+    expect(stepFrom(steps, 5, 1)?.n).toBe(5);
+    expect(stepFrom(steps, 0, -1)?.n).toBe(0);
   });
 });

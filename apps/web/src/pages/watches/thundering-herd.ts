@@ -1,5 +1,5 @@
 /** Warn about a thundering herd when at least this many sessions watch one path. */
-export const HERD_SESSIONS = 10;
+export const THUNDERING_HERD_SESSIONS = 10;
 
 export interface WatchedPath {
   readonly path: string;
@@ -16,11 +16,11 @@ export function byCrowd(rows: readonly WatchedPath[]): WatchedPath[] {
  * sessions that watch a path by design, as Kafka's brokers watch the controller. A path that only such sessions watch
  * is skipped.
  */
-export function herdsOf(
+export function thunderingHerdsOf(
   rows: readonly WatchedPath[],
   isExpected: (session: string) => boolean,
 ): WatchedPath[] {
   return byCrowd(
-    rows.filter(({ sessions }) => sessions.length >= HERD_SESSIONS && !sessions.every(isExpected)),
+    rows.filter(({ sessions }) => sessions.length >= THUNDERING_HERD_SESSIONS && !sessions.every(isExpected)),
   );
 }

@@ -6,16 +6,16 @@ import { formatTook } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { GlyphMark } from '../../shared/ui/glyph.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
+import { diagramShape, markAt, NAME_PX, type ShapedSessions, type ShapedVote } from './diagram-shape.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
-import { markAt, NAME_PX, type ShapedSessions, type ShapedVote, theatreShape } from './theatre-shape.ts';
 
 /** Hit radius of an event marker, px: its drawn radius for a mouse, more for touch. */
 const REACH_PX = { mouse: 9, touch: 22 };
 /** A pointer movement longer than this counts as a drag, px. */
 const DRAG_PX = 6;
 
-export interface TheatreProps {
+export interface FailoverDiagramProps {
   readonly view: FailoverView;
   readonly current: number | null;
   /** The visible time range. */
@@ -29,12 +29,20 @@ export interface TheatreProps {
 }
 
 /** Draws one lane for each member, time from left to right, and an arrow for each vote. */
-export function Theatre({ view, current, extent, tMs, label, onSeek, onChoose }: TheatreProps) {
+export function FailoverDiagram({
+  view,
+  current,
+  extent,
+  tMs,
+  label,
+  onSeek,
+  onChoose,
+}: FailoverDiagramProps) {
   const t = useTranslate();
   const explain = useExplain();
   const ft = useFailoverTexts();
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 800, height: 0 });
-  const shape = theatreShape(view, Math.max(320, width), extent);
+  const shape = diagramShape(view, Math.max(320, width), extent);
   const name = namesOf(view);
   const isAhead = (mark: FailoverMark) => tMs !== null && mark.tMs > tMs;
   const seek = (event: PointerEvent<SVGSVGElement>) => {
@@ -56,7 +64,7 @@ export function Theatre({ view, current, extent, tMs, label, onSeek, onChoose }:
     if (mark !== null) onChoose(mark.n);
   };
   return (
-    <div ref={frame} className={css.theatre}>
+    <div ref={frame} className={css.diagram}>
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: the list does the same by keyboard. */}
       <svg
         width={Math.max(320, width)}
@@ -161,7 +169,7 @@ function pointOf(event: MouseEvent<SVGSVGElement>): { x: number; y: number } {
 }
 
 /** Labels of the members' phases, drawn on top to stay readable. Labels that do not fit are omitted. */
-function BandNames({ lanes }: { readonly lanes: ReturnType<typeof theatreShape>['lanes'] }) {
+function BandNames({ lanes }: { readonly lanes: ReturnType<typeof diagramShape>['lanes'] }) {
   const t = useTranslate();
   return lanes.flatMap(({ member, y, bands }) =>
     bands.map(({ phase, x, width }) => {

@@ -39,7 +39,7 @@ export interface ShapedVote {
   readonly y2: number;
 }
 
-export interface TheatreShape {
+export interface DiagramShape {
   readonly height: number;
   readonly lanes: readonly ShapedLane[];
   readonly marks: readonly ShapedMark[];
@@ -66,11 +66,11 @@ export interface ShapedSessions {
 /**
  * Computes the geometry of the failover diagram. Each member has a row (a "lane"), and time runs from left to right.
  */
-export function theatreShape(
+export function diagramShape(
   view: FailoverView,
   width: number,
   [from, to]: readonly [number, number] = extentOf(view),
-): TheatreShape {
+): DiagramShape {
   const scale = foldScale(
     newsTimes(view.marks),
     [from, to],
@@ -228,7 +228,7 @@ export function extentOf(view: FailoverView): readonly [number, number] {
   return [Math.floor(from - air), Math.ceil(to + air)];
 }
 
-function gapOf(view: FailoverView, clamp: (tMs: number) => number): TheatreShape['gap'] {
+function gapOf(view: FailoverView, clamp: (tMs: number) => number): DiagramShape['gap'] {
   const { gapSinceMs, gapMs, startedAtMs } = view.summary;
   if (gapSinceMs === null) return null;
   const from = gapSinceMs - startedAtMs;

@@ -11,7 +11,7 @@ const AuthDialog = lazy(async () => ({
 }));
 
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
-export function AuthDoor({ acl }: { readonly acl: readonly AclView[] }) {
+export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
   const nt = useNodeTexts();
   const [isOpen, setOpen] = useState(false);
   const user = acl.find(({ scheme }) => scheme === 'digest')?.id.split(':', 1)[0] ?? '';

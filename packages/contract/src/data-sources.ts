@@ -3,7 +3,7 @@ import { reasonData } from './reason.ts';
 import { closed, hex64, orNull, wallMs } from './scalars.ts';
 
 /** Data sources through which an ensemble is observed. */
-export const meansName = Type.Union([
+export const dataSourceName = Type.Union([
   /** Events reported directly by the members that run inside this process. */
   Type.Literal('member-feed'),
   /** Polls the members with the four-letter commands `srvr` and `mntr`. */
@@ -13,9 +13,9 @@ export const meansName = Type.Union([
   /** Connects to the leader's quorum port as an observer and receives every committed transaction. */
   Type.Literal('observer-tap'),
 ]);
-export type MeansName = Static<typeof meansName>;
+export type DataSourceName = Static<typeof dataSourceName>;
 
-export const meansState = Type.Union([
+export const dataSourceState = Type.Union([
   /** Not requested, or not available for this ensemble. */
   Type.Literal('off'),
   Type.Literal('on'),
@@ -23,13 +23,13 @@ export const meansState = Type.Union([
   Type.Literal('waiting'),
   Type.Literal('failed'),
 ]);
-export type MeansStateName = Static<typeof meansState>;
+export type DataSourceStateName = Static<typeof dataSourceState>;
 
 /** State of a data source. */
-export const meansView = Type.Object(
+export const dataSourceView = Type.Object(
   {
-    name: meansName,
-    state: meansState,
+    name: dataSourceName,
+    state: dataSourceState,
     /** Why the data source failed or is off, as English text and as structured data; null while it is on. */
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
@@ -40,7 +40,7 @@ export const meansView = Type.Object(
       Type.Object(
         {
           id: Type.Integer(),
-          state: meansState,
+          state: dataSourceState,
           cause: orNull(Type.String()),
           reason: orNull(reasonData),
         },
@@ -50,7 +50,7 @@ export const meansView = Type.Object(
   },
   closed,
 );
-export type MeansView = Static<typeof meansView>;
+export type DataSourceView = Static<typeof dataSourceView>;
 
 /** A four-letter command that a member did not answer, and why. */
 export const refusedWord = Type.Object(
@@ -63,7 +63,7 @@ export const connectionView = Type.Object(
   {
     label: Type.String(),
     embedded: Type.Boolean(),
-    means: Type.Array(meansView),
+    means: Type.Array(dataSourceView),
     refusedWords: Type.Array(refusedWord),
     /**
      * The dashboard's local copy of the znode tree, fed by the leader's transactions (observer tap); null if no tap

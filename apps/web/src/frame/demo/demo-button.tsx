@@ -12,7 +12,7 @@ import { useDemoTexts } from '../../shared/demo/en.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import { type Command, useCommands } from '../palette/commands.ts';
-import css from './demo-door.module.css';
+import css from './demo-button.module.css';
 
 const DemoMenu = lazy(async () => ({ default: (await fetched(() => import('./demo-menu.tsx'))).DemoMenu }));
 
@@ -27,16 +27,16 @@ export function useDemo(): void {
 }
 
 /** Button that pauses the demo, with a menu for its clients. Hidden when there is no demo. */
-export function DemoDoor() {
+export function DemoButton() {
   const dt = useDemoTexts();
   const view = usePresentDemo();
   const [isOpen, setOpen] = useState(false);
-  const door = useRef<HTMLSpanElement>(null);
+  const group = useRef<HTMLSpanElement>(null);
   const menu = useRef<HTMLDivElement>(null);
   const id = useId();
   if (view === null) return null;
   const place = () => {
-    const box = door.current?.getBoundingClientRect();
+    const box = group.current?.getBoundingClientRect();
     if (box === undefined || menu.current === null) return;
     const rightmost = Math.max(MARGIN_PX, innerWidth - MENU_PX - MARGIN_PX);
     menu.current.style.left = `${Math.min(box.left, rightmost)}px`;
@@ -47,7 +47,7 @@ export function DemoDoor() {
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here. */}
-      <span ref={door} role="group" aria-label={dt('demo')} className={css.door} data-paused={isPaused}>
+      <span ref={group} role="group" aria-label={dt('demo')} className={css.group} data-paused={isPaused}>
         <button
           type="button"
           className={css.part}

@@ -3,16 +3,16 @@ import { type KeyboardEvent, useRef, useState } from 'react';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
 import { ROW_MARK, useListKeys } from '../../shared/ui/list-keys.ts';
+import css from './activity.module.css';
 import { EntryIcon } from './entry-icon.tsx';
 import { entryLine, type Single } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { FoldRow } from './fold-row.tsx';
-import css from './story.module.css';
 import { keyOfEntry, timeOf } from './use-activity.ts';
 import { useHeld } from './use-held.ts';
 import { useSpeech } from './use-speech.ts';
 
-export interface StoryListProps {
+export interface ActivityListProps {
   /** Activity entries in display order. */
   readonly entries: readonly ActivityEntry[];
   readonly isLive: boolean;
@@ -27,7 +27,7 @@ export interface StoryListProps {
  * List of activity entries. Keys: Up and Down select, Right and Left expand and collapse, Enter opens the entry, T
  * opens the tree as it was before the entry.
  */
-export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTree }: StoryListProps) {
+export function ActivityList({ entries, isLive, chosen, areUnfolded, onChoose, onTree }: ActivityListProps) {
   const { at } = useSpeech();
   const list = useRef<HTMLElement>(null);
   const noSearch = useRef<HTMLInputElement>(null);
@@ -63,7 +63,7 @@ export function StoryList({ entries, isLive, chosen, areUnfolded, onChoose, onTr
           {at('newAbove', { n: fresh })}
         </button>
       )}
-      <ol className={css.story} data-testid="story">
+      <ol className={css.entries} data-testid="activity-list">
         {shown.map((entry) => {
           const key = keyOfEntry(entry);
           return (

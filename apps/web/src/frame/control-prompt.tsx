@@ -4,7 +4,7 @@ import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
 
 /** Shows the confirmation dialog for member and link controls (kill, pause, cut) requested with `askControl`. */
-export function ControlDoor() {
+export function ControlPrompt() {
   const controls = useStore(askedControls, (now) => now);
   const ensemble = useStore(live, (now) => now.ensemble);
   if (controls === null || ensemble === null) return null;

@@ -1,34 +1,34 @@
 import { Link } from '@tanstack/react-router';
-import type { MeansView } from '@vivarium/contract';
+import type { DataSourceView } from '@vivarium/contract';
 import { useExplain } from '../i18n/language.ts';
 import { here } from '../wire/address.ts';
+import css from './data-source-chips.module.css';
 import { useConnectionTexts } from './en.ts';
-import css from './means-chips.module.css';
 import { useConnection } from './use-connection.ts';
 
 /** Lists the data sources and their states. The dashboard shows only values that one of these sources provides. */
-export function MeansChips() {
+export function DataSourceChips() {
   const ct = useConnectionTexts();
   const explain = useExplain();
   const { data } = useConnection();
   if (data === undefined || data.embedded) return null;
   return (
-    <ul className={css.chips} aria-label={ct('seenBy')} data-testid="means">
+    <ul className={css.chips} aria-label={ct('seenBy')} data-testid="data-sources">
       {data.means
         .filter(({ name }) => name !== 'member-feed')
-        .map((means) => (
-          <li key={means.name}>
+        .map((source) => (
+          <li key={source.name}>
             <Link
               to="/c/$conn/connections"
               params={{ conn: here }}
               className={css.chip}
-              data-means={means.name}
-              data-state={means.state}
-              title={means.cause === null ? undefined : explain(means)}
+              data-source={source.name}
+              data-state={source.state}
+              title={source.cause === null ? undefined : explain(source)}
             >
-              <MeansMark state={means.state} />
-              {ct(`means.${means.name}`)}
-              <span className={css.chipState}>{stateText(means, ct)}</span>
+              <DataSourceMark state={source.state} />
+              {ct(`source.${source.name}`)}
+              <span className={css.chipState}>{stateText(source, ct)}</span>
             </Link>
           </li>
         ))}
@@ -37,7 +37,7 @@ export function MeansChips() {
 }
 
 /** Status icon of a data source: filled if on, hollow if off, crossed out if failed. */
-export function MeansMark({ state }: { readonly state: MeansView['state'] }) {
+export function DataSourceMark({ state }: { readonly state: DataSourceView['state'] }) {
   return (
     <svg
       viewBox="0 0 12 12"
@@ -52,7 +52,10 @@ export function MeansMark({ state }: { readonly state: MeansView['state'] }) {
   );
 }
 
-function stateText({ state, resolutionMs }: MeansView, ct: ReturnType<typeof useConnectionTexts>): string {
+function stateText(
+  { state, resolutionMs }: DataSourceView,
+  ct: ReturnType<typeof useConnectionTexts>,
+): string {
   if (state !== 'on' || resolutionMs === null) return ct(`state.${state}`);
   const { idle, busy } = resolutionMs;
   return idle === busy ? ct('every', { ms: idle }) : ct('everyBusy', { ms: idle, busy });
