@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { SampleValues } from '../../apps/server/src/series/member-sample.ts';
-import { Recorder } from '../../apps/server/src/series/recorder.ts';
+import type { SampleValues } from '../../apps/server/src/history/series/member-sample.ts';
+import { Recorder } from '../../apps/server/src/history/series/recorder.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

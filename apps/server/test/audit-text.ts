@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { auditFiles } from '../src/audit/audit-files.ts';
+import { auditFiles } from '../src/storage/audit/audit-files.ts';
 
 /** Returns all lines of the audit log in a data folder, oldest first. */
 export async function auditText(dataDir: string): Promise<string> {

@@ -9,8 +9,8 @@ import {
   startServer,
   zooConfigFrom,
 } from '@vivarium/host';
-import { type Serving, serve } from '../src/server.ts';
-import { stateOf } from '../src/state/ensemble-state.ts';
+import { type Serving, serve } from '../src/main/server.ts';
+import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';
 import { SlowLink } from './slow-link.ts';
 

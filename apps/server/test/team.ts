@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { DeclaredSignIn, DeclaredTeam } from '@vivarium/host';
-import { DashboardServer } from '../src/server.ts';
+import { DashboardServer } from '../src/main/server.ts';
 
 export interface TeamServer {
   readonly base: string;

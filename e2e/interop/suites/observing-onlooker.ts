@@ -1,6 +1,9 @@
 import type { DataTree } from '@vivarium/engine';
 import type { EnsembleView, MemberView } from '@vivarium/timeline';
-import { type EnsembleWatch, watchEnsemble } from '../../../apps/server/src/ensemble/watch-ensemble.ts';
+import {
+  type EnsembleWatch,
+  watchEnsemble,
+} from '../../../apps/server/src/source/ensemble/watch-ensemble.ts';
 import { fourLetterWord } from '../../harness/index.ts';
 
 const patienceMs = 60_000;
@@ -22,18 +25,18 @@ export class Onlooker {
         pollIntervalMs: 1_000,
         canary: false,
         embedded: false,
-        inside: { probe: true, tap: true, directory: dataDir },
+        quorumObserver: { probe: true, tap: true, directory: dataDir },
       },
       Date.now,
     );
   }
 
   get view(): EnsembleView {
-    return this.watch.picture.current;
+    return this.watch.viewModel.current;
   }
 
   get tree(): DataTree {
-    const { tree } = this.watch.inside;
+    const { tree } = this.watch.quorumObserver;
     if (tree === null) throw new Error('there is no replica');
     return tree;
   }
@@ -51,7 +54,7 @@ export class Onlooker {
     await this.until('probe and tap', () => {
       const { means, verdict } = this.view;
       const isOn = means['election-probe'].name === 'on' && means['observer-tap'].name === 'on';
-      return isOn && this.watch.inside.isStreaming && verdict.kind === 'led';
+      return isOn && this.watch.quorumObserver.isStreaming && verdict.kind === 'led';
     }).catch((error: unknown) => {
       throw new Error(`${String(error)}: ${JSON.stringify({ before: view.means, after: this.view.means })}`);
     });

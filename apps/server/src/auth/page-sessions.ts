@@ -1,7 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { SignInWay } from '@vivarium/contract';
+import type { Principal } from '../base/principal.ts';
 import { digest, draw } from './draw.ts';
-import type { Principal } from './may.ts';
 
 /** Timeouts of sign-in sessions. An open page keeps its session from becoming idle. */
 export interface SessionTimes {

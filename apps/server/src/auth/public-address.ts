@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { type FaultError, refuse } from '../faults.ts';
-import type { Shared } from '../shared.ts';
+import { type FaultError, refuse } from '../base/faults.ts';
+import type { Shared } from '../main/shared.ts';
 
 type Served = Pick<Shared, 'team' | 'port'>;
 

@@ -1,6 +1,6 @@
 import type { Right } from '@vivarium/contract';
+import type { Principal } from '../base/principal.ts';
 import { digest, draw } from './draw.ts';
-import type { Principal } from './may.ts';
 import {
   type Entry,
   isSame,

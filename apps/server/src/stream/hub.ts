@@ -9,7 +9,7 @@ import {
   type ResetMessage,
   STRATA_KEPT,
 } from '@vivarium/contract';
-import type { EnsemblePicture } from '../ensemble/picture.ts';
+import type { EnsembleViewModel } from '../source/ensemble/view-model.ts';
 import { Pending } from './pending.ts';
 import { Ring } from './ring.ts';
 
@@ -40,9 +40,9 @@ export interface Subscriber {
 }
 
 /** Returns the jobs and the write protection state, to be included in a `ResetMessage` (a page's complete state). */
-export type Desk = () => Pick<ResetMessage, 'jobs' | 'guard'>;
+export type WriteState = () => Pick<ResetMessage, 'jobs' | 'guard'>;
 
-const NO_DESK: ReturnType<Desk> = {
+const NO_WRITE_STATE: ReturnType<WriteState> = {
   jobs: [],
   guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
 };
@@ -51,7 +51,7 @@ const NO_DESK: ReturnType<Desk> = {
 export class Hub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
-  readonly #picture: EnsemblePicture;
+  readonly #viewModel: EnsembleViewModel;
   readonly #wallMs: () => number;
   readonly #ring = new Ring<Change>(CHANGES_KEPT);
   readonly #pending = new Pending();
@@ -64,17 +64,17 @@ export class Hub {
   #second = { startMs: 0, listed: 0, thinned: null as EventView | null };
   #batch: ReturnType<typeof setTimeout> | undefined;
   #flushedAtMs = 0;
-  #desk: Desk = () => NO_DESK;
+  #writeState: WriteState = () => NO_WRITE_STATE;
   #means: () => MeansView[] = () => [];
 
-  constructor(picture: EnsemblePicture, wallMs: () => number) {
-    this.#picture = picture;
+  constructor(viewModel: EnsembleViewModel, wallMs: () => number) {
+    this.#viewModel = viewModel;
     this.#wallMs = wallMs;
   }
 
   /** Sets the callback that returns the jobs and the write protection state. Both are sent in every `ResetMessage`. */
-  attach(desk: Desk): void {
-    this.#desk = desk;
+  attach(writeState: WriteState): void {
+    this.#writeState = writeState;
   }
 
   /** Sets the callback that returns the status of each data source. The status is sent in every `ResetMessage`. */
@@ -214,10 +214,10 @@ export class Hub {
       stream: this.stream,
       seq: this.seq,
       nowMs: this.#wallMs(),
-      ensemble: this.#picture.view(),
+      ensemble: this.#viewModel.view(),
       events: [...this.#events],
-      strata: this.#picture.strata(STRATA_KEPT),
-      ...this.#desk(),
+      strata: this.#viewModel.txnBuckets(STRATA_KEPT),
+      ...this.#writeState(),
       means: this.#means(),
     };
   }

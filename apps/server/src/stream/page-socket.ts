@@ -11,11 +11,11 @@ import {
   type ServerMessage,
 } from '@vivarium/contract';
 import type { WebSocket } from 'ws';
-import { faultOf } from '../faults.ts';
-import { fits } from '../fits.ts';
+import { faultOf } from '../base/faults.ts';
+import { fits } from '../base/fits.ts';
 import { batchText } from './batch-text.ts';
 import type { Hub, Subscriber } from './hub.ts';
-import { merged, Pace } from './pace.ts';
+import { merged, Throttle } from './throttle.ts';
 
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
 const STUCK_MS = 30_000;
@@ -62,7 +62,7 @@ export class PageSocket implements Subscriber {
   #seesOutline = false;
   #recipes: readonly FollowedRecipe[] = [];
   #seq = 0;
-  readonly #pace = new Pace();
+  readonly #throttle = new Throttle();
   /** Sequence number of the last change that was reported to `#pace`, which limits how often the page gets updates. */
   #notedSeq = 0;
   #isAdmitted = false;
@@ -128,20 +128,20 @@ export class PageSocket implements Subscriber {
     this.#seq = hub.seq;
     const mine = changes.filter((change) => this.#concerns(change));
     if (mine.length === 0) return;
-    this.#pace.sent(hub.nowMs);
-    this.#sendBatch(this.#pace.isImmediate ? mine : merged(mine));
+    this.#throttle.sent(hub.nowMs);
+    this.#sendBatch(this.#throttle.isImmediate ? mine : merged(mine));
   }
 
   #isDue(): boolean {
     const { hub } = this.#options;
-    if (this.#pace.isImmediate) return true;
+    if (this.#throttle.isImmediate) return true;
     const fresh = hub.since(Math.max(this.#seq, this.#notedSeq));
     this.#notedSeq = hub.seq;
     // If the unsent changes are no longer in the hub's ring buffer, the page needs the complete state again. This
     // happens after `Hub.renew` or a burst of changes.
     if (fresh === null) return true;
-    for (const change of fresh) if (this.#concerns(change)) this.#pace.note(change);
-    return this.#pace.isDue(hub.nowMs);
+    for (const change of fresh) if (this.#concerns(change)) this.#throttle.note(change);
+    return this.#throttle.isDue(hub.nowMs);
   }
 
   #concerns(change: Change): boolean {
@@ -192,7 +192,7 @@ export class PageSocket implements Subscriber {
     if (this.#seesOutline && !sawOutline) this.#options.onOutline();
     this.#recipes = message.recipes ?? [];
     if (this.#recipes.length > 0) this.#options.onRecipes();
-    this.#pace.set(message.figuresMs ?? 0, message.hidden === true);
+    this.#throttle.set(message.figuresMs ?? 0, message.hidden === true);
     this.flush();
   }
 
@@ -222,7 +222,7 @@ export class PageSocket implements Subscriber {
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
     this.#seq = message.seq;
-    this.#pace.sent(message.nowMs);
+    this.#throttle.sent(message.nowMs);
     this.#send(message);
   }
 

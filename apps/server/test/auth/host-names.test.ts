@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { checkedAddress } from '../../src/auth/address-policy.ts';
+import { checkedAddress } from '../../src/base/address-policy.ts';
 
 const FOUND = { address: '10.0.0.1', family: 4 };
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkedAddress, isDiallable } from '../../src/auth/address-policy.ts';
-import { contentPolicy } from '../../src/auth/policy.ts';
-import { RateLimit } from '../../src/auth/rate-limit.ts';
-import { withNonce } from '../../src/routes/page.ts';
+import { checkedAddress, isDiallable } from '../../src/base/address-policy.ts';
+import { withNonce } from '../../src/http/routes/page.ts';
+import { contentPolicy } from '../../src/http/session/policy.ts';
+import { RateLimit } from '../../src/http/session/rate-limit.ts';
 
 describe('rate limit', () => {
   it('allows each caller a burst and then a steady rate', () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { placeOf, sessionCookie } from '../../src/auth/cookie.ts';
 import { digest } from '../../src/auth/draw.ts';
 import { PageSessions } from '../../src/auth/page-sessions.ts';
-import { signedIn, TestSettings } from '../access/team.ts';
+import { placeOf, sessionCookie } from '../../src/http/session/cookie.ts';
+import { signedIn, TestSettings } from './access/team.ts';
 
 it('a person has five sessions: the sixth ends the one that was unused longest, and no other person’s', () => {
   let nowMs = 0;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { addressOf, checkedHost, originRefusal, ownOrigin } from '../../src/auth/public-address.ts';
-import { FaultError } from '../../src/faults.ts';
-import type { Shared } from '../../src/shared.ts';
+import { FaultError } from '../../src/base/faults.ts';
+import type { Shared } from '../../src/main/shared.ts';
 
 const at = (publicUrl: string | null): Pick<Shared, 'team' | 'port'> => ({
   port: () => 8080,

@@ -1,12 +1,12 @@
 import { EVENTS_KEPT } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { EnsemblePicture } from '../../src/ensemble/picture.ts';
+import { EnsembleViewModel } from '../../src/source/ensemble/view-model.ts';
 import { Hub } from '../../src/stream/hub.ts';
 
 it('the event list keeps events of members, however many znodes are written', () => {
   let nowMs = 0;
   const hub = new Hub(
-    new EnsemblePicture({ label: '', embedded: true, pollIntervalMs: 100 }, 0),
+    new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0),
     () => nowMs,
   );
   hub.tell('modeChanged', { member: 'zk-1' });

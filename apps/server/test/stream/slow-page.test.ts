@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { type PageMessage, QUEUE_BYTES_MAX, type ServerMessage } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
-import { EnsemblePicture } from '../../src/ensemble/picture.ts';
+import { EnsembleViewModel } from '../../src/source/ensemble/view-model.ts';
 import { Hub } from '../../src/stream/hub.ts';
 import { PageSocket } from '../../src/stream/page-socket.ts';
 
@@ -88,7 +88,10 @@ class Page {
 
 beforeEach(async () => {
   nowMs = 1_000_000;
-  hub = new Hub(new EnsemblePicture({ label: '', embedded: true, pollIntervalMs: 100 }, nowMs), () => nowMs);
+  hub = new Hub(
+    new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, nowMs),
+    () => nowMs,
+  );
   http = createServer().listen(0, '127.0.0.1');
   sockets = new WebSocketServer({ server: http, perMessageDeflate: false });
   pages = [];

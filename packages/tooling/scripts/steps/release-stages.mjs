@@ -193,7 +193,7 @@ export const STAGES = [
     seeds: 0,
     counts: { 'leaders killed': 1 },
     environment: () => ({ VIVARIUM_COMPARE_OUTAGE: '1' }),
-    arguments: () => vitest('apps/server/test/ensemble/embedded.test.ts'),
+    arguments: () => vitest('apps/server/test/source/ensemble/embedded.test.ts'),
   },
   {
     name: 'failovers as the dashboard records them',

@@ -1,0 +1,131 @@
+import type {
+  AccessAnswer,
+  AccessHelper,
+  AccessPage,
+  AccessRow,
+  AccessStep,
+  Right,
+} from '@vivarium/contract';
+import type { DeclaredAccess, DeclaredTeam } from '@vivarium/host';
+import { isWrite, type Person } from '../../base/principal.ts';
+import { RIGHTS } from '../../http/guard-for.ts';
+import { isAllowed, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';
+import type { KnownPerson } from './people.ts';
+import { grants, highest, roleFor } from './roles.ts';
+
+const HELPERS_MAX = 5;
+
+export interface Question {
+  readonly right: Right;
+  readonly ensemble: string;
+  readonly path: string | undefined;
+}
+
+/** Returns the steps of the access check for a person, each marked as passed or failed. */
+export function explain(team: DeclaredTeam, person: Person, question: Question): AccessStep[] {
+  const { right, ensemble, path } = question;
+  const named = linesOf(team, person);
+  const here = named.filter((line) => isOn(line, team, ensemble));
+  const able = here.filter(({ role }) => grants(role, right));
+  const line =
+    able.find((each) => reaches(each, team, ensemble, path)) ??
+    able[0] ??
+    here.find(({ role }) => role === highest(here.map((each) => each.role)));
+  const names = namesOf(person);
+  const name = (line ?? named[0])?.to.find((each) => names.includes(each)) ?? null;
+  const steps: AccessStep[] = [{ kind: 'name', isMet: name !== null, name }];
+  if (name === null) return steps;
+  steps.push({ kind: 'line', isMet: line !== undefined, role: line?.role ?? null, line: line?.line ?? null });
+  if (line === undefined) return steps;
+  steps.push({ kind: 'role', isMet: able.length > 0, role: roleFor(right) });
+  if (able.length > 0 && line.below.length > 0 && path !== undefined && isWrite(right))
+    steps.push({ kind: 'path', isMet: reaches(line, team, ensemble, path), below: [...line.below] });
+  return steps;
+}
+
+/**
+ * Returns the path to check if the question is about a write, otherwise undefined. Access rules can restrict writes to
+ * certain paths, but no other rights.
+ */
+export function pathOf({ right, path }: Question): string | undefined {
+  return isWrite(right) ? path : undefined;
+}
+
+export interface Known {
+  readonly people: readonly KnownPerson[];
+  readonly isHere: (person: KnownPerson) => boolean;
+  /** Whether the caller may see when other people were last online. */
+  readonly showsSeen: boolean;
+}
+
+/** Returns whether and why an action is allowed. If it is not, also lists people who have the right. */
+export function answer(team: DeclaredTeam, person: Person, question: Question, known: Known): AccessAnswer {
+  const asked = { ...question, path: pathOf(question) };
+  const isYes = isAllowed(team, person, asked.right, asked.ensemble, asked.path);
+  return {
+    isAllowed: isYes,
+    steps: explain(team, person, asked),
+    helpers: isYes ? [] : helpersFor(team, asked, known),
+  };
+}
+
+/** Returns the people who have a right, most recently online first. */
+export function helpersFor(
+  team: DeclaredTeam,
+  { right, ensemble, path }: Question,
+  { people, isHere, showsSeen }: Known,
+): AccessHelper[] {
+  const ids = new Set(people.map(({ id }) => id));
+  const named = [...new Set(team.access.flatMap(({ to }) => to))]
+    .filter((id) => /^(user|local):/.test(id) && !ids.has(id))
+    .map((id) => ({ id, name: id.slice(id.indexOf(':') + 1), groups: [], seenMs: 0 }));
+  return [...people, ...named]
+    .filter(({ id }) => !id.startsWith('token:'))
+    .filter((each) => isAllowed(team, each, right, ensemble, path))
+    .sort((a, b) => b.seenMs - a.seenMs)
+    .slice(0, HELPERS_MAX)
+    .map((each) => ({
+      id: each.id,
+      name: each.name,
+      role: highest(linesOn(team, each, ensemble).map(({ role }) => role)) ?? 'admin',
+      seenMs: showsSeen && each.seenMs > 0 ? each.seenMs : null,
+      isHere: showsSeen && each.seenMs > 0 && isHere(each),
+    }));
+}
+
+const linesOn = (team: DeclaredTeam, person: Person, ensemble: string): DeclaredAccess[] =>
+  linesOf(team, person).filter((line) => isOn(line, team, ensemble));
+
+/** Returns a table of the person's rights on each ensemble. Ensembles on which the rights are equal share a row. */
+export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
+  const names = namesOf(person);
+  const rows = new Map<string, AccessRow>();
+  for (const { name, title, tag } of team.ensembles) {
+    const lines = linesOn(team, person, name);
+    const role = highest(lines.map((line) => line.role));
+    const through = lines.filter((line) => line.role === role).flatMap(({ to }) => to);
+    const row = {
+      role,
+      through: [...new Set(through)].filter((each) => names.includes(each)),
+      rights: RIGHTS.filter((right) => isAllowed(team, person, right, name, undefined)),
+      below: writeLimits(lines),
+    };
+    const key = JSON.stringify(row);
+    const found = rows.get(key) ?? { ensembles: [], ...row };
+    found.ensembles.push({ name, title, tag });
+    rows.set(key, found);
+  }
+  return [...rows.values()].sort((a, b) => b.rights.length - a.rights.length);
+}
+
+/** Returns a person's id, name and groups. Groups that no access rule names are listed separately. */
+export function whoIs({ access }: DeclaredTeam, { id, name, groups }: Person): AccessPage['who'] {
+  const used = new Set(access.flatMap(({ to }) => to));
+  const isUsed = (group: string): boolean => used.has(`group:${group}`);
+  return {
+    id,
+    name,
+    groups: groups.filter(isUsed),
+    unusedGroups: groups.filter((group) => !isUsed(group)),
+  };
+}

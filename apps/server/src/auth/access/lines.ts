@@ -1,0 +1,81 @@
+import type { Right } from '@vivarium/contract';
+import type { DeclaredAccess, DeclaredTeam } from '@vivarium/host';
+import type { May, Person } from '../../base/principal.ts';
+import { mayBySession } from '../../base/principal.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import { isWithin } from '../../writes/guard/safe-mode.ts';
+import type { People } from './people.ts';
+import { grants } from './roles.ts';
+import { wholePath } from './rules.ts';
+
+/** Returns every name by which an access rule's `to:` list can match this person: the id and the groups. */
+export function namesOf({ id, groups }: Person): string[] {
+  return [id, ...groups.map((group) => `group:${group}`)];
+}
+
+/** Returns the access rules that name a person or one of their groups. */
+export function linesOf({ access }: DeclaredTeam, person: Person): DeclaredAccess[] {
+  const names = namesOf(person);
+  return access.filter(({ to }) => to.some((name) => names.includes(name)));
+}
+
+/**
+ * Whether an access rule applies to an ensemble. A null `ensemble` means the server itself, and only rules with `on: *`
+ * apply to the server.
+ */
+export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemble: string | null): boolean {
+  if (on.includes('*')) return true;
+  const declared = ensembles.find(({ name }) => name === ensemble);
+  if (declared === undefined) return false;
+  return on.includes(declared.name) || (declared.tag !== null && on.includes(`tag:${declared.tag}`));
+}
+
+/** Returns the paths to which these rules limit writes; empty if one rule allows writes everywhere. */
+export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
+  const writing = lines.filter(({ role }) => grants(role, 'edit'));
+  if (writing.some(({ below }) => below.length === 0)) return [];
+  return [...new Set(writing.flatMap(({ below }) => below))];
+}
+
+/**
+ * Whether an access rule allows writes at and below `path`. For anything but a write, `path` is undefined and the
+ * result is true.
+ */
+export function reaches(
+  { below }: DeclaredAccess,
+  { ensembles }: DeclaredTeam,
+  ensemble: string | null,
+  path: string | undefined,
+): boolean {
+  if (path === undefined || below.length === 0) return true;
+  const declared = ensembles.find(({ name }) => name === ensemble);
+  return declared !== undefined && below.some((top) => isWithin(wholePath(declared, path), top));
+}
+
+/**
+ * Returns a permission check that uses the current access rules of the configuration file. Any signed-in user may view
+ * resources that belong to no ensemble. A user who signed in with a URL printed in the terminal has the rights of that
+ * URL.
+ */
+export function mayByLines(team: TeamSettings, people?: People): May {
+  return (principal, right, ensemble, path) => {
+    const { person } = principal;
+    if (person === undefined) return mayBySession(principal, right, ensemble);
+    people?.note(person);
+    if (ensemble === null && right === 'view') return true;
+    return isAllowed(team.current(), person, right, ensemble, path);
+  };
+}
+
+/** Whether a person has a right on an ensemble. For a write, the right must also cover `path` and its subtree. */
+export function isAllowed(
+  team: DeclaredTeam,
+  person: Person,
+  right: Right,
+  ensemble: string | null,
+  path: string | undefined,
+): boolean {
+  return linesOf(team, person).some(
+    (line) => grants(line.role, right) && isOn(line, team, ensemble) && reaches(line, team, ensemble, path),
+  );
+}

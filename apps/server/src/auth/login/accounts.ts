@@ -1,0 +1,113 @@
+import { join } from 'node:path';
+import { StoredFile } from '../../storage/stored-file.ts';
+import { digest, draw } from '../draw.ts';
+import { hashPassword, isPassword } from './passwords.ts';
+
+/** Lifetime of a link that lets somebody choose a password, ms. */
+export const INVITATION_MS = 3 * 24 * 3_600_000;
+const NAME = /^[a-z0-9][a-z0-9._@+-]{0,62}$/;
+
+export interface Account {
+  readonly name: string;
+  /** argon2id hash of the password; null until the person has chosen a password. */
+  readonly hash: string | null;
+  /** When the password was set, ISO 8601. Login sessions that began before this time are invalid. */
+  readonly since: string;
+  /** The pending link for choosing a password; null if the account has no such link. */
+  readonly invitation: { readonly digest: string; readonly untilMs: number } | null;
+}
+
+/** Normalises a typed account name; null if it is not a valid name. */
+export function accountName(typed: string): string | null {
+  const name = typed.trim().toLowerCase();
+  return NAME.test(name) ? name : null;
+}
+
+/** Accounts of this server, in `accounts.json` of the data folder. */
+export class Accounts {
+  readonly #file: StoredFile<Account>;
+  readonly #nowMs: () => number;
+
+  constructor(dataDir: string, nowMs: () => number) {
+    this.#file = new StoredFile(join(dataDir, 'accounts.json'));
+    this.#nowMs = nowMs;
+  }
+
+  list(): readonly Account[] {
+    return this.#file.entries();
+  }
+
+  find(name: string): Account | null {
+    return this.list().find((each) => each.name === name) ?? null;
+  }
+
+  /** Returns the account with this name and password; null if there is none. Always takes the same time. */
+  async check(name: string | null, password: string): Promise<Account | null> {
+    const found = name === null ? null : this.find(name);
+    return (await isPassword(password, found?.hash ?? null)) ? found : null;
+  }
+
+  /**
+   * Sets an account's password, creating the account if necessary. Invalidates the account's login sessions and its
+   * invitation link.
+   */
+  async setPassword(name: string, password: string): Promise<Account> {
+    const account = { name, hash: await hashPassword(password), since: this.#now(), invitation: null };
+    await this.#put(account);
+    return account;
+  }
+
+  /** Creates a one-time link for choosing a password and returns its secret. Invalidates the old password. */
+  async invite(name: string): Promise<string> {
+    const secret = draw();
+    const invitation = { digest: digest(secret), untilMs: this.#nowMs() + INVITATION_MS };
+    await this.#put({ name, hash: null, since: this.#now(), invitation });
+    return secret;
+  }
+
+  /** Returns the account that an invitation link belongs to; null if the link was used or has expired. */
+  invited(secret: string): Account | null {
+    return this.#invitedIn(this.list(), secret);
+  }
+
+  /** Sets a password through an invitation link and returns the account; null if the link was used or has expired. */
+  async choosePassword(secret: string, password: string): Promise<Account | null> {
+    const hash = await hashPassword(password);
+    let chosen: Account | null = null;
+    await this.#file.change((accounts) => {
+      const invited = this.#invitedIn(accounts, secret);
+      if (invited === null) return accounts;
+      chosen = { name: invited.name, hash, since: this.#now(), invitation: null };
+      return [...accounts.filter(({ name }) => name !== invited.name), chosen];
+    });
+    return chosen;
+  }
+
+  /** Deletes an account. Returns false if it did not exist. */
+  async remove(name: string): Promise<boolean> {
+    let isFound = false;
+    await this.#file.change((accounts) => {
+      isFound = accounts.some((each) => each.name === name);
+      return accounts.filter((each) => each.name !== name);
+    });
+    return isFound;
+  }
+
+  #invitedIn(accounts: readonly Account[], secret: string): Account | null {
+    const wanted = digest(secret);
+    const isMeant = ({ invitation }: Account): boolean =>
+      invitation?.digest === wanted && invitation.untilMs > this.#nowMs();
+    return accounts.find(isMeant) ?? null;
+  }
+
+  #put(account: Account): Promise<void> {
+    return this.#file.change((accounts) => [
+      ...accounts.filter(({ name }) => name !== account.name),
+      account,
+    ]);
+  }
+
+  #now(): string {
+    return new Date(this.#nowMs()).toISOString();
+  }
+}

@@ -1,0 +1,76 @@
+import { join } from 'node:path';
+import type { Principal } from '../../base/principal.ts';
+import { StoredFile } from '../../storage/stored-file.ts';
+import { digest, draw } from '../draw.ts';
+import { API_TOKEN_BEGIN } from '../secrets.ts';
+
+const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
+
+export interface ApiToken {
+  /** Access rules refer to the token as `token:NAME`. */
+  readonly name: string;
+  /** Hash of the token. The token itself is not stored. */
+  readonly digest: string;
+  /** Creation time, ISO 8601. */
+  readonly since: string;
+  readonly until: string;
+}
+
+/** Returns whether a token can have this name. */
+export function isTokenName(name: string): boolean {
+  return NAME.test(name);
+}
+
+/** Tokens with which programs use the API, in `api-tokens.json` of the data folder. */
+export class ApiTokens {
+  readonly #file: StoredFile<ApiToken>;
+  readonly #nowMs: () => number;
+
+  constructor(dataDir: string, nowMs: () => number) {
+    this.#file = new StoredFile(join(dataDir, 'api-tokens.json'));
+    this.#nowMs = nowMs;
+  }
+
+  list(): readonly ApiToken[] {
+    return this.#file.entries();
+  }
+
+  /** Creates a token, and revokes an older one with the same name. */
+  async add(name: string, lifetimeMs: number): Promise<string> {
+    const token = API_TOKEN_BEGIN + draw();
+    const nowMs = this.#nowMs();
+    const entry: ApiToken = {
+      name,
+      digest: digest(token),
+      since: new Date(nowMs).toISOString(),
+      until: new Date(nowMs + lifetimeMs).toISOString(),
+    };
+    await this.#file.change((tokens) => [...tokens.filter((each) => each.name !== name), entry]);
+    return token;
+  }
+
+  /** Revokes a token. Returns false if it did not exist. */
+  async remove(name: string): Promise<boolean> {
+    let isFound = false;
+    await this.#file.change((tokens) => {
+      isFound = tokens.some((each) => each.name === name);
+      return tokens.filter((each) => each.name !== name);
+    });
+    return isFound;
+  }
+
+  /** Returns the entry of a token; null if it is unknown or has expired. */
+  find(token: string): ApiToken | null {
+    const wanted = digest(token);
+    const found = this.list().find((each) => each.digest === wanted);
+    return found === undefined || Date.parse(found.until) <= this.#nowMs() ? null : found;
+  }
+
+  /** Resolves an API token to its principal; null if the token is unknown or has expired. */
+  readonly program = (token: string): Principal | null => {
+    const found = this.find(token);
+    if (found === null) return null;
+    const id = `token:${found.name}`;
+    return { who: id, rights: [], person: { id, name: found.name, groups: [] } };
+  };
+}

@@ -1,0 +1,132 @@
+import { type DeclaredSignIn, readSecret } from '@vivarium/host';
+import type { ClientAuth, Configuration } from 'openid-client';
+import type { TeamSettings } from '../../base/team-settings.ts';
+
+type Declared = NonNullable<DeclaredSignIn['oidc']>;
+
+/** State of one sign-in attempt, kept until the provider redirects the user back. */
+export interface Attempt {
+  readonly state: string;
+  readonly nonce: string;
+  readonly verifier: string;
+}
+
+/** Result of a completed sign-in: the provider's claims about the user, and the ID token. */
+export interface SignedIn {
+  readonly claims: Readonly<Record<string, unknown>>;
+  readonly idToken: string | null;
+}
+
+/** How long the provider's discovery document is cached, ms. It expires because the endpoints in it may change. */
+const DISCOVERED_MS = 3_600_000;
+const TIMEOUT_S = 10;
+/** Tolerated clock skew between this server and the provider, in seconds. */
+const CLOCKS_S = 30;
+
+/** The OpenID provider named in the configuration file. `openid-client` is only loaded when it is first needed. */
+export class OidcProvider {
+  readonly #team: TeamSettings;
+  readonly #nowMs: () => number;
+  #discovered: { readonly key: string; readonly atMs: number; readonly config: Configuration } | null = null;
+
+  constructor(team: TeamSettings, nowMs: () => number) {
+    this.#team = team;
+    this.#nowMs = nowMs;
+  }
+
+  get declared(): Declared | null {
+    return this.#team.current().signIn.oidc;
+  }
+
+  /** Starts a sign-in: returns the provider's authorization URL, and the state for checking its response. */
+  async begin(callback: URL): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+    const client = await import('openid-client');
+    const config = await this.#configuration();
+    const attempt = {
+      state: client.randomState(),
+      nonce: client.randomNonce(),
+      verifier: client.randomPKCECodeVerifier(),
+    };
+    const url = client.buildAuthorizationUrl(config, {
+      redirect_uri: callback.href,
+      scope: scopesOf(config),
+      state: attempt.state,
+      nonce: attempt.nonce,
+      code_challenge: await client.calculatePKCECodeChallenge(attempt.verifier),
+      code_challenge_method: 'S256',
+    });
+    return { url, attempt };
+  }
+
+  /** Completes a sign-in by verifying the provider's response. @throws an error that `causeOf` can explain */
+  async finish(answer: URL, { state, nonce, verifier }: Attempt): Promise<SignedIn> {
+    const client = await import('openid-client');
+    const config = await this.#configuration();
+    const tokens = await client.authorizationCodeGrant(config, answer, {
+      expectedState: state,
+      expectedNonce: nonce,
+      pkceCodeVerifier: verifier,
+    });
+    const claims = tokens.claims() ?? { sub: '' };
+    // Many providers return name and groups only from the userinfo endpoint.
+    const more =
+      config.serverMetadata().userinfo_endpoint === undefined
+        ? {}
+        : await client.fetchUserInfo(config, tokens.access_token, claims.sub);
+    return { claims: { ...more, ...claims }, idToken: tokens.id_token ?? null };
+  }
+
+  /** Returns the provider's sign-out URL; null if the provider has none. */
+  async endUrl(idToken: string, next: URL): Promise<URL | null> {
+    if (this.declared === null) return null;
+    const client = await import('openid-client');
+    const config = await this.#configuration();
+    if (config.serverMetadata().end_session_endpoint === undefined) return null;
+    return client.buildEndSessionUrl(config, { id_token_hint: idToken, post_logout_redirect_uri: next.href });
+  }
+
+  async #configuration(): Promise<Configuration> {
+    const { declared } = this;
+    if (declared === null) throw new Error('the configuration names no OpenID provider');
+    const { issuer, clientId } = declared;
+    const key = `${issuer.href} ${clientId}`;
+    const known = this.#discovered;
+    if (known?.key === key && this.#nowMs() - known.atMs < DISCOVERED_MS) return known.config;
+    const client = await import('openid-client');
+    const metadata = { [client.clockTolerance]: CLOCKS_S };
+    const config = await client.discovery(issuer, clientId, metadata, this.#authentication(client), {
+      timeout: TIMEOUT_S,
+      // Verify the token's signature, even though the token comes directly from the provider. Allow plain HTTP only if
+      // the issuer's URL begins with `http:`.
+      execute: [
+        client.enableNonRepudiationChecks,
+        ...(issuer.protocol === 'http:' ? [client.allowInsecureRequests] : []),
+      ],
+    });
+    this.#discovered = { key, atMs: this.#nowMs(), config };
+    return config;
+  }
+
+  /**
+   * Returns a function that adds the client secret to a request, in a form that the provider supports. The secret is
+   * read again for each request, because it may have been replaced.
+   */
+  #authentication(client: typeof import('openid-client')): ClientAuth {
+    return (server, ...request) => {
+      const source = this.declared?.clientSecret ?? null;
+      if (source === null) return client.None()(server, ...request);
+      const secret = readSecret(source, 'login.oidc.clientSecret');
+      const forms = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic'];
+      const authenticate = forms.includes('client_secret_basic')
+        ? client.ClientSecretBasic(secret)
+        : client.ClientSecretPost(secret);
+      return authenticate(server, ...request);
+    };
+  }
+}
+
+function scopesOf(config: Configuration): string {
+  const { scopes_supported: offered } = config.serverMetadata();
+  const groups = offered?.includes('groups') === true ? ['groups'] : [];
+  return ['openid', 'email', 'profile', ...groups].join(' ');
+}

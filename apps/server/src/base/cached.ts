@@ -1,0 +1,57 @@
+export interface CachedOptions<T> {
+  /** How long a result is cached, ms; or a function that computes this from the duration of the read. */
+  readonly keptMs: number | ((tookMs: number) => number);
+  readonly nowMs: () => number;
+  readonly read: () => Promise<T>;
+}
+
+interface Answer<T> {
+  readonly value: Promise<T>;
+  /** When the read finished; null while it is in progress. */
+  endedAtMs: number | null;
+  keptMs: number;
+}
+
+/** Caches the result of `options.read` for a limited time. If a read fails, the next call tries again. */
+export class Cached<T> {
+  readonly #options: CachedOptions<T>;
+  #answer: Answer<T> | null = null;
+  #latest: T | null = null;
+
+  constructor(options: CachedOptions<T>) {
+    this.#options = options;
+  }
+
+  /** Returns the cached value, or calls `read` again if the value is too old. Rejects if `read` fails. */
+  get(): Promise<T> {
+    const nowMs = this.#options.nowMs();
+    const { endedAtMs = 0, keptMs = -1, value } = this.#answer ?? {};
+    // Use the absolute difference, because a wall clock can be set back.
+    const isFresh = endedAtMs === null || Math.abs(nowMs - endedAtMs) <= keptMs;
+    return value !== undefined && isFresh ? value : this.#read(nowMs);
+  }
+
+  /** Returns the last answer without waiting, and renews it in the background if it is too old. */
+  latest(): T | null {
+    this.get().catch(() => undefined);
+    return this.#latest;
+  }
+
+  #read(startedMs: number): Promise<T> {
+    const { keptMs, nowMs, read } = this.#options;
+    const answer: Answer<T> = { value: read(), endedAtMs: null, keptMs: 0 };
+    this.#answer = answer;
+    answer.value.then(
+      (value) => {
+        this.#latest = value;
+        answer.endedAtMs = nowMs();
+        answer.keptMs = typeof keptMs === 'number' ? keptMs : keptMs(answer.endedAtMs - startedMs);
+      },
+      () => {
+        this.#latest = null;
+        if (this.#answer === answer) this.#answer = null;
+      },
+    );
+    return answer.value;
+  }
+}

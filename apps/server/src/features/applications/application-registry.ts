@@ -1,0 +1,240 @@
+import { isWithin } from '@vivarium/client';
+import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
+import { CANARY_PATH } from '@vivarium/observe';
+import { Cached } from '../../base/cached.ts';
+import { inParallel } from '../../base/in-parallel.ts';
+import { below, nameOf, parentOf } from '../../base/paths.ts';
+import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
+import { lineName } from '../recipes/line-name.ts';
+import { GENERAL_RECOGNISERS, RECOGNISERS } from './all-recognisers.ts';
+import type { Recogniser } from './recogniser.ts';
+
+/** Cache lifetime of the application list, ms. */
+const FRESH_MS = 5_000;
+/**
+ * Interval between searches of the tree for new applications (such as Kafka or HBase), ms. In between, only the znodes
+ * of known applications are read. A new znode that could be an application's root triggers an earlier search.
+ */
+const SEARCH_MS = 30_000;
+/** Maximum number of reads for building the application list once. Each read sends at most two requests. */
+const READS_MAX = 600;
+/** Maximum depth below `/` at which to search for the root znode of an application, such as `/kafka`. */
+const DEPTH_MAX = 3;
+/** Maximum number of children of each znode that are searched. */
+const WIDTH_MAX = 100;
+const LOOKS_IN_FLIGHT = 8;
+const CLIENTS_MAX = 200;
+/** Maximum number of sessions whose role (such as Kafka broker) is remembered, including sessions that have ended. */
+const REMEMBERED_MAX = 5_000;
+
+/** Internal znodes of ZooKeeper and of the dashboard. */
+const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
+
+export interface Found {
+  readonly applications: readonly ApplicationView[];
+  /** Root paths of the subtrees that belong to a recognised application. */
+  readonly owned: readonly string[];
+  readonly isPartial: boolean;
+}
+
+type KnownClient = NonNullable<EndedSession['client']>;
+type StoreClient = (session: string, client: KnownClient) => void;
+
+interface Looked {
+  readonly applications: readonly ApplicationView[];
+  readonly owned: readonly string[];
+  readonly below: readonly string[];
+  readonly isCut: boolean;
+}
+
+export interface ApplicationRegistryDeps {
+  /** `client` returns the connected client, and throws CONNECTIONLOSS if there is no connection. */
+  readonly ensemble: Pick<EnsembleWatch, 'client' | 'replica' | 'hub'>;
+  readonly aliasOf: (session: bigint) => string;
+  readonly wallMs: () => number;
+}
+
+/**
+ * Detects which applications (Kafka, ClickHouse, HBase, …) use the ensemble, from the znodes that they create. Reads
+ * znodes only on demand, not in the background.
+ */
+export class ApplicationRegistry {
+  readonly #deps: ApplicationRegistryDeps;
+  readonly #list: Cached<ApplicationList>;
+  #searched: {
+    readonly atMs: number;
+    readonly roots: readonly string[];
+    readonly owned: readonly string[];
+    readonly isPartial: boolean;
+  } | null = null;
+
+  /**
+   * Role and name of each application client (such as a Kafka broker), by session alias. The least recently seen client
+   * comes first. Entries remain after their session ends.
+   */
+  readonly #clients = new Map<string, KnownClient>();
+  #store: StoreClient | null = null;
+
+  /** Whether the root znode of a new application, such as `/kafka`, may have been created since the last search. */
+  #isChanged = false;
+  readonly #unfollow: () => void;
+
+  constructor(deps: ApplicationRegistryDeps) {
+    this.#deps = deps;
+    const read = async () => this.#remember(await this.#read(deps.wallMs()));
+    this.#list = new Cached({ keptMs: FRESH_MS, nowMs: deps.wallMs, read });
+    this.#unfollow = deps.ensemble.hub.follow((changes) => {
+      this.#isChanged ||= changes === null || changes.some((change) => this.#mayAdd(change));
+    });
+  }
+
+  close(): void {
+    this.#unfollow();
+  }
+
+  /** Returns the recognised applications, cached for `FRESH_MS`. @throws errors of the ZooKeeper reads */
+  list(): Promise<ApplicationList> {
+    return this.#list.get();
+  }
+
+  /**
+   * Returns the root paths of the subtrees that belong to recognised applications, such as Kafka.
+   * @throws errors of the ZooKeeper reads
+   */
+  async owned(): Promise<readonly string[]> {
+    await this.list();
+    return this.#searched?.owned ?? [];
+  }
+
+  /** Like `owned`, but returns the result of the last search without reading anything. */
+  get lastOwned(): readonly string[] {
+    return this.#searched?.owned ?? [];
+  }
+
+  /**
+   * Restores the application clients (such as Kafka brokers) that were saved before a restart, keyed by session alias.
+   * From then on, `store` is called for each client that is new or changes its role.
+   */
+  continueWith(earlier: ReadonlyMap<string, KnownClient>, store: StoreClient): void {
+    const listed = new Map(this.#clients);
+    this.#clients.clear();
+    this.#store = null;
+    this.#keep(earlier);
+    this.#store = store;
+    this.#keep(listed);
+  }
+
+  /**
+   * Returns the role and name of a session's client, such as Kafka broker 3, even after the session has ended. Returns
+   * null if the session was never recognised as the client of an application.
+   */
+  clientOf(session: string): EndedSession['client'] {
+    return this.#clients.get(session) ?? null;
+  }
+
+  #remember(list: ApplicationList): ApplicationList {
+    this.#keep(
+      new Map(
+        list.applications.flatMap(({ certainty, clients }) =>
+          clients.map(({ session, role, name }) => [session, { role, name, certainty }] as const),
+        ),
+      ),
+    );
+    return list;
+  }
+
+  #keep(clients: ReadonlyMap<string, KnownClient>): void {
+    for (const [session, client] of clients) {
+      if (this.#clients.get(session)?.role !== client.role) this.#store?.(session, client);
+      this.#clients.delete(session);
+      this.#clients.set(session, client);
+    }
+    for (const session of this.#clients.keys()) {
+      if (this.#clients.size <= REMEMBERED_MAX) break;
+      this.#clients.delete(session);
+    }
+  }
+
+  #mayAdd(change: Change): boolean {
+    if (change.kind === 'reread') return true;
+    if (change.kind !== 'znode' || change.change !== 'created') return false;
+    const { path } = change;
+    // Ignore sequential nodes: locks, elections and queues create them all the time.
+    if (path.split('/').length - 1 > DEPTH_MAX || lineName(nameOf(path)) !== null) return false;
+    const roots = this.#searched?.roots ?? [];
+    return !roots.some((root) => root !== '/' && isWithin(root, path));
+  }
+
+  async #read(atMs: number): Promise<ApplicationList> {
+    const { ensemble, aliasOf } = this.#deps;
+    const tree = new LimitedSample(ensemble.client, ensemble.replica, READS_MAX);
+    const known = this.#searched;
+    if (known !== null && !this.#isChanged && Math.abs(atMs - known.atMs) < SEARCH_MS) {
+      const looked = await inParallel(known.roots, LOOKS_IN_FLIGHT, (root) => look(root, tree, aliasOf));
+      const applications = looked.flatMap((each) => each.applications);
+      return { atMs, applications, isPartial: known.isPartial || tree.isSpent };
+    }
+    this.#isChanged = false;
+    const { applications, owned, isPartial } = await findApplications(tree, aliasOf);
+    const roots = [...new Set(applications.map(({ root }) => root))];
+    this.#searched = { atMs, roots, owned, isPartial: isPartial || tree.isSpent };
+    return { atMs, applications: [...applications], isPartial: this.#searched.isPartial };
+  }
+}
+
+/**
+ * Finds the subtrees of known applications, such as Kafka or HBase. The search is breadth-first, so that subtrees near
+ * `/` are found even in a very large tree.
+ */
+export async function findApplications(
+  tree: TreeSample,
+  aliasOf: (session: bigint) => string,
+): Promise<Found> {
+  const applications: ApplicationView[] = [];
+  const owned: string[] = [];
+  let isPartial = false;
+  let level: readonly string[] = ['/'];
+  for (let depth = 0; depth <= DEPTH_MAX && level.length > 0; depth += 1) {
+    const looked = await inParallel(level, LOOKS_IN_FLIGHT, (path) => look(path, tree, aliasOf));
+    applications.push(...looked.flatMap((each) => each.applications));
+    owned.push(...looked.flatMap((each) => each.owned));
+    if (looked.some(({ isCut }) => isCut)) isPartial = true;
+    const next = looked.flatMap((each) => each.below);
+    if (next.length > READS_MAX) isPartial = true;
+    level = next.slice(0, READS_MAX);
+  }
+  applications.sort((a, b) => (a.root < b.root ? -1 : a.root > b.root ? 1 : 0));
+  return { applications, owned, isPartial };
+}
+
+async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) => string): Promise<Looked> {
+  const names = await tree.names(root);
+  if (typeof names === 'string')
+    return { applications: [], owned: [], below: [], isCut: names === 'unknown' };
+  const all = new Set(names);
+  const applications: ApplicationView[] = [];
+  const found: Recogniser[] = [];
+  for (const recogniser of [...RECOGNISERS, ...GENERAL_RECOGNISERS]) {
+    if (found.length > 0 && GENERAL_RECOGNISERS.includes(recogniser)) break;
+    const recognised = await recogniser.recognise(root, all, tree);
+    if (recognised === null) continue;
+    found.push(recogniser);
+    const { certainty, facts, clients } = recognised;
+    const named = clients.slice(0, CLIENTS_MAX).map(({ session, ...rest }) => ({
+      session: aliasOf(session),
+      ...rest,
+    }));
+    applications.push({ root, certainty, facts, clients: named });
+  }
+  const isGeneral = found.some((recogniser) => GENERAL_RECOGNISERS.includes(recogniser));
+  // Several applications (such as Kafka and HBase) can keep their znodes directly under `/`. Any other root belongs to
+  // one application, so do not search below it.
+  if (found.length > 0 && root !== '/')
+    return { applications, owned: isGeneral ? [] : [root], below: [], isCut: false };
+  const parts = new Set(found.flatMap((recogniser) => recogniser.parts));
+  const others = names.filter((name) => !parts.has(name)).map((name) => below(root, name));
+  const searched = others.filter((path) => !NOT_SEARCHED.has(path));
+  const owned = isGeneral ? [] : [...parts].map((part) => below(root, part));
+  return { applications, owned, below: searched.slice(0, WIDTH_MAX), isCut: searched.length > WIDTH_MAX };
+}

@@ -1,0 +1,103 @@
+import { below } from '../../base/paths.ts';
+import type { TreeSample } from '../../tree/tree-sample.ts';
+import type { NamedClient, Recogniser } from './recogniser.ts';
+
+/** Limits of the search for tables. */
+export interface TableLimits {
+  readonly tables: number;
+  /** Maximum number of znodes whose children are listed to find the tables. */
+  readonly lists: number;
+}
+
+/** Search limits that keep the load low. With three ClickHouse replicas per table, a search costs about 100 reads. */
+const FEW: TableLimits = { tables: 20, lists: 60 };
+const REPLICAS_MAX = 20;
+/** Maximum depth of a table below /clickhouse/tables. Usual layouts there are SHARD/DATABASE/TABLE and UUID/SHARD. */
+const DEPTH_MAX = 4;
+
+/** Children that every replicated table has, from createTableIfNotExists in StorageReplicatedMergeTree.cpp. */
+const TABLE_PARTS = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'replicas'];
+
+/**
+ * Recognises ClickHouse with replicated tables. Each replica of a table is a persistent node below `replicas`. The
+ * replica's server owns its ephemeral child `is_active`. Source: ReplicatedMergeTreeRestartingThread.cpp.
+ */
+export const clickhouse: Recogniser = {
+  parts: ['tables', 'task_queue'],
+  async recognise(root, names, tree) {
+    if (!names.has('tables')) return null;
+    const { tables, isPartial } = await replicatedTables(root, tree, FEW);
+    if (tables.length === 0) return null;
+    const clients = new Map<bigint, NamedClient>();
+    let replicas = 0;
+    let inactive: number | null = 0;
+    let isCut = isPartial;
+    for (const table of tables) {
+      const replicasPath = below(table, 'replicas');
+      const found = await tree.names(replicasPath);
+      if (typeof found === 'string') {
+        inactive = null;
+        continue;
+      }
+      if (found.length > REPLICAS_MAX) isCut = true;
+      const read = found.slice(0, REPLICAS_MAX);
+      replicas += read.length;
+      const marks = await Promise.all(
+        read.map((name) => tree.node(`${below(replicasPath, name)}/is_active`)),
+      );
+      for (const [at, mark] of marks.entries()) {
+        const name = read[at] as string;
+        if (mark === 'unknown') inactive = null;
+        else if (mark === 'absent') inactive = inactive === null ? null : inactive + 1;
+        else if (mark.session !== null && !clients.has(mark.session))
+          clients.set(mark.session, {
+            session: mark.session,
+            role: 'replica',
+            name,
+            path: below(replicasPath, name),
+          });
+      }
+    }
+    return {
+      certainty: 'certain',
+      facts: {
+        kind: 'clickhouse',
+        servers: inactive === null ? null : clients.size,
+        tables: tables.length,
+        replicas,
+        inactive,
+        isPartial: isCut,
+      },
+      clients: [...clients.values()],
+    };
+  },
+};
+
+/**
+ * Returns the paths of a ClickHouse cluster's replicated tables. Searches level by level, because the depth depends on
+ * the paths that the user chose for the tables.
+ */
+export async function replicatedTables(
+  root: string,
+  tree: TreeSample,
+  limits: TableLimits,
+): Promise<{ readonly tables: readonly string[]; readonly isPartial: boolean }> {
+  const tables: string[] = [];
+  let isPartial = false;
+  let listed = 0;
+  let level = [below(root, 'tables')];
+  for (let depth = 0; depth <= DEPTH_MAX && level.length > 0; depth += 1) {
+    const next: string[] = [];
+    for (const path of level) {
+      if (listed >= limits.lists || tables.length >= limits.tables) return { tables, isPartial: true };
+      listed += 1;
+      const names = await tree.names(path);
+      if (names === 'absent') continue;
+      if (names === 'unknown') isPartial = true;
+      else if (TABLE_PARTS.every((part) => names.includes(part))) tables.push(path);
+      else next.push(...names.map((name) => below(path, name)));
+    }
+    level = next;
+  }
+  return { tables, isPartial };
+}

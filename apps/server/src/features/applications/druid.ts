@@ -1,0 +1,66 @@
+import type { ClientRole, RoleHolder } from '@vivarium/contract';
+import { below } from '../../base/paths.ts';
+import type { TreeSample } from '../../tree/tree-sample.ts';
+import { clientsBelow, countBelow, latchLeader, type Recogniser } from './recogniser.ts';
+
+/** Names of built-in roles from NodeRole.java. Extensions can add others. */
+const ROLES: Readonly<Record<string, ClientRole>> = {
+  BROKER: 'broker',
+  COORDINATOR: 'coordinator',
+  HISTORICAL: 'historical',
+  MIDDLE_MANAGER: 'middleManager',
+  OVERLORD: 'overlord',
+  ROUTER: 'router',
+};
+
+/**
+ * Druid. ZkPathsConfig.java defines the paths below the configurable base `/druid`. Each server owns an ephemeral node
+ * `internal-discovery/ROLE/HOST:PORT` (CuratorDruidNodeAnnouncer.java). Coordinators and overlords elect their leaders at
+ * `_COORDINATOR` and `_OVERLORD` (DiscoveryModule.java), where each participant's data are its URL.
+ */
+export const druid: Recogniser = {
+  parts: [
+    'announcements',
+    'coordinator',
+    'discovery',
+    'indexer',
+    'internal-discovery',
+    'loadQueue',
+    'overlord',
+    'properties',
+    'segments',
+    'servedSegments',
+  ],
+  async recognise(root, names, tree) {
+    if (!names.has('internal-discovery')) return null;
+    const discovery = below(root, 'internal-discovery');
+    const roles = await tree.names(discovery);
+    const paths = typeof roles === 'string' ? [] : roles.map((role) => below(discovery, role));
+    const [counts, clients, coordinator, overlord] = await Promise.all([
+      Promise.all(paths.map((path) => countBelow(tree, path))),
+      Promise.all(paths.map((path, at) => clientsBelow(tree, path, ROLES[roles[at] as string] ?? 'server'))),
+      leaderAt(tree, below(root, 'coordinator/_COORDINATOR')),
+      leaderAt(tree, below(root, 'overlord/_OVERLORD')),
+    ]);
+    const isCounted = roles !== 'unknown' && !counts.includes(null);
+    return {
+      certainty: names.has('coordinator') || names.has('overlord') ? 'certain' : 'probable',
+      facts: {
+        kind: 'druid',
+        servers: isCounted ? counts.reduce<number>((sum, count) => sum + (count ?? 0), 0) : null,
+        coordinator,
+        overlord,
+      },
+      clients: clients.flat(),
+    };
+  },
+};
+
+async function leaderAt(tree: TreeSample, path: string): Promise<RoleHolder> {
+  const leader = await latchLeader(tree, path);
+  if (leader === null) return { is: 'vacant' };
+  const node = leader === 'unknown' ? leader : await tree.node(leader);
+  if (typeof node === 'string' || node.data === null) return { is: 'unknown' };
+  const url = Buffer.from(node.data).toString('utf8');
+  return { is: 'held', by: url.replace(/^https?:\/\//, '') };
+}

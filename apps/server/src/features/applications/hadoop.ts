@@ -1,0 +1,56 @@
+import type { RoleHolder } from '@vivarium/contract';
+import { below } from '../../base/paths.ts';
+import type { SampledNode, Unread } from '../../tree/tree-sample.ts';
+import { protobufFields } from './protobuf.ts';
+import { ownersOf, type Recogniser } from './recogniser.ts';
+
+const LOCK = 'ActiveStandbyElectorLock';
+/** Znode that outlives the lock, so that the next active Hadoop server can fence the previous one. */
+const BREADCRUMB = 'ActiveBreadCrumb';
+
+/**
+ * Recognises Hadoop high availability. Each HDFS name service has a znode below `/hadoop-ha`, and each YARN cluster has
+ * one below `/yarn-leader-election`. Both parent paths are configurable.
+ *
+ * Each such znode has two children, a lock and a breadcrumb (see ActiveStandbyElector.java). Their data is an
+ * ActiveNodeInfo (HAZKInfo.proto) for HDFS, or an ActiveRMInfoProto (yarn_server_common_protos.proto) for YARN. Standby
+ * servers own no znodes.
+ */
+export const hadoop: Recogniser = {
+  parts: [],
+  async recognise(root, names, tree) {
+    if (!names.has(LOCK) && !names.has(BREADCRUMB)) return null;
+    const lockPath = below(root, LOCK);
+    const [lock, breadcrumb] = await Promise.all([tree.node(lockPath), tree.node(below(root, BREADCRUMB))]);
+    const known = infoIn(lock) ?? infoIn(breadcrumb);
+    // If the znode's data cannot be read, use the path to distinguish YARN from HDFS.
+    const kind = known?.kind ?? (root.includes('yarn') ? 'yarn' : 'hdfs');
+    const by = infoIn(lock)?.name;
+    const active: RoleHolder =
+      lock === 'absent' ? { is: 'vacant' } : by === undefined ? { is: 'unknown' } : { is: 'held', by };
+    const role = kind === 'hdfs' ? 'nameNode' : 'resourceManager';
+    return {
+      certainty: known === null ? 'probable' : 'certain',
+      facts: { kind, active },
+      clients: await ownersOf(tree, [{ path: lockPath, role, name: by ?? '' }]),
+    };
+  },
+};
+
+interface ActiveInfo {
+  readonly kind: 'hdfs' | 'yarn';
+  readonly name: string;
+}
+
+/**
+ * Reads the id of the active Hadoop server from field 2 of its protobuf message. Field 3 holds the host and exists only
+ * for HDFS, so it also distinguishes HDFS from YARN.
+ */
+function infoIn(node: SampledNode | Unread): ActiveInfo | null {
+  if (typeof node === 'string' || node.data === null) return null;
+  const fields = protobufFields(node.data);
+  const id = fields?.get(2)?.toString('utf8');
+  if (id === undefined) return null;
+  const host = fields?.get(3)?.toString('utf8');
+  return host === undefined ? { kind: 'yarn', name: id } : { kind: 'hdfs', name: `${id} (${host})` };
+}

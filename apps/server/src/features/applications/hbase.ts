@@ -1,0 +1,52 @@
+import { below } from '../../base/paths.ts';
+import type { TreeSample } from '../../tree/tree-sample.ts';
+import { protobufFields } from './protobuf.ts';
+import { clientsBelow, countBelow, holderAt, type NamedClient, type Recogniser } from './recogniser.ts';
+
+/**
+ * HBase. Paths are defined in ZNodePaths.java. Servers are named `HOST,PORT,START_TIME`. The active master owns the
+ * ephemeral node `master`, whose data are the protobuf message Master of ZooKeeper.proto.
+ */
+export const hbase: Recogniser = {
+  parts: ['hbaseid', 'rs', 'master', 'backup-masters', 'meta-region-server', 'splitWAL', 'table', 'running'],
+  async recognise(root, names, tree) {
+    if (!names.has('hbaseid') || !names.has('rs')) return null;
+    const serversPath = below(root, 'rs');
+    const standbysPath = below(root, 'backup-masters');
+    const masterPath = below(root, 'master');
+    const [regionServers, master, standbys, servers, others] = await Promise.all([
+      countBelow(tree, serversPath),
+      holderAt(tree, masterPath, hostInMaster),
+      countBelow(tree, standbysPath),
+      clientsBelow(tree, serversPath, 'regionServer', hostOf),
+      clientsBelow(tree, standbysPath, 'standby', hostOf),
+    ]);
+    const active = master.is === 'held' ? await clientAt(tree, masterPath, master.by) : [];
+    return {
+      certainty: 'certain',
+      facts: { kind: 'hbase', regionServers, master, standbys },
+      clients: [...active, ...others, ...servers],
+    };
+  },
+};
+
+async function clientAt(tree: TreeSample, path: string, name: string): Promise<NamedClient[]> {
+  const node = await tree.node(path);
+  if (typeof node === 'string' || node.session === null) return [];
+  return [{ session: node.session, role: 'master', name, path }];
+}
+
+function hostOf(server: string): string {
+  return server.split(',', 1)[0] ?? server;
+}
+
+/**
+ * Returns the host from HBase's protobuf message Master: field 1 is the ServerName, whose field 1 is the host.
+ * RecoverableZooKeeper.java puts a header of its own before the magic bytes PBUF.
+ */
+function hostInMaster(data: Uint8Array): string | null {
+  const magic = Buffer.from(data).indexOf('PBUF');
+  const server = magic === -1 ? undefined : protobufFields(data.subarray(magic + 4))?.get(1);
+  const host = server === undefined ? undefined : protobufFields(server)?.get(1)?.toString('utf8');
+  return host !== undefined && /^[\w.:-]+$/.test(host) ? host : null;
+}

@@ -1,0 +1,46 @@
+import { below } from '../../base/paths.ts';
+import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
+
+/**
+ * Kafka with ZooKeeper, up to 3.9. Paths and data are defined in core/src/main/scala/kafka/zk/ZkData.scala. A broker
+ * registers as an ephemeral node below brokers/ids, and the controller owns the ephemeral node `controller`.
+ */
+export const kafka: Recogniser = {
+  parts: [
+    'admin',
+    'brokers',
+    'cluster',
+    'config',
+    'consumers',
+    'controller',
+    'controller_epoch',
+    'delegation_token',
+    'feature',
+    'isr_change_notification',
+    'kafka-acl',
+    'kafka-acl-changes',
+    'kafka-acl-extended',
+    'kafka-acl-extended-changes',
+    'latest_producer_id_block',
+    'log_dir_event_notification',
+    'migration',
+  ],
+  async recognise(root, names, tree) {
+    if (!names.has('brokers')) return null;
+    const brokersPath = below(root, 'brokers');
+    const parts = await tree.names(brokersPath);
+    if (typeof parts === 'string' || !parts.includes('ids')) return null;
+    const idsPath = below(brokersPath, 'ids');
+    const [brokers, controller, topics, clients] = await Promise.all([
+      countBelow(tree, idsPath),
+      holderAt(tree, below(root, 'controller'), (data) => jsonField(data, 'brokerid')),
+      countBelow(tree, below(brokersPath, 'topics')),
+      clientsBelow(tree, idsPath, 'broker'),
+    ]);
+    return {
+      certainty: names.has('controller_epoch') && parts.includes('topics') ? 'certain' : 'probable',
+      facts: { kind: 'kafka', brokers, controller, topics },
+      clients,
+    };
+  },
+};

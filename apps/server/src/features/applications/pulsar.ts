@@ -1,0 +1,44 @@
+import { below } from '../../base/paths.ts';
+import { bookiesAt } from './bookkeeper.ts';
+import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
+
+/**
+ * Recognises Pulsar and the BookKeeper cluster that stores its messages. Brokers register in `loadbalance/brokers`
+ * (LoadManager.java). The leading broker owns `loadbalance/leader` (LeaderElectionService.java). That node holds JSON
+ * in the format of LeaderBroker.java.
+ */
+export const pulsar: Recogniser = {
+  parts: [
+    'admin',
+    'bookies',
+    'counters',
+    'ledgers',
+    'loadbalance',
+    'managed-ledgers',
+    'namespace',
+    'pulsar',
+    'resource-quota',
+    'schemas',
+    'stream',
+  ],
+  async recognise(root, names, tree) {
+    if (!names.has('loadbalance') || !(names.has('managed-ledgers') || names.has('namespace'))) return null;
+    const brokersPath = below(root, 'loadbalance/brokers');
+    const [brokers, leader, clients, bookies] = await Promise.all([
+      countBelow(tree, brokersPath),
+      holderAt(tree, below(root, 'loadbalance/leader'), leaderIn),
+      clientsBelow(tree, brokersPath, 'broker'),
+      // `ledgers` may be missing, because BookKeeper can use another ensemble or root path.
+      names.has('ledgers') ? bookiesAt(tree, below(root, 'ledgers')) : null,
+    ]);
+    return {
+      certainty: names.has('admin') ? 'certain' : 'probable',
+      facts: { kind: 'pulsar', brokers, leader, bookies: bookies?.writable ?? null },
+      clients: [...clients, ...(bookies?.clients ?? [])],
+    };
+  },
+};
+
+function leaderIn(data: Uint8Array): string | null {
+  return jsonField(data, 'brokerId') ?? jsonField(data, 'serviceUrl')?.replace(/^https?:\/\//, '') ?? null;
+}

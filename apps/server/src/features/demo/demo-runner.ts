@@ -1,0 +1,183 @@
+import type {
+  DemoActorId,
+  DemoPauseBody,
+  DemoRemoveBody,
+  DemoSwitchBody,
+  DemoView,
+  ScenarioId,
+  ScenarioView,
+} from '@vivarium/contract';
+import { DEMO_WRITES_PER_SECOND_MAX } from '@vivarium/contract';
+import { Demo, demoProgram, EnsembleStage, largeProgram, WriteBudget } from '@vivarium/scenarios';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { Hub } from '../../stream/hub.ts';
+import { factView } from './fact-view.ts';
+import { ScenarioRun } from './scenario-run.ts';
+
+/** Shortest time between two updates to pages, ms. */
+const TELL_MS = 500;
+/** The demo's write rate is limited. This many writes per second are reserved for deleting expired sessions' nodes. */
+const WRITES_SPARED = 1;
+const NO_DEMO: DemoView = {
+  isAvailable: false,
+  isPaused: false,
+  writesPerSecond: 0,
+  writesPerSecondMax: 0,
+  actors: [],
+};
+
+/** Size of the demo. `large` adds about 40,000 znodes that imitate products such as Kafka, HBase and Solr. */
+export type DemoSize = 'small' | 'large';
+
+export interface DemoRunnerOptions {
+  /** Connect string for the demo clients; null for an external ensemble, which has no demo. */
+  readonly connectString: string | null;
+  readonly hub: Hub;
+  readonly audit: AuditLog;
+  readonly aliases: SessionAliases;
+  readonly connection: string;
+  readonly wallMs: () => number;
+}
+
+/** Starts and stops demo clients and runs scenarios. Each command is written to the audit log before it runs. */
+export class DemoRunner {
+  readonly #options: DemoRunnerOptions;
+  readonly #demo: Demo | null;
+  readonly #stage: EnsembleStage | null;
+  #run: ScenarioRun | null = null;
+  #runs = 0;
+  #telling: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(options: DemoRunnerOptions) {
+    this.#options = options;
+    const { connectString, wallMs } = options;
+    if (connectString === null) {
+      this.#demo = null;
+      this.#stage = null;
+      return;
+    }
+    const budget = new WriteBudget(
+      DEMO_WRITES_PER_SECOND_MAX - WRITES_SPARED,
+      () => performance.now(),
+      (ms, call) => setTimeout(call, ms),
+    );
+    const shared = { connectString, budget, random: Math.random, wallMs };
+    this.#stage = new EnsembleStage({ ...shared, evenPaused: true });
+    this.#demo = new Demo({
+      stage: new EnsembleStage(shared),
+      sweeping: this.#stage,
+      budget,
+      program: [...demoProgram(), ...largeProgram()],
+      onChange: () => this.#tell(),
+    });
+  }
+
+  start(size: DemoSize): void {
+    this.#demo?.start(size === 'large' ? 'all' : 'small');
+  }
+
+  view(): DemoView {
+    const demo = this.#demo;
+    if (demo === null) return NO_DEMO;
+    const { aliases, wallMs } = this.#options;
+    return {
+      asOfMs: wallMs(),
+      isAvailable: true,
+      isPaused: demo.isPaused,
+      writesPerSecond: demo.writesPerSecond(),
+      writesPerSecondMax: demo.writesPerSecondMax(),
+      actors: demo.state().map(({ name, clients, roots, ...actor }) => ({
+        ...actor,
+        id: name,
+        roots: [...roots],
+        clients: clients.map(({ id, isOn, sessionId, lastFact }) => ({
+          id,
+          isOn,
+          session: sessionId === null ? null : aliases.of(BigInt(sessionId)),
+          lastFact: lastFact === null ? null : factView(lastFact),
+        })),
+      })),
+    };
+  }
+
+  async switch({ actor, client, isOn }: DemoSwitchBody, author: Author): Promise<DemoView> {
+    const about = client === null ? actor : `${actor}/${client}`;
+    await this.#recorded(isOn ? 'demo on' : 'demo off', about, author, async (demo) => {
+      if (!(await demo.switch(actor, client, isOn))) throw refuse('NOT_FOUND');
+    });
+    return this.view();
+  }
+
+  async pause({ isPaused }: DemoPauseBody, author: Author): Promise<DemoView> {
+    const op = isPaused ? 'demo pause' : 'demo resume';
+    await this.#recorded(op, 'all', author, async (demo) => demo.pause(isPaused));
+    return this.view();
+  }
+
+  /** Starts deleting demo data and resolves without waiting for it. The event stream reports completion. */
+  async remove({ actor }: DemoRemoveBody, author: Author): Promise<DemoView> {
+    let removing: Promise<void> = Promise.resolve();
+    await this.#recorded('demo remove', actor ?? 'all', author, async (demo) => {
+      if (actor === null) await this.#run?.end();
+      removing = demo.remove(actor satisfies DemoActorId | null);
+    });
+    // If the deletion fails, send the state of the demo to the browsers. The user sees what is left and can retry.
+    removing.catch(() => this.#tell());
+    return this.view();
+  }
+
+  /** @throws TOO_MANY_JOBS while another scenario runs */
+  async perform(scenario: ScenarioId, author: Author): Promise<ScenarioView> {
+    if (this.#run?.isRunning === true) throw refuse('TOO_MANY_JOBS');
+    const { hub, wallMs } = this.#options;
+    await this.#recorded('scenario', scenario, author, async () => {
+      if (this.#stage === null) throw refuse('NOT_EMBEDDED');
+      this.#runs += 1;
+      this.#run = new ScenarioRun(this.#runs, scenario, this.#stage, wallMs, (run) =>
+        hub.publish({ kind: 'scenario', run }),
+      );
+    });
+    return this.scenario() as ScenarioView;
+  }
+
+  /** The running or last scenario; null before the first. */
+  scenario(): ScenarioView | null {
+    return this.#run?.view() ?? null;
+  }
+
+  async close(): Promise<void> {
+    clearTimeout(this.#telling);
+    await this.#run?.end();
+    await this.#demo?.close();
+    clearTimeout(this.#telling);
+  }
+
+  async #recorded(
+    op: string,
+    about: string,
+    { who, from }: Author,
+    order: (demo: Demo) => Promise<void>,
+  ): Promise<void> {
+    const { audit, connection } = this.#options;
+    const demo = this.#demo;
+    if (demo === null) throw refuse('NOT_EMBEDDED');
+    const record = await audit.beginControl({ who, from, connection, op, about, members: [], forMs: null });
+    try {
+      await order(demo);
+    } catch (error) {
+      await audit.end([[record, 'failed']]).catch(() => undefined);
+      throw error;
+    }
+    await audit.end([[record, 'ok']]).catch(() => undefined);
+  }
+
+  #tell(): void {
+    this.#telling ??= setTimeout(() => {
+      this.#telling = undefined;
+      this.#options.hub.publish({ kind: 'demo', demo: this.view() });
+    }, TELL_MS);
+  }
+}

@@ -1,0 +1,66 @@
+import { inParallel } from '../../base/in-parallel.ts';
+import { below } from '../../base/paths.ts';
+import type { KnownNodes } from './plant/known-nodes.ts';
+import type { PartSize, TreeSource } from './tree-source.ts';
+
+const READS_IN_FLIGHT = 8;
+/** Maximum number of children that `largestBelow` compares by size. It takes the first ones in name order. */
+const COMPARED_MAX = 50;
+/** How long a descendant count is cached, ms. Counting is expensive: the server scans all znode paths. */
+const COUNT_MS = 300_000;
+/** Maximum number of cached descendant counts. */
+const COUNTS_MAX = 500;
+
+export interface Asked {
+  /** Returns the number of znodes below a path; null if the server does not count them. */
+  count(path: string): Promise<number | null>;
+  /** Whether the tree is small enough to call `count`. */
+  readonly mayCount: () => boolean;
+  readonly wallMs: () => number;
+}
+
+/**
+ * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
+ * minutes old, and data sizes are unknown.
+ */
+export function askedSource(known: KnownNodes, { count, mayCount, wallMs }: Asked): TreeSource {
+  const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
+  const countBelow = async (path: string): Promise<number | null> => {
+    const kept = counts.get(path);
+    if (kept !== undefined && wallMs() - kept.atMs < COUNT_MS) return kept.znodes;
+    if (!mayCount()) return null;
+    const below = await count(path);
+    if (counts.size >= COUNTS_MAX) counts.clear();
+    const znodes = below === null ? null : below + 1;
+    counts.set(path, { atMs: wallMs(), znodes });
+    return znodes;
+  };
+  const size = async (path: string): Promise<PartSize | null> => {
+    const found = await known.read(path);
+    if (found === null) return null;
+    const { stat, made, names } = found;
+    const isEphemeral = made.kind === 'ephemeral';
+    const znodes = stat.numChildren === 0 ? 1 : await countBelow(path);
+    return {
+      path,
+      znodes,
+      bytes: stat.numChildren === 0 ? stat.dataLength : null,
+      ephemerals: stat.numChildren === 0 ? Number(isEphemeral) : null,
+      children: stat.numChildren,
+      isClosed: names === null,
+    };
+  };
+  return {
+    size,
+    async largestBelow(path, most) {
+      const names = [...((await known.read(path))?.names ?? [])].sort().slice(0, COMPARED_MAX);
+      const paths = names.map((name) => below(path, name));
+      const sizes = await inParallel(paths, READS_IN_FLIGHT, size);
+      return sizes
+        .filter((each) => each !== null)
+        .sort((a, b) => (b.znodes ?? b.children) - (a.znodes ?? a.children) || (a.path < b.path ? -1 : 1))
+        .slice(0, most)
+        .map((each) => each.path);
+    },
+  };
+}

@@ -1,0 +1,84 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { ApplicationRegistry } from '../applications/application-registry.ts';
+import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
+import { askedSource } from './asked-source.ts';
+import { countedSource } from './counted-source.ts';
+import { Outline } from './outline.ts';
+import type { KnownNodes } from './plant/known-nodes.ts';
+import { nodeReaderOf } from './plant/node-reader.ts';
+import type { TreeSource } from './tree-source.ts';
+
+/**
+ * Interval between searches of the tree for recipes and for applications such as Kafka, ms. The searches run only while
+ * a page shows the tree summary (`Outline`).
+ */
+const LOOK_MS = 10_000;
+/** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
+const SEARCHED_MAX = 500;
+/** Above this number of znodes, `getAllChildrenNumber` is not used, because each call scans all paths. */
+const COUNTED_MAX = 200_000;
+
+/**
+ * Creates the `Outline`, which sends pages a size-limited summary of the znode tree. The data comes from the local copy
+ * of the tree if there is one, otherwise from the ensemble.
+ */
+export function openOutline(
+  watch: EnsembleWatch,
+  applications: ApplicationRegistry,
+  recipes: RecipeRegistry,
+  wallMs: () => number,
+): Outline {
+  const { hub, viewModel, client, quorumObserver } = watch;
+  const nodeCount = (): number | null => {
+    const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
+    return counts.length === 0 ? null : Math.max(...counts);
+  };
+  let asked: TreeSource | null = null;
+  const askedAbout = (known: KnownNodes): TreeSource =>
+    askedSource(known, {
+      count: (path) => client().getAllChildrenNumber(path).catch(nullIfRefused),
+      mayCount: () => (nodeCount() ?? Number.POSITIVE_INFINITY) <= COUNTED_MAX,
+      wallMs,
+    });
+  let roots: ReadonlySet<string> = new Set();
+  let lookedAtMs = Number.NEGATIVE_INFINITY;
+  return new Outline({
+    hub,
+    reader: nodeReaderOf(client, watch.reader.kindOf),
+    nodeCount,
+    async sizes(known) {
+      const counts = watch.replica() === null ? null : quorumObserver.counts;
+      if (counts !== null) {
+        await counts.ready();
+        return countedSource(counts);
+      }
+      asked ??= askedAbout(known);
+      return asked;
+    },
+    areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
+    isApplication: (path) => roots.has(path),
+    recipesBelow: (path) => recipes.latestBelow(path),
+    onLook(znodes) {
+      if (performance.now() - lookedAtMs < LOOK_MS) return;
+      lookedAtMs = performance.now();
+      // Ignore errors such as a lost connection, because the next call searches again.
+      if ((znodes ?? Number.POSITIVE_INFINITY) <= SEARCHED_MAX) recipes.found(null).catch(() => undefined);
+      applications
+        .list()
+        .then((list) => {
+          roots = new Set(list.applications.map(({ root }) => root));
+        })
+        .catch(() => undefined);
+    },
+  });
+}
+
+/**
+ * Returns null if the server refused `getAllChildrenNumber`, for example because it is older than 3.6 or the ACL
+ * forbids the call. Rethrows other errors, such as a lost connection.
+ */
+function nullIfRefused(error: unknown): null {
+  if (error instanceof ZooKeeperError && error.codeName !== 'CONNECTIONLOSS') return null;
+  throw error;
+}

@@ -1,0 +1,141 @@
+import type { Change, OutlineView, RecipeView } from '@vivarium/contract';
+import { CANARY_PATH } from '@vivarium/observe';
+import type { Hub } from '../../stream/hub.ts';
+import { KnownNodes, type NodeReader } from './plant/known-nodes.ts';
+import { Recency } from './plant/recency.ts';
+import { readOutline } from './read-outline.ts';
+import type { TreeSource } from './tree-source.ts';
+import { WriteRates } from './write-rates.ts';
+
+/** Minimum time between two updates of the tree summary (`Outline`), ms. */
+const REDRAW_MS = 1_000;
+/**
+ * Update interval while nothing is written, ms. Updates are still needed, because the write counts cover the last
+ * minute and so keep falling.
+ */
+const IDLE_MS = 3_000;
+
+export interface OutlineDeps {
+  readonly hub: Hub;
+  readonly reader: NodeReader;
+  /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
+  readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
+  /** Number of znodes that the members report; null if unknown. */
+  readonly nodeCount: () => number | null;
+  /** Whether the dashboard sees every write, not only writes to znodes that a page shows. */
+  readonly areWritesReported: () => boolean;
+  /** Whether the path is the root znode of software that the dashboard recognises, such as Kafka. */
+  readonly isApplication: (path: string) => boolean;
+  readonly recipesBelow: (path: string) => readonly RecipeView[];
+  /** Called on each update of the outline, to trigger a search for new recipes and known software such as Kafka. */
+  readonly onLook: (znodes: number | null) => void;
+}
+
+/**
+ * Sends browser pages an outline of the znode tree: its main subtrees (called "applications"), with their sizes and
+ * write rates. The outline is built only while a page shows it, at most once a second.
+ */
+export class Outline {
+  readonly #deps: OutlineDeps;
+  readonly #known: KnownNodes;
+  readonly #recency = new Recency();
+  readonly #pace = new WriteRates();
+  readonly #unfollow: () => void;
+  readonly #idle: ReturnType<typeof setInterval>;
+  #isDirty = true;
+  #isDrawing = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #drawnAtMs = Number.NEGATIVE_INFINITY;
+  #view: OutlineView | null = null;
+  #text = '';
+
+  constructor(deps: OutlineDeps) {
+    this.#deps = deps;
+    this.#known = new KnownNodes(deps.reader);
+    this.#unfollow = deps.hub.follow((changes) => this.#follow(changes));
+    this.#idle = setInterval(() => this.#renew(), IDLE_MS);
+  }
+
+  /** Call when a page starts to show the outline. Sends the last outline immediately, then starts an update. */
+  look(): void {
+    if (this.#view !== null) this.#deps.hub.publish({ kind: 'outline', outline: this.#view });
+    this.#renew();
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    clearInterval(this.#idle);
+    this.#unfollow();
+  }
+
+  #renew(): void {
+    this.#isDirty = true;
+    this.#schedule();
+  }
+
+  #follow(changes: readonly Change[] | null): void {
+    if (changes === null) this.#known.clear();
+    for (const change of changes ?? []) {
+      if (change.kind === 'reread') this.#known.clear();
+      if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) continue;
+      const { path } = change;
+      this.#known.take(change);
+      if (change.change === 'deleted') this.#recency.forget(path);
+      else if (change.change !== 'children') this.#recency.touch(path, this.#deps.hub.nowMs);
+      this.#pace.note(path, change.change, this.#deps.hub.nowMs);
+      this.#isDirty = true;
+    }
+    if (changes === null) this.#isDirty = true;
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    const { hub } = this.#deps;
+    if (!this.#isDirty || this.#isDrawing || this.#timer !== undefined || !hub.isOutlineSeen()) return;
+    const waitMs = REDRAW_MS - (performance.now() - this.#drawnAtMs);
+    this.#timer = setTimeout(
+      () => {
+        this.#timer = undefined;
+        void this.#draw();
+      },
+      Math.max(0, waitMs),
+    );
+  }
+
+  async #draw(): Promise<void> {
+    const { hub, onLook } = this.#deps;
+    this.#isDrawing = true;
+    this.#isDirty = false;
+    this.#drawnAtMs = performance.now();
+    try {
+      const view = await this.#read();
+      onLook(view.znodes);
+      const text = JSON.stringify({ ...view, readAtMs: 0 });
+      this.#view = view;
+      if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
+      this.#text = text;
+    } catch {
+      // The read failed, for example while disconnected. Pages keep the last outline and show its age. The next change
+      // to the tree triggers another update.
+      this.#known.clear();
+    } finally {
+      this.#isDrawing = false;
+      this.#schedule();
+    }
+  }
+
+  #read(): Promise<OutlineView> {
+    const { hub, nodeCount, sizes, isApplication, recipesBelow } = this.#deps;
+    const hasWrites = this.#deps.areWritesReported();
+    return readOutline({
+      atMs: hub.nowMs,
+      known: this.#known,
+      recency: this.#recency,
+      nodeCount: nodeCount(),
+      sizes,
+      isApplication,
+      recipesBelow,
+      writes: hasWrites ? (path) => this.#pace.of(path, hub.nowMs) : null,
+    });
+  }
+}

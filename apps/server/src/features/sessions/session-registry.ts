@@ -1,0 +1,256 @@
+import { isWithin } from '@vivarium/client';
+import {
+  type BlastRadius,
+  type CloseSessionResult,
+  type FindSessionsBody,
+  type FoundSessions,
+  SESSION_PATHS_MAX,
+  type SessionList,
+  type SessionView,
+  WATCH_ROWS_MAX,
+  type WatchList,
+  type WatchQuery,
+  type ZnodeSessions,
+} from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
+import { parseWchs } from '../../source/four-letter/parse-watches.ts';
+import { ConnectionLimits } from '../../source/sessions/connection-limits.ts';
+import type { SessionFacts, SessionSources } from '../../source/sessions/session-sources.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
+import { nodeKind } from '../../tree/node-kind.ts';
+import type { SafeMode } from '../../writes/guard/safe-mode.ts';
+import { closeSession } from './close-session.ts';
+import type { EndedSessions } from './ended-sessions.ts';
+
+export interface SessionRegistryOptions {
+  readonly sources: SessionSources;
+  readonly aliases: SessionAliases;
+  /** Returns the ids of the dashboard's current sessions. These are listed even if no member reports them. */
+  readonly ownIds: () => readonly bigint[];
+  /**
+   * Whether the dashboard itself opened this session, for example for its canary writes. Also true for a session that
+   * the dashboard has lost, because members list it until it expires.
+   */
+  readonly isOwn: (id: bigint) => boolean;
+  readonly ended: Pick<EndedSessions, 'view'>;
+  readonly ownerOf: (path: string) => Promise<bigint | null>;
+  readonly safeMode: SafeMode;
+  readonly audit: AuditLog;
+  readonly connection: string;
+  /** Whether the members run in this process. The dashboard can close sessions only on such members. */
+  readonly embedded: boolean;
+  readonly wallMs: () => number;
+}
+
+/**
+ * Lists sessions and the effects of ending one: which znodes are deleted and which sessions are notified. Works for any
+ * ensemble whose members report this information.
+ */
+export class SessionRegistry {
+  readonly #options: SessionRegistryOptions;
+  readonly #limits: ConnectionLimits;
+
+  constructor(options: SessionRegistryOptions) {
+    this.#options = options;
+    this.#limits = new ConnectionLimits(options.sources.words);
+  }
+
+  /** Lists all sessions. Set `withIds` to include their real ids, for users with the right to end sessions. */
+  async list(withIds: boolean): Promise<SessionList> {
+    const { sources, wallMs, ownIds } = this.#options;
+    const found = await sources.read(false);
+    // Read the limits only after the sessions, not in parallel. Each four-letter command opens a connection, and this
+    // host may be near `maxClientCnxns`.
+    const limits = await this.#limits.read();
+    const { sessions, blind, timeoutsCount } = found;
+    // List the dashboard's own sessions even if no member reports them.
+    const missing = ownIds().filter((id) => !sessions.has(id));
+    const views = [...sessions.values(), ...missing.map(unseen)].map((facts) => this.#view(facts, withIds));
+    views.sort((a, b) => (a.establishedMs ?? 0) - (b.establishedMs ?? 0) || (a.alias < b.alias ? -1 : 1));
+    const ended = this.#options.ended.view(withIds);
+    return {
+      readAtMs: wallMs(),
+      sessions: views,
+      timeoutsCount,
+      blind: [...blind],
+      sources: [...found.sources],
+      limits: [...limits],
+      ...(ended === null ? {} : { ended }),
+    };
+  }
+
+  /**
+   * Returns what is deleted when a session ends, and who is notified.
+   * @throws NO_SUCH_SESSION
+   */
+  async blast(alias: string, withIds: boolean): Promise<BlastRadius> {
+    const { aliases, sources } = this.#options;
+    const { sessions, index, blind } = await sources.read(true);
+    for (const id of sessions.keys()) aliases.of(id);
+    const facts = sessions.get(aliases.idOf(alias) ?? -1n);
+    if (facts === undefined) throw refuse('NO_SUCH_SESSION');
+    const told = new Set<bigint>();
+    const vanishing = (facts.ephemerals ?? []).slice(0, SESSION_PATHS_MAX).map((path) => {
+      const ids = index?.toldOfEnd(path) ?? new Set();
+      // The ended session itself cannot be notified.
+      ids.delete(facts.id);
+      for (const id of ids) told.add(id);
+      return { path, watchedBy: [...ids].map((id) => aliases.of(id)) };
+    });
+    return {
+      session: this.#view(facts, withIds),
+      vanishing,
+      told: [...told].map((id) => aliases.of(id)),
+      watches: [...(facts.watches ?? [])].sort().slice(0, SESSION_PATHS_MAX),
+      blind: [...blind],
+    };
+  }
+
+  /**
+   * Finds sessions without revealing their ids. Only a complete id matches: with prefix matching, a user without the
+   * right to end sessions could discover an id digit by digit.
+   */
+  async find({ id, path }: FindSessionsBody): Promise<FoundSessions> {
+    const { aliases, sources, ownIds, ownerOf } = this.#options;
+    const { sessions } = await sources.read(false);
+    const found = new Set<bigint>();
+    if (id !== undefined) {
+      const wanted = BigInt(id);
+      if (sessions.has(wanted) || ownIds().includes(wanted)) found.add(wanted);
+    }
+    if (path !== undefined) {
+      const known = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
+      for (const { id: owner, ephemerals } of known)
+        if (ephemerals?.some((each) => isWithin(path === '/' ? '' : path, each))) found.add(owner);
+      // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
+      const owner = known.length === 0 ? await ownerOf(path) : null;
+      if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));
+    }
+    return { aliases: [...found].map((each) => aliases.of(each)) };
+  }
+
+  /**
+   * Ends a session by acting as its client and sending closeSession.
+   * @throws NO_SUCH_SESSION, NOT_OUR_SESSION, and the errors of the write guard
+   */
+  async close(alias: string, author: Author): Promise<CloseSessionResult> {
+    const { aliases, sources, safeMode, audit, connection, embedded } = this.#options;
+    if (!embedded) throw refuse('NOT_OUR_SESSION');
+    const { sessions } = await sources.read(false);
+    for (const id of sessions.keys()) aliases.of(id);
+    const facts = sessions.get(aliases.idOf(alias) ?? -1n);
+    if (facts === undefined) throw refuse('NO_SUCH_SESSION');
+    safeMode.permit(null, author.guard, author);
+    const members = sources.words.members;
+    const member = members.find(({ id }) => id === facts.connection?.member) ?? members[0];
+    if (member === undefined) throw refuse('NO_SUCH_MEMBER');
+    const { who, from, guard = {} } = author;
+    const { reason, ticket } = guard;
+    const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
+    const entry = {
+      who,
+      from,
+      connection,
+      ...why,
+      op: 'closeSession',
+      members: [member.id],
+      forMs: null,
+      about: alias,
+    };
+    const record = await audit.beginControl(entry);
+    let wasThere: boolean;
+    try {
+      wasThere = await closeSession(member.port, facts.id);
+    } catch {
+      await audit.end([[record, 'UNKNOWN_OUTCOME']]).catch(() => undefined);
+      throw refuse('UNKNOWN_OUTCOME');
+    }
+    await audit.end([[record, wasThere ? 'ok' : 'NO_SUCH_SESSION']]).catch(() => undefined);
+    if (!wasThere) throw refuse('NO_SUCH_SESSION');
+    return { alias, vanished: facts.ephemerals?.length ?? null };
+  }
+
+  async watches({ rows, path }: WatchQuery): Promise<WatchList> {
+    const { sources, aliases, wallMs } = this.#options;
+    const wchs = await sources.words.askAll({ word: 'wchs', text: parseWchs, json: watchSumsIn });
+    const sums = wchs.told.map(({ list }) => list).filter((each) => each !== null);
+    const totals = sums.length === 0 ? null : sums.reduce(sum);
+    const list: WatchList = {
+      readAtMs: wallMs(),
+      totals,
+      byPath: [],
+      bySession: [],
+      more: false,
+      blind: wchs.blind,
+    };
+    if (rows === undefined && path === undefined) return list;
+    const { bySession, blind } = await sources.watches();
+    const wanted = [...(bySession ?? [])].map(([id, paths]): [string, string[]] => [
+      aliases.of(id),
+      paths.filter((each) => path === undefined || each === path).sort(),
+    ]);
+    const some = wanted.filter(([, paths]) => paths.length > 0);
+    if (rows === 'session') {
+      list.bySession = some
+        .slice(0, WATCH_ROWS_MAX)
+        .map(([session, paths]) => ({ session, paths: paths.slice(0, SESSION_PATHS_MAX) }));
+      return { ...list, more: some.length > WATCH_ROWS_MAX, blind: [...wchs.blind, ...blind] };
+    }
+    const byPath = new Map<string, string[]>();
+    for (const [session, paths] of some)
+      for (const each of paths) byPath.set(each, [...(byPath.get(each) ?? []), session]);
+    const sorted = [...byPath].sort(([a], [b]) => (a < b ? -1 : 1));
+    list.byPath = sorted.slice(0, WATCH_ROWS_MAX).map(([each, sessions]) => ({ path: each, sessions }));
+    return { ...list, more: sorted.length > WATCH_ROWS_MAX, blind: [...wchs.blind, ...blind] };
+  }
+
+  /** Returns the owner of a znode, and the sessions that watch it. */
+  async ofZnode(path: string): Promise<ZnodeSessions> {
+    const { sources, aliases, ownerOf } = this.#options;
+    const [owner, { index, blind }] = await Promise.all([ownerOf(path), sources.firing()]);
+    const watchers = index === null ? null : [...index.watching(path)];
+    const isOwned = owner !== null && nodeKind(owner).kind === 'ephemeral';
+    return {
+      path,
+      owner: isOwned ? aliases.of(owner) : null,
+      watchedBy: watchers?.map((id) => aliases.of(id)) ?? null,
+      blind,
+    };
+  }
+
+  #view(facts: SessionFacts, withIds: boolean): SessionView {
+    const { id, connection, timeoutMs, expiresMs, ephemerals, watches } = facts;
+    const [holds] = ephemerals ?? [];
+    return {
+      alias: this.#options.aliases.of(id),
+      id: withIds ? hex64(id) : null,
+      own: this.#options.isOwn(BigInt.asUintN(64, id)),
+      member: connection?.member ?? null,
+      address: connection?.address ?? null,
+      timeoutMs,
+      establishedMs: connection?.establishedMs ?? null,
+      lastSeenMs: expiresMs === null || timeoutMs === null ? null : expiresMs - timeoutMs,
+      expiresMs,
+      lastOp: connection?.lastOp ?? null,
+      received: connection?.received ?? null,
+      sent: connection?.sent ?? null,
+      ephemeralCount: ephemerals?.length ?? null,
+      ...(holds === undefined ? {} : { holds }),
+      watchCount: watches?.length ?? null,
+    };
+  }
+}
+
+function unseen(id: bigint): SessionFacts {
+  return { id, connection: null, timeoutMs: null, expiresMs: null, ephemerals: null, watches: null };
+}
+
+type Totals = NonNullable<WatchList['totals']>;
+
+function sum(a: Totals, b: Totals): Totals {
+  return { sessions: a.sessions + b.sessions, paths: a.paths + b.paths, watches: a.watches + b.watches };
+}

@@ -1,0 +1,185 @@
+import type {
+  AlertDelivery,
+  AlertMessage,
+  AlertRule,
+  AlertsView,
+  AlertView,
+  DeliveryReason,
+} from '@vivarium/contract';
+import type { Series } from '../../history/series/open-series.ts';
+import type { RecordDeps } from '../../main/record-ports.ts';
+import { type ActiveRule, AlertEvaluator } from './alert-evaluator.ts';
+import { Channel } from './channel.ts';
+import { deliveryOutcome } from './delivery-outcome.ts';
+import { FactSource } from './fact-source.ts';
+import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
+import { rulesFor } from './rules-for.ts';
+import { AlertsFile, type StoredAlerts } from './stored-alerts.ts';
+
+const LOOK_MS = 1_000;
+/** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
+const RENEW_MS = 60_000;
+/** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
+const SAVE_MS = 3_600_000;
+const MESSAGES_KEPT = 50;
+
+/** Evaluates the alert rules and sends notifications. */
+export interface Alerts {
+  /** Returns the alert rules, the firing alerts and the most recent messages. */
+  view(): AlertsView;
+  /**
+   * Sends a test message to the destination with index `to`. Returns the reason for a failure, null on success, or
+   * undefined if there is no such destination.
+   */
+  test(to: number): Promise<DeliveryReason | null | undefined>;
+  /** Sends an alert for an event that has no duration, such as an admin's write without the required approval. */
+  report(rule: AlertRule, about: string): void;
+  /** Calls `listener` whenever an alert fires or resolves. Returns a function that unsubscribes. */
+  onAlert(listener: (alert: AlertView) => void): () => void;
+  close(): Promise<void>;
+}
+
+export async function openAlerts(deps: RecordDeps, series: Series): Promise<Alerts> {
+  const file = new AlertsFile(deps.state.dir);
+  return new AlertService(deps, series, file, await file.read());
+}
+
+class AlertService implements Alerts {
+  readonly #deps: RecordDeps;
+  readonly #file: AlertsFile;
+  readonly #source: FactSource;
+  readonly #rules: readonly ActiveRule[];
+  readonly #evaluator: AlertEvaluator;
+  readonly #channels: readonly Channel[];
+  readonly #listeners = new Set<(alert: AlertView) => void>();
+  readonly #timers: readonly ReturnType<typeof setInterval>[];
+  /** Newest first. */
+  #messages: readonly AlertMessage[];
+  #saving: Promise<void> = Promise.resolve();
+
+  constructor(deps: RecordDeps, series: Series, file: AlertsFile, stored: StoredAlerts) {
+    const { alerts, state, tag } = deps;
+    this.#deps = deps;
+    this.#file = file;
+    this.#rules = rulesFor(alerts, [state.name, ...(tag === null ? [] : [`tag:${tag}`])]);
+    this.#evaluator = new AlertEvaluator(
+      this.#rules,
+      stored.firing.map(({ alert, toldMs }) => ({ ...alert, toldMs })),
+    );
+    this.#source = new FactSource(deps, series, stored.znodes);
+    this.#channels = (alerts?.to ?? []).map((destination) => new Channel(destination));
+    this.#messages = stored.messages;
+    for (const message of stored.messages.toReversed()) this.#send(message);
+    this.#timers = [
+      setInterval(() => this.#look(), LOOK_MS),
+      setInterval(() => this.#renew(), RENEW_MS),
+      setInterval(() => this.#save(), SAVE_MS),
+    ];
+  }
+
+  view(): AlertsView {
+    return {
+      rules: [...this.#rules],
+      firing: this.#evaluator.firing.map(({ toldMs: _, ...alert }) => alert),
+      messages: [...this.#messages],
+      destinations: this.#channels.map(({ kind, host, fault }) => {
+        const { cause, ...rest } = deliveryOutcome(fault);
+        return { kind, host, fault: cause, ...rest };
+      }),
+    };
+  }
+
+  async test(to: number): Promise<DeliveryReason | null | undefined> {
+    const channel = this.#channels[to];
+    return channel?.try(testMessageFor(channel.kind, this.#sender, this.#deps.wallMs()));
+  }
+
+  report(rule: AlertRule, about: string): void {
+    this.#tell({ rule, about, value: null, sinceMs: this.#deps.wallMs(), endedMs: null });
+    this.#save();
+  }
+
+  onAlert(listener: (alert: AlertView) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  async close(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    this.#source.close();
+    await Promise.all(this.#channels.map((channel) => channel.close()));
+    this.#save();
+    await this.#saving;
+  }
+
+  get #sender(): Sender {
+    const { state, connection, pageUrl } = this.#deps;
+    return { ensemble: state.name, title: connection, pageUrl: pageUrl() };
+  }
+
+  #look(): void {
+    const news = this.#evaluator.step(this.#source.facts());
+    for (const { alert, isRepeat } of news) {
+      if (!isRepeat) for (const listener of this.#listeners) listener(alert);
+      this.#tell(alert);
+    }
+    if (news.length > 0) this.#save();
+  }
+
+  #tell(alert: AlertView): void {
+    const message: AlertMessage = {
+      id: (this.#messages[0]?.id ?? 0) + 1,
+      atMs: this.#deps.wallMs(),
+      alert,
+      deliveries: this.#channels.map((_, to) => ({ to, state: 'waiting', cause: null })),
+    };
+    this.#messages = [message, ...this.#messages].slice(0, MESSAGES_KEPT);
+    this.#send(message);
+  }
+
+  /** Sends a message to each destination whose delivery is still pending. */
+  #send({ id, alert, deliveries }: AlertMessage): void {
+    for (const { to, state } of deliveries) {
+      const channel = this.#channels[to];
+      if (state !== 'waiting') continue;
+      if (channel === undefined)
+        this.#note(id, { to, state: 'failed', ...deliveryOutcome({ code: 'destinationRemoved' }) });
+      else
+        channel.post(
+          () => messageFor(channel.kind, alert, this.#sender, this.#deps.wallMs()),
+          (result) => this.#note(id, { to, ...result }),
+        );
+    }
+  }
+
+  #note(id: number, delivery: AlertDelivery): void {
+    this.#messages = this.#messages.map((message) =>
+      message.id === id
+        ? {
+            ...message,
+            deliveries: message.deliveries.map((each) => (each.to === delivery.to ? delivery : each)),
+          }
+        : message,
+    );
+    this.#save();
+  }
+
+  #renew(): void {
+    const nowMs = this.#deps.wallMs();
+    const { firing } = this.#evaluator;
+    if (firing.length === 0) return;
+    for (const channel of this.#channels)
+      if (channel.kind === 'alertmanager' && channel.isIdle)
+        void channel.try(firing.flatMap((alert) => messageFor(channel.kind, alert, this.#sender, nowMs)));
+  }
+
+  #save(): void {
+    this.#saving = this.#saving.then(() =>
+      this.#file.write({
+        firing: this.#evaluator.firing.map(({ toldMs, ...alert }) => ({ alert, toldMs })),
+        messages: [...this.#messages],
+        znodes: [...this.#source.znodes],
+      }),
+    );
+  }
+}

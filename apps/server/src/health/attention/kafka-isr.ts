@@ -1,0 +1,164 @@
+import { setImmediate as pause } from 'node:timers/promises';
+import type { ApplicationView, AttentionItem } from '@vivarium/contract';
+import { below } from '../../base/paths.ts';
+import type { LimitedSample, TreeSample } from '../../tree/tree-sample.ts';
+import type { Check } from './check.ts';
+
+/**
+ * An ISR is reported only after staying shrunk for this long, ms, so that routine lag and broker restarts are ignored.
+ */
+const SHRUNK_MS = 300_000;
+const TOPICS_NAMED = 3;
+/**
+ * A run stops rereading known under-replicated partitions once this many still have a shrunk ISR. The limit saves reads
+ * on the ensemble, so it does not apply if there is a local replica of the tree.
+ */
+const RECHECKED_MAX = 50;
+
+type Sample = Pick<LimitedSample, 'node' | 'names' | 'isSpent'>;
+
+interface Topic {
+  readonly root: string;
+  readonly topic: string;
+}
+
+interface Partition extends Topic {
+  readonly partition: string;
+}
+
+interface Shrunk extends Partition {
+  /** Times of the first and the latest read that found the partition's ISR shrunk. */
+  readonly sinceMs: number;
+  readonly seenMs: number;
+}
+
+export interface ApplicationReads {
+  readonly applications: () => Promise<readonly ApplicationView[]>;
+  /** Creates a tree reader with a read budget. The budget limits the number of reads in one run of a check. */
+  readonly sample: () => Sample;
+  /** Whether reads come from the local replica of the tree, and so put no load on the ensemble. */
+  readonly isFree: () => boolean;
+}
+
+/** Finds Kafka partitions whose in-sync replicas have been fewer than the assigned ones for several minutes. */
+export function kafkaIsrCheck({ applications, sample, isFree }: ApplicationReads): Check {
+  const scan = new IsrScan();
+  return {
+    everyMs: 60_000,
+    needsPage: () => !isFree(),
+    async run(nowMs) {
+      const roots = (await applications()).flatMap(({ root, facts }) => (facts.kind === 'kafka' ? root : []));
+      const shrunk = await scan.run(
+        roots,
+        sample(),
+        isFree() ? Number.POSITIVE_INFINITY : RECHECKED_MAX,
+        nowMs,
+      );
+      const lasting = shrunk.filter(({ sinceMs, seenMs }) => seenMs - sinceMs >= SHRUNK_MS);
+      return [...new Set(lasting.map(({ root }) => root))].sort().map((root): AttentionItem => {
+        const own = lasting.filter((each) => each.root === root);
+        return {
+          code: 'shrunkIsr',
+          root,
+          partitions: own.length,
+          topics: [...new Set(own.map(({ topic }) => topic))].sort().slice(0, TOPICS_NAMED),
+          sinceMs: Math.min(...own.map(({ sinceMs }) => sinceMs)),
+        };
+      });
+    },
+  };
+}
+
+/** Reads the ISR of all partitions in turn. Reads per run are limited, so one pass may take several runs. */
+class IsrScan {
+  /** Partitions with a shrunk ISR, keyed by the path of their state znode, least recently read first. */
+  readonly #shrunk = new Map<string, Shrunk>();
+  /** Topics that the current pass has not finished, each with the number of partitions already read. */
+  readonly #pending = new Map<Topic, number>();
+  #ranAtMs = 0;
+
+  /**
+   * Rechecks the partitions whose ISR was shrunk, then continues the scan of all partitions. Returns the partitions
+   * whose ISR was shrunk when they were last read.
+   */
+  async run(roots: readonly string[], tree: Sample, recheckedMax: number, nowMs: number): Promise<Shrunk[]> {
+    // After a long pause, forget which partitions had a shrunk ISR: they may have recovered in the meantime. Such
+    // pauses occur because, without a local replica of the tree, this check runs only while a page is open.
+    if (nowMs - this.#ranAtMs > SHRUNK_MS) this.#shrunk.clear();
+    this.#ranAtMs = nowMs;
+    const assigned = assignmentReader(tree);
+    const check = async (each: Partition): Promise<boolean> =>
+      this.#check(each, (await assigned(each)).get(each.partition), tree, nowMs);
+    let confirmed = 0;
+    for (const each of [...this.#shrunk.values()]) {
+      if (await check(each)) confirmed += 1;
+      if (tree.isSpent || confirmed >= recheckedMax) break;
+    }
+    if (this.#pending.size === 0) await this.#beginPass(roots, tree);
+    for (const [topic, from] of this.#pending) {
+      const partitions = [...(await assigned(topic)).keys()].slice(from);
+      for (const [at, partition] of partitions.entries()) {
+        await check({ ...topic, partition });
+        if (tree.isSpent) break;
+        this.#pending.set(topic, from + at + 1);
+      }
+      if (tree.isSpent) break;
+      this.#pending.delete(topic);
+    }
+    return [...this.#shrunk.values()].filter(({ root }) => roots.includes(root));
+  }
+
+  async #beginPass(roots: readonly string[], tree: Sample): Promise<void> {
+    for (const root of roots) {
+      const topics = await tree.names(below(root, 'brokers/topics'));
+      for (const topic of typeof topics === 'string' ? [] : topics) this.#pending.set({ root, topic }, 0);
+    }
+  }
+
+  /** Reads a partition's ISR. Returns true if the read succeeded and the ISR has fewer members than `replicas`. */
+  async #check(each: Partition, replicas: unknown, tree: Sample, nowMs: number): Promise<boolean> {
+    const path = `${pathOf(each)}/partitions/${each.partition}/state`;
+    const isr = fieldOf(await dataOf(tree, path), 'isr');
+    if (tree.isSpent) return false;
+    const sinceMs = this.#shrunk.get(path)?.sinceMs ?? nowMs;
+    this.#shrunk.delete(path);
+    const isShrunk = Array.isArray(isr) && Array.isArray(replicas) && isr.length < replicas.length;
+    if (isShrunk) this.#shrunk.set(path, { ...each, sinceMs, seenMs: nowMs });
+    return isShrunk;
+  }
+}
+
+function pathOf({ root, topic }: Topic): string {
+  return below(root, `brokers/topics/${topic}`);
+}
+
+/** Returns a function that reads the assigned replicas of each partition of a topic. Results are cached per topic. */
+function assignmentReader(tree: TreeSample): (topic: Topic) => Promise<ReadonlyMap<string, unknown>> {
+  const parsed = new Map<string, ReadonlyMap<string, unknown>>();
+  return async (topic) => {
+    const path = pathOf(topic);
+    const known = parsed.get(path);
+    if (known !== undefined) return known;
+    // There can be thousands of partitions; let other work run between the topics.
+    await pause();
+    const field = fieldOf(await dataOf(tree, path), 'partitions');
+    const replicas = new Map<string, unknown>(typeof field === 'object' ? Object.entries(field ?? {}) : []);
+    parsed.set(path, replicas);
+    return replicas;
+  };
+}
+
+async function dataOf(tree: TreeSample, path: string): Promise<Uint8Array | null> {
+  const node = await tree.node(path);
+  return typeof node === 'string' ? null : node.data;
+}
+
+function fieldOf(data: Uint8Array | null, field: string): unknown {
+  if (data === null) return undefined;
+  try {
+    const value: unknown = JSON.parse(Buffer.from(data).toString('utf8'));
+    return (value as Record<string, unknown> | null)?.[field];
+  } catch {
+    return undefined;
+  }
+}

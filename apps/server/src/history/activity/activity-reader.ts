@@ -1,0 +1,206 @@
+import {
+  ACTIVITY_PAGE,
+  type ActivityEntry,
+  type ActivityKind,
+  type ActivityPage,
+  type ActivityQuery,
+  type ActivityWrite,
+  type ActivityWrites,
+  type FoldGroups as FoldGroupsView,
+  type FoldQuery,
+  type WritesQuery,
+} from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import { INDEXED_OPS, type ReplicaReader, type TxnIndex, type TxnSegment } from '@vivarium/observe';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
+import { ActivityList } from './activity-list.ts';
+import type { ClientRegistry } from './client-registry.ts';
+import { countFolds, type ZxidMark } from './count-folds.ts';
+import type { EventLog } from './event-log.ts';
+import { firstWrites } from './first-writes.ts';
+import { FoldGroups } from './fold-groups.ts';
+import { barsOf } from './fold-maker.ts';
+import { joinEntries } from './join-entries.ts';
+import { type Dated, type ListedWrite, listedWrite, type Told } from './list-parts.ts';
+import { listedEvents } from './listed-events.ts';
+import type { PersonActions } from './person-actions.ts';
+import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
+
+const BARS_MAX = 40;
+
+export interface ActivityReaderDeps {
+  readonly index: TxnIndex;
+  readonly log: EventLog;
+  readonly clients: ClientRegistry;
+  readonly aliases: SessionAliases;
+  readonly actions: PersonActions;
+  readonly nameOf: (member: number) => string;
+  /** Returns the newest zxid and the time at which it was seen; null if the zxid is unknown. */
+  readonly newest: () => ZxidMark | null;
+  /** Returns a reader for the local copy of the tree; null if the dashboard does not observe transactions. */
+  readonly replica: () => ReplicaReader | null;
+}
+
+/** Answers activity queries from the transaction index, the event log and the audit log. */
+export class ActivityReader {
+  readonly #deps: ActivityReaderDeps;
+  readonly #filterPorts: FilterDeps;
+
+  constructor(deps: ActivityReaderDeps) {
+    this.#deps = deps;
+    const { aliases, clients, replica } = deps;
+    this.#filterPorts = { aliases, clients, maySee: (path) => replica()?.maySee(path) === true };
+  }
+
+  async page(query: ActivityQuery): Promise<ActivityPage> {
+    const { index, log, clients, replica } = this.#deps;
+    const [fromMs, toMs] = [Number(query.from), Number(query.to)];
+    const { kind, newest } = query;
+    const isNewest = newest === 'true';
+    const isTapped = replica() !== null;
+    const filters = this.#filtersOf(query);
+    const actions = await this.#deps.actions.between(fromMs, toMs);
+    const aliasOf = (id: bigint): string => this.#deps.aliases.of(id);
+    const addressOf = (id: bigint): string | null => clients.addressOf(id);
+    const asked = { ...this.#deps, aliasOf, addressOf, actions, isTapped, fromMs, toMs, filters };
+    const events = listedEvents(asked);
+    const isListed = (about: ActivityKind): boolean => kind === undefined || kind === about;
+    // Hide the entries of sessions that were closed normally, unless the query has a filter or a `kind`. These entries
+    // are marked with `reason: 'filter'`.
+    const isPlain = Object.values(filters).every((filter) => filter === undefined);
+    const isQuiet = ({ told }: Dated): boolean =>
+      isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
+    const listed = events.filter((event) => isListed(event.about) && !isQuiet(event));
+    const firsts = firstWrites(index, clients, fromMs, toMs);
+    const most = ACTIVITY_PAGE;
+    const list = new ActivityList(
+      { ...filters, fromMs, toMs, kind, isNewest, most },
+      { ...this.#filterPorts, events: listed, actions, firsts },
+    );
+    const isVisible = filters.path === undefined || this.#filterPorts.maySee(filters.path);
+    if (isTapped && isVisible)
+      await index.scan({ fromMs, toMs }, (rows, base) => {
+        list.take(rows, base);
+        return true;
+      });
+    const isCounted = !isTapped && isPlain && isListed('writes');
+    const marks = log.events.flatMap((event) => (event.kind === 'zxid' ? [event] : []));
+    const latest = this.#deps.newest();
+    const told = isCounted
+      ? countFolds([...marks, ...(latest === null ? [] : [latest])], listed, fromMs, toMs)
+      : isPlain
+        ? joinEntries(list.end(), (session) => clients.view(session).role?.role ?? null)
+        : list.end();
+    const shown = isNewest ? told.slice(-most) : told.slice(0, most);
+    const countOf = (about: ActivityKind): number => events.filter((event) => event.about === about).length;
+    const counted = isCounted
+      ? told.reduce((sum, each) => sum + (each.kind === 'fold' ? each.writes : 0), 0)
+      : 0;
+    return {
+      fromMs,
+      toMs,
+      keptFromMs: (isTapped ? index.fromMs : null) ?? log.events[0]?.atMs ?? null,
+      writesBy: isTapped ? 'tap' : 'count',
+      counts: {
+        writes: list.writes + counted + (isTapped ? 0 : countOf('writes')),
+        sessions: list.sessions + countOf('sessions'),
+        members: countOf('members'),
+        elections: countOf('elections'),
+        alerts: countOf('alerts'),
+      },
+      entries: shown.map((each) => this.#entry(each)),
+      more: list.isCut || told.length > shown.length,
+    };
+  }
+
+  /** Returns the writes of a `Fold` (a collapsed run of writes in the activity list), grouped by path and operation. */
+  async groups({ from, to, ...query }: FoldQuery): Promise<FoldGroupsView> {
+    const groups = new FoldGroups(this.#filtersOf(query), this.#filterPorts);
+    await this.#scan(from, to, (rows, base) => groups.take(rows, base, Number(from), Number(to)));
+    const found = groups.end();
+    return {
+      others: found.others,
+      groups: found.groups.map(({ path, op, writes, clients }) => {
+        const [only] = clients;
+        const client = clients.size === 1 && only !== undefined ? this.#deps.clients.view(only) : null;
+        return { path, op: op as ActivityWrite['op'], writes, clients: clients.size, client };
+      }),
+    };
+  }
+
+  /** Returns the matching writes one by one instead of in collapsed groups, oldest first. */
+  async writes({ from, to, op, newest, joined, ...query }: WritesQuery): Promise<ActivityWrites> {
+    const filters = { ...this.#filtersOf(query), hasJoined: joined === 'true' };
+    let found: ListedWrite[] = [];
+    let more = false;
+    await this.#scan(from, to, (rows, base) => {
+      const filter = new RowFilter(rows, filters, this.#filterPorts);
+      const end = Math.min(rows.rows - 1, Number(to) - base);
+      for (let row = Math.max(0, Number(from) - base); row <= end && !(more && newest !== 'true'); row++) {
+        const is = INDEXED_OPS[rows.ops[row] as number];
+        if (is === 'unseen' || (op !== undefined && is !== op) || !filter.fits(row)) continue;
+        const path = filter.pathOf(row);
+        if (path === null && filters.path !== undefined) continue;
+        found.push(listedWrite(rows, row, base, path, 'filter', null));
+        if (found.length <= ACTIVITY_PAGE) continue;
+        more = true;
+        found = newest === 'true' ? found.slice(1) : found.slice(0, ACTIVITY_PAGE);
+      }
+    });
+    return { writes: found.map((each) => this.#write(each)), more };
+  }
+
+  async #scan(from: string, to: string, visit: (rows: TxnSegment, base: number) => void): Promise<void> {
+    if (this.#deps.replica() === null) return;
+    const always = { fromMs: Number.NEGATIVE_INFINITY, toMs: Number.POSITIVE_INFINITY };
+    await this.#deps.index.scan({ ...always, from: Number(from), to: Number(to) }, (rows, base) => {
+      visit(rows, base);
+      return true;
+    });
+  }
+
+  #filtersOf({ path, session, client, who }: Filters): Filters {
+    return { path: path === '/' ? undefined : path?.replace(/\/+$/, ''), session, client, who };
+  }
+
+  #entry(told: Told): ActivityEntry {
+    switch (told.kind) {
+      case 'write': {
+        const { reason, more, lastAtMs } = told;
+        return { kind: 'write', write: this.#write(told), reason, more, lastAtMs };
+      }
+      case 'fold': {
+        const { fromMs, toMs, from, to, writes, clients, bars } = told;
+        const rows = from < 0 ? null : { from: String(from), to: String(to) };
+        return {
+          kind: 'fold',
+          fromMs,
+          toMs,
+          rows,
+          writes,
+          clients: clients.length,
+          bars: barsOf(bars, BARS_MAX),
+        };
+      }
+      default:
+        return told;
+    }
+  }
+
+  #write({ position, zxid, atMs, session, op, path, isUnasked, note, who, job }: ListedWrite): ActivityWrite {
+    const isRemoval = op === 'delete' || op === 'closeSession';
+    return {
+      position: String(position),
+      zxid: hex64(zxid),
+      atMs,
+      op,
+      path,
+      unasked: isUnasked,
+      removed: isRemoval ? note : 0,
+      version: op === 'setData' ? note : null,
+      client: this.#deps.clients.view(session),
+      who,
+      job,
+    };
+  }
+}

@@ -1,0 +1,37 @@
+import { IndexFeed, type TxnIndex } from '@vivarium/observe';
+import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
+
+/** Poll interval while waiting for the observer tap to open its transaction history, ms. */
+const WAIT_MS = 250;
+
+/**
+ * Adds transactions to the index: first those in the stored history that are not indexed yet, then each new one that
+ * the observer tap sees.
+ *
+ * @returns a function that stops indexing and resolves when it has stopped
+ */
+export function feedIndex(
+  quorumObserver: Pick<QuorumObserver, 'listen' | 'reader' | 'tree' | 'history'>,
+  index: TxnIndex,
+  onFault: (cause: string) => void,
+): () => Promise<void> {
+  const feed = new IndexFeed(index, {
+    tree: () => quorumObserver.tree,
+    maySee: (path) => quorumObserver.reader?.maySee(path) === true,
+  });
+  quorumObserver.listen(feed);
+  let reading: Promise<void> = Promise.resolve();
+  const timer = setInterval(() => {
+    const { history } = quorumObserver;
+    if (history === null) return;
+    clearInterval(timer);
+    reading = feed
+      .catchUp(history)
+      .catch((error: unknown) => onFault(error instanceof Error ? error.message : String(error)));
+  }, WAIT_MS);
+  return async () => {
+    clearInterval(timer);
+    feed.stop();
+    await reading;
+  };
+}

@@ -1,0 +1,103 @@
+import type { NoticeFacts } from '@vivarium/contract';
+import type { Dated } from './list-parts.ts';
+
+/** If a member is down for at most this many ms, its `memberDown` and `memberBack` events become one entry. */
+const ONE_ENTRY_MS = 60_000;
+/** If a member goes down within this many ms after a user stopped it, the outage gets no activity entry of its own. */
+const CAUSED_MS = 5_000;
+/** Members that go down, or come back, within this time of each other share one entry, ms. */
+const TOGETHER_MS = 5_000;
+const STOPPING = ['kill', 'restart', 'pause'];
+
+type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
+
+/**
+ * Merges the activity entries of one outage: the user's action in Vivarium, members going down and coming back, and the
+ * alerts about it.
+ */
+export function joinOutages(events: readonly Dated[]): Dated[] {
+  const joined: Dated[] = [];
+  /** Time at which a user last killed, restarted or paused each member. */
+  const touched = new Map<string, number>();
+  const outages = new Map<string, { readonly at: number; readonly event: Dated; readonly facts: Down }>();
+  const wasTouched = (name: string, atMs: number, withinMs: number): boolean =>
+    atMs - (touched.get(name) ?? Number.NEGATIVE_INFINITY) <= withinMs;
+  for (const event of events) {
+    const { told, atMs } = event;
+    const facts = told.kind === 'event' ? told.facts : null;
+    if (facts?.what === 'controlled' && STOPPING.includes(facts.op))
+      for (const name of facts.about.split(', ')) touched.set(name, atMs);
+    if (facts?.what === 'memberDown') {
+      if (wasTouched(facts.name, atMs, CAUSED_MS)) continue;
+      outages.set(facts.name, { at: joined.length, event, facts });
+    }
+    if (facts?.what === 'memberBack') {
+      const down = outages.get(facts.name);
+      outages.delete(facts.name);
+      if (down !== undefined && facts.awayMs <= ONE_ENTRY_MS) {
+        joined[down.at] = withFacts(down.event, { ...down.facts, awayMs: facts.awayMs });
+        continue;
+      }
+      if (down === undefined && wasTouched(facts.name, atMs, ONE_ENTRY_MS)) continue;
+    }
+    joined.push(event);
+  }
+  return joinMembers(joinAlerts(joined));
+}
+
+/** Merges the start and the end of an alert into one entry, at the time of the start. */
+function joinAlerts(events: readonly Dated[]): Dated[] {
+  const joined: Dated[] = [];
+  const begun = new Map<string, number>();
+  for (const event of events) {
+    const { told } = event;
+    if (told.kind === 'alert') {
+      const { rule, about, sinceMs, endedMs } = told.alert;
+      const key = `${rule} ${about} ${sinceMs}`;
+      const at = begun.get(key);
+      const first = at === undefined ? undefined : joined[at];
+      if (endedMs !== null && at !== undefined && first !== undefined) {
+        joined[at] = { ...first, told: { ...told, atMs: first.atMs } };
+        continue;
+      }
+      begun.set(key, joined.length);
+    }
+    joined.push(event);
+  }
+  return joined;
+}
+
+/**
+ * Merges the entries of members that go down or come back together, for example because their machine is overloaded.
+ */
+function joinMembers(events: readonly Dated[]): Dated[] {
+  const joined: Dated[] = [];
+  for (const event of events) {
+    const last = joined.at(-1);
+    const facts = last === undefined || event.atMs - last.atMs > TOGETHER_MS ? null : sumOf(last, event);
+    if (last === undefined || facts === null) joined.push(event);
+    else joined[joined.length - 1] = withFacts(last, facts);
+  }
+  return joined;
+}
+
+/** Merges two `memberDown` or two `memberBack` events into one; null if they cannot be merged. */
+function sumOf({ told: a }: Dated, { told: b }: Dated): NoticeFacts | null {
+  if (a.kind !== 'event' || b.kind !== 'event') return null;
+  const [one, other] = [a.facts, b.facts];
+  if (one.what === 'memberBack' && other.what === 'memberBack')
+    return {
+      ...one,
+      name: `${one.name}, ${other.name}`,
+      awayMs: Math.max(one.awayMs, other.awayMs),
+    };
+  if (one.what !== 'memberDown' || other.what !== 'memberDown') return null;
+  const name = `${one.name}, ${other.name}`;
+  if (one.awayMs === undefined && other.awayMs === undefined) return { ...one, name };
+  if (one.awayMs === undefined || other.awayMs === undefined) return null;
+  return { ...one, name, awayMs: Math.max(one.awayMs, other.awayMs) };
+}
+
+function withFacts(event: Dated, facts: NoticeFacts): Dated {
+  return event.told.kind === 'event' ? { ...event, told: { ...event.told, facts } } : event;
+}

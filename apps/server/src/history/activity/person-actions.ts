@@ -1,0 +1,105 @@
+import { CANARY_PATH } from '@vivarium/observe';
+import { auditFiles } from '../../storage/audit/audit-files.ts';
+import { readBack } from '../../storage/files/whole-lines.ts';
+
+/** Maximum number of actions kept in memory. */
+const KEPT_MAX = 20_000;
+const AGE_MAX_MS = 30 * 86_400_000;
+/**
+ * Tolerances for matching a transaction to its audit record, ms. The transaction may be up to `LATE_MS` later than the
+ * record or, because of clock skew, up to `EARLY_MS` earlier.
+ */
+export const LATE_MS = 10_000;
+export const EARLY_MS = 2_000;
+
+/** Something that a person did in Vivarium, from the audit log. */
+export interface PersonAction {
+  readonly seq: number;
+  readonly atMs: number;
+  readonly kind: 'write' | 'control' | 'guard' | 'job';
+  readonly op: string;
+  readonly who: string;
+  /** Path of the znode; null for actions on members. */
+  readonly path: string | null;
+  readonly about: string | null;
+  readonly members: readonly number[];
+  readonly job: string | null;
+}
+
+/** Reads users' actions from the end of the audit log. Each read fetches only the records added since the last. */
+export class PersonActions {
+  readonly #path: string;
+  readonly #connection: string;
+  readonly #wallMs: () => number;
+  #actions: PersonAction[] = [];
+  readonly #failed = new Set<number>();
+  #lastSeq = 0;
+  #reading: Promise<void> = Promise.resolve();
+
+  constructor(path: string, connection: string, wallMs: () => number) {
+    this.#path = path;
+    this.#connection = connection;
+    this.#wallMs = wallMs;
+  }
+
+  /** Returns the actions that did not fail, oldest first. */
+  async between(fromMs: number, toMs: number): Promise<readonly PersonAction[]> {
+    this.#reading = this.#reading.then(() => this.#read()).catch(() => undefined);
+    await this.#reading;
+    return this.#actions.filter(
+      ({ atMs, seq }) => atMs >= fromMs - LATE_MS && atMs <= toMs + EARLY_MS && !this.#failed.has(seq),
+    );
+  }
+
+  async #read(): Promise<void> {
+    const found: PersonAction[] = [];
+    const oldestMs = this.#wallMs() - AGE_MAX_MS;
+    let newest = this.#lastSeq;
+    search: for (const file of (await auditFiles(this.#path)).toReversed()) {
+      for await (const { bytes } of readBack(file)) {
+        for (const text of bytes.toString('utf8').split('\n').reverse()) {
+          const line = parsed(text);
+          if (line === null) continue;
+          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || found.length >= KEPT_MAX)
+            break search;
+          newest = Math.max(newest, line.seq);
+          if (line.kind === 'outcome') this.#outcome(line);
+          else if (line.connection === this.#connection && line.path !== CANARY_PATH)
+            found.push(actionOf(line));
+        }
+      }
+    }
+    this.#lastSeq = newest;
+    this.#actions = [...this.#actions, ...found.reverse()].slice(-KEPT_MAX);
+  }
+
+  #outcome({ of, outcome }: Line): void {
+    if (typeof of === 'number' && outcome !== 'ok' && outcome !== 'UNKNOWN_OUTCOME') this.#failed.add(of);
+  }
+}
+
+type Line = Readonly<Record<string, unknown>> & { readonly seq: number; readonly at: string };
+
+function parsed(text: string): Line | null {
+  if (text === '') return null;
+  try {
+    const line = JSON.parse(text) as Partial<Line> | null;
+    return typeof line?.seq === 'number' && typeof line.at === 'string' ? (line as Line) : null;
+  } catch {
+    return null;
+  }
+}
+
+function actionOf(line: Line): PersonAction {
+  return {
+    seq: line.seq,
+    atMs: Date.parse(line.at),
+    kind: line.kind as PersonAction['kind'],
+    op: String(line.op),
+    who: String(line.who),
+    path: typeof line.path === 'string' ? line.path : null,
+    about: typeof line.about === 'string' ? line.about : null,
+    members: Array.isArray(line.members) ? line.members.filter((each) => Number.isInteger(each)) : [],
+    job: typeof line.job === 'string' ? line.job : null,
+  };
+}

@@ -1,0 +1,91 @@
+import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
+import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
+import type { Hub } from '../../stream/hub.ts';
+import { Outages } from './outages.ts';
+
+/** Key under which `Outages` tracks a lost quorum. All other keys are member names. */
+const QUORUM = '';
+
+/** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
+export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
+
+/** Follows the ensemble's state and reports elections, lost quorums, and members that go down or come back. */
+export class MemberNotices {
+  readonly #viewModel: EnsembleViewModel;
+  readonly #listeners = new Set<MemberListener>();
+  /** Members that have answered at least once. The others count as starting, not as down. */
+  readonly #seen = new Set<string>();
+  readonly #elections = new Set<number>();
+  /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
+  #running: FailoverSummary | null = null;
+  /** Whether the ensemble has had a leader yet. Until it has, a missing leader is not reported as a lost quorum. */
+  #wasLed: boolean;
+  readonly #outages = new Outages();
+  readonly #unfollow: () => void;
+
+  constructor({ hub, viewModel }: { readonly hub: Hub; readonly viewModel: EnsembleViewModel }) {
+    this.#viewModel = viewModel;
+    this.#wasLed = viewModel.standing().verdict.kind === 'led';
+    this.#unfollow = hub.follow((changes) => {
+      for (const change of changes ?? []) this.#take(change, hub.nowMs);
+    });
+  }
+
+  /** Calls a listener for each event from now on. Returns a function that unsubscribes. */
+  listen(listener: MemberListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Stops listening. Immediately reports an unfinished election, and any outage whose end is not yet reported. */
+  close(): void {
+    this.#unfollow();
+    this.#outages.close();
+    if (this.#running !== null) this.#elected(this.#running, this.#running.startedAtMs);
+  }
+
+  #take(change: Change, nowMs: number): void {
+    if (change.kind === 'event') this.#member(change.event);
+    else if (change.kind === 'failover') this.#election(change.failover, nowMs);
+    else if (change.kind === 'standing') this.#quorum(change.standing.verdict.kind, nowMs);
+  }
+
+  #quorum(verdict: StandingView['verdict']['kind'], nowMs: number): void {
+    if (verdict === 'led') this.#wasLed = true;
+    if (verdict !== 'noQuorum') this.#outages.end(QUORUM, nowMs);
+    else if (this.#wasLed)
+      this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#tell({ what: 'quorumLost' }, nowMs) });
+  }
+
+  #member({ what, member, detail, reason, atMs }: EventView): void {
+    if (member === null) return;
+    if (what === 'memberUp') {
+      this.#seen.add(member);
+      this.#outages.end(member, atMs);
+    } else if (what === 'memberDown' && this.#seen.has(member))
+      this.#outages.begin(member, atMs, {
+        onBegun: () => this.#tell({ what, name: member, cause: detail, reason: reason ?? null }, atMs),
+        onEnded: (endMs) => this.#tell({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
+      });
+  }
+
+  #election(failover: FailoverSummary, nowMs: number): void {
+    const isRunning = failover.state === 'running';
+    this.#running = isRunning ? failover : null;
+    if (!isRunning) this.#elected(failover, nowMs);
+  }
+
+  #elected({ id, toLeader, toEpoch, fromLeader, gapMs }: FailoverSummary, nowMs: number): void {
+    if (toLeader === null || this.#elections.has(id)) return;
+    this.#elections.add(id);
+    // If the epoch and the leader are unchanged, the leader was only briefly unresponsive. Do not report an election.
+    if (toEpoch === null && toLeader === fromLeader) return;
+    const { nameOf } = this.#viewModel;
+    const from = fromLeader === null ? null : nameOf(fromLeader);
+    this.#tell({ what: 'elected', name: nameOf(toLeader), epoch: toEpoch, from, gapMs }, nowMs, id);
+  }
+
+  #tell(facts: NoticeFacts, atMs: number, failover: number | null = null): void {
+    for (const listener of this.#listeners) listener(facts, atMs, failover);
+  }
+}

@@ -1,0 +1,120 @@
+import { isWithin } from '@vivarium/client';
+import { type ChildrenPage, DIFFERENCES_MAX, PAGE_ROWS, type PastChanges } from '@vivarium/contract';
+import {
+  type ComparedNode,
+  childNames,
+  comparedNode,
+  type PastTree,
+  TreeDifference,
+} from '@vivarium/observe';
+import { refuse } from '../../base/faults.ts';
+import { below } from '../../base/paths.ts';
+import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
+import { statViewOf } from '../../tree/stat-view.ts';
+
+/** A comparison is cached for at least `FRESH_MS`. A slow one is cached for `REST` times its computation time. */
+const FRESH_MS = 1_000;
+const REST = 20;
+
+/** State of the tree that a past state is compared with: either a later past state or the current one. */
+export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader'>;
+
+export interface Both {
+  readonly then: PastTree;
+  readonly later: Later;
+}
+
+interface Compared {
+  readonly tree: PastTree['tree'];
+  readonly zxid: number;
+  readonly difference: TreeDifference;
+  readonly untilMs: number;
+}
+
+/** Compares a past state of the tree with a later state or with the current tree. */
+export class Comparisons {
+  readonly #quorumObserver: Pick<QuorumObserver, 'tree' | 'reader'>;
+  readonly #compared = new WeakMap<PastTree, Compared>();
+
+  constructor(quorumObserver: Pick<QuorumObserver, 'tree' | 'reader'>) {
+    this.#quorumObserver = quorumObserver;
+  }
+
+  /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
+  present(): Later {
+    const { tree, reader } = this.#quorumObserver;
+    if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
+    return { tree, reader, zxid: reader.zxid };
+  }
+
+  /**
+   * Returns one page of a node's children, sorted by name. It includes every child that exists in either of the two
+   * compared trees.
+   * @throws NONODE
+   */
+  children({ then, later }: Both, path: string, after: string | undefined): ChildrenPage {
+    const ids = then.reader.identities;
+    const difference = this.#of(then, later);
+    const all = childNames(then.tree, later.tree, path, ids);
+    const from = after === undefined ? 0 : all.findIndex((name) => name > after);
+    const names = from < 0 ? [] : all.slice(from, from + PAGE_ROWS);
+    const sinceOf = (at: string, { what }: Pick<ComparedNode, 'what'>) => {
+      const { removed, changed, added } = difference.countsAt(at);
+      return { what, below: Math.max(0, removed + changed + added - (what === 'same' ? 0 : 1)) };
+    };
+    return {
+      path,
+      stat: statViewOf(statOf(then, later, path)),
+      since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids)),
+      total: all.length,
+      rows: names.map((name) => {
+        const child = comparedNode(then.tree, later.tree, below(path, name), ids);
+        const stat = child.before ?? child.after;
+        return {
+          name,
+          stat: stat === null || stat === 'hidden' ? null : statViewOf(stat),
+          since: sinceOf(below(path, name), child),
+        };
+      }),
+      more: from >= 0 && from + names.length < all.length,
+      readFrom: 'replica',
+      readAtMs: then.timeMs ?? 0,
+    };
+  }
+
+  async changes({ then, later }: Both, path: string): Promise<PastChanges> {
+    const difference = this.#of(then, later);
+    const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities);
+    const top = path === '/' ? '' : path;
+    const inside = difference.list.filter((each) => isWithin(top, each.path));
+    // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
+    const around = difference.list.filter((each) => each.path !== path && isWithin(each.path, path));
+    const list = [...inside, ...around].slice(0, DIFFERENCES_MAX).map((each) => ({ ...each }));
+    const counts = difference.countsAt(path);
+    const { isCut } = difference;
+    if (what !== 'removed' || counts.removed > 0) return { ...counts, isCut, list };
+    await then.counts.ready();
+    return { ...counts, removed: then.counts.of(path)?.nodes ?? 1, isCut, list };
+  }
+
+  #of(then: PastTree, { tree, zxid }: Later): TreeDifference {
+    const known = this.#compared.get(then);
+    const startedMs = performance.now();
+    const isFresh = known !== undefined && (known.zxid === zxid || startedMs < known.untilMs);
+    if (isFresh && known.tree === tree) return known.difference;
+    const difference = new TreeDifference(then.tree, then.zxid, tree, then.reader.identities);
+    const endedMs = performance.now();
+    const untilMs = endedMs + Math.max(FRESH_MS, REST * (endedMs - startedMs));
+    this.#compared.set(then, { tree, zxid, difference, untilMs });
+    return difference;
+  }
+}
+
+/** Returns a znode's stat from the earlier tree, or from the later tree if it did not exist yet. @throws NONODE */
+function statOf(then: PastTree, later: Later, path: string) {
+  try {
+    return then.reader.node(path).stat;
+  } catch {
+    return later.reader.node(path).stat;
+  }
+}

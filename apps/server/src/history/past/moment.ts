@@ -1,0 +1,97 @@
+import { isWithin } from '@vivarium/client';
+import type { OutlineView } from '@vivarium/contract';
+import type { PastTree } from '@vivarium/observe';
+import {
+  type ApplicationRegistry,
+  findApplications,
+} from '../../features/applications/application-registry.ts';
+import { countedSource } from '../../features/outline/counted-source.ts';
+import { KnownNodes } from '../../features/outline/plant/known-nodes.ts';
+import { nodeReaderOf } from '../../features/outline/plant/node-reader.ts';
+import { Recency } from '../../features/outline/plant/recency.ts';
+import { readOutline } from '../../features/outline/read-outline.ts';
+import { PastRecipes } from '../../features/recipes/past-recipes.ts';
+import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
+import { pastClient } from '../../tree/past-client.ts';
+import { LimitedSample } from '../../tree/tree-sample.ts';
+import { ZnodeReader } from '../../tree/znode-reader.ts';
+
+/**
+ * Maximum number of reads used to detect applications, such as Kafka, in a past tree. The reads are local and do not
+ * reach the ensemble.
+ */
+const READS_MAX = 5_000;
+
+/** The summary of a past tree includes the state of its recipes only if the tree has at most this many znodes. */
+const SEARCHED_MAX = 500;
+
+/** Readers of znodes, recipes and applications, for either the live tree or a past one. */
+export interface TreeReaders {
+  readonly reader: Pick<ZnodeReader, 'node' | 'children' | 'dataOf' | 'access'>;
+  readonly recipes: Pick<RecipeRegistry, 'view' | 'found'>;
+  readonly applications: Pick<ApplicationRegistry, 'list'>;
+}
+
+/** Readers for a past state of the znode tree. */
+export interface PastReaders extends TreeReaders {
+  outline(): Promise<OutlineView>;
+}
+
+/** Creates the same readers that serve the live tree, backed by a past tree. */
+export function readersOf(past: PastTree, aliasOf: (session: bigint) => string): PastReaders {
+  const { reader: tree, counts, timeMs } = past;
+  const client = pastClient(tree);
+  const ports = { client: () => client, replica: () => tree, wallMs: () => timeMs ?? 0 };
+  const found = once(() =>
+    findApplications(new LimitedSample(ports.client, ports.replica, READS_MAX), aliasOf),
+  );
+  const reader = new ZnodeReader(ports.client, STILL, ports.wallMs, ports.replica);
+  const recipes = new PastRecipes(
+    { ...ports, aliasOf, endOf: () => null },
+    async () => (await found()).owned,
+  );
+  const outline = async (): Promise<OutlineView> => {
+    const { applications } = await found();
+    const roots = new Set(applications.map(({ root }) => root));
+    const views = tree.nodeCount <= SEARCHED_MAX ? await recipes.all() : [];
+    return readOutline({
+      atMs: ports.wallMs(),
+      known: new KnownNodes(nodeReaderOf(ports.client, reader.kindOf)),
+      recency: new Recency(),
+      nodeCount: tree.nodeCount,
+      async sizes() {
+        await counts.ready();
+        return countedSource(counts);
+      },
+      isApplication: (path) => roots.has(path),
+      recipesBelow: (path) => views.filter((view) => isWithin(path === '/' ? '' : path, view.path)),
+      writes: null,
+    });
+  };
+  return {
+    reader,
+    recipes,
+    outline: once(outline),
+    applications: {
+      async list() {
+        const { applications, isPartial } = await found();
+        return { atMs: ports.wallMs(), applications: [...applications], isPartial };
+      },
+    },
+  };
+}
+
+/** Stub tree observer for `ZnodeReader`: a past tree never changes, so it needs no watches. */
+const STILL: ConstructorParameters<typeof ZnodeReader>[1] = {
+  watching: 'recursive',
+  list: () => Promise.reject(new Error('the past is not watched')),
+};
+
+/** Wraps `read` so that it runs only once. Later calls return the same promise. */
+function once<T>(read: () => Promise<T>): () => Promise<T> {
+  let answer: Promise<T> | undefined;
+  return () => {
+    answer ??= read();
+    return answer;
+  };
+}

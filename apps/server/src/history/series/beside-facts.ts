@@ -1,0 +1,84 @@
+import type { SessionList } from '@vivarium/contract';
+import { Cached } from '../../base/cached.ts';
+import type { RecordDeps } from '../../main/record-ports.ts';
+import { connectionsByHost } from '../../source/sessions/connections-by-host.ts';
+import type { SampleValues } from './member-sample.ts';
+
+/** How long the connection counts per host and the size of the largest znode are cached, ms. */
+const HOSTS_KEPT_MS = 60_000;
+const LARGEST_KEPT_MS = 60_000;
+/** Maximum fraction of time spent searching for the largest znode. A slow search is repeated less often. */
+const LARGEST_COST = 0.001;
+
+/**
+ * Provides metrics that `mntr` lacks: tree sizes from the dashboard's local copy of the tree, and the connection count
+ * of the busiest client host. Only members that run in this process are asked for their connections, because external
+ * members write a log line for each four-letter command.
+ */
+export class BesideFacts {
+  readonly #watch: RecordDeps['watch'];
+  readonly #hosts: Cached<ReadonlyMap<number, SampleValues>>;
+  readonly #largest: Cached<number>;
+
+  constructor(
+    { watch, sessions, largest }: Pick<RecordDeps, 'watch' | 'sessions' | 'largest'>,
+    nowMs: () => number,
+  ) {
+    this.#watch = watch;
+    // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
+    this.#hosts = new Cached({
+      keptMs: HOSTS_KEPT_MS,
+      nowMs,
+      async read() {
+        const isOurs = watch.viewModel.current.members.some(({ thread }) => thread === 'running');
+        if (!isOurs) throw new Error('no member runs in this process');
+        return busiestHosts(await sessions.list(false));
+      },
+    });
+    this.#largest = new Cached({
+      keptMs: (tookMs) => Math.max(LARGEST_KEPT_MS, tookMs / LARGEST_COST),
+      nowMs,
+      async read() {
+        const [first] = (await largest.list()).nodes ?? [];
+        if (first === undefined) throw new Error('there is no replica');
+        return first.bytes;
+      },
+    });
+  }
+
+  /**
+   * Returns a member's cached metrics without waiting. Tree sizes are the same on all members, so they are returned
+   * only for the leader.
+   */
+  of(member: number, leads: boolean): SampleValues {
+    const hosts = this.#hosts.latest()?.get(member) ?? {};
+    return leads ? { ...hosts, ...this.#sizes() } : hosts;
+  }
+
+  #sizes(): SampleValues {
+    const counts = this.#watch.replica() === null ? null : this.#watch.quorumObserver.counts;
+    if (counts === null) return {};
+    // The first `ready()` starts counting the tree in the background. Sizes are missing until it finishes.
+    void counts.ready().catch(() => undefined);
+    const tree = counts.of('/');
+    const largestZnodeBytes = this.#largest.latest();
+    return {
+      ...(tree === null ? {} : { dataBytes: tree.dataBytes, ephemerals: tree.ephemerals }),
+      ...(largestZnodeBytes === null ? {} : { largestZnodeBytes }),
+    };
+  }
+}
+
+/** Returns, for each member, the connection count of its busiest client host and the limit per host. */
+function busiestHosts({ sessions, limits = [] }: SessionList): ReadonlyMap<number, SampleValues> {
+  const counts = connectionsByHost(sessions);
+  // Include members that have no connections, so that their limit is reported too.
+  const members = new Set([...limits.map(({ member }) => member), ...counts.keys()]);
+  return new Map(
+    [...members].map((member) => {
+      const limit = limits.find((each) => each.member === member)?.connections;
+      const busiestHost = Math.max(0, ...(counts.get(member)?.values() ?? []));
+      return [member, limit === undefined ? { busiestHost } : { busiestHost, busiestHostMax: limit }];
+    }),
+  );
+}

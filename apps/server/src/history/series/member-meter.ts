@@ -1,0 +1,132 @@
+import type { MemberView, MonitorFigures, TimedCount } from '@vivarium/timeline';
+import { txnsBetween } from '../../source/ensemble/txns-between.ts';
+import type { SampleValues, SeriesName } from './member-sample.ts';
+
+type Found = Partial<Record<SeriesName, number | null | undefined>>;
+
+interface Packets {
+  readonly asOfMs: number;
+  readonly received: number;
+  readonly sent: number;
+}
+
+/**
+ * Turns one member's counters into metrics for each sampling interval. The member is polled less often than that, so
+ * samples between two polls repeat the previous values.
+ */
+export class MemberMeter {
+  #figures: MonitorFigures | null = null;
+  #times: Found = {};
+  #packets: Packets | null = null;
+  #rates: Found = {};
+  #zxid: { readonly zxid: number; readonly atMs: number } | null = null;
+  #lag: number | null = null;
+
+  /**
+   * Measures the member's lag behind the leader. Call it about once a second, with the zxid that the leader had at the
+   * previous call. The leader's current zxid would show a false lag, because the members are polled at different times.
+   */
+  look(member: MemberView, leaderZxid: number | null): void {
+    if (leaderZxid === null || member.zxid === null || !isServing(member)) return;
+    const lag = txnsBetween(member.zxid, leaderZxid);
+    this.#lag = Math.min(this.#lag ?? lag, lag);
+  }
+
+  /** Returns the metrics for the interval since the last call; empty if the member is not serving requests. */
+  take(member: MemberView, nowMs: number): SampleValues {
+    const lag = this.#lag;
+    this.#lag = null;
+    if (!isServing(member)) {
+      this.#forget();
+      return {};
+    }
+    const { figures, mode } = member;
+    this.#readTimes(figures);
+    this.#readPackets(member);
+    return known({
+      // If the member reports no latency sums, fall back to its average since the last statistics reset.
+      latencyMs: figures?.requests === undefined ? member.latencyMs?.avg : null,
+      answerMs: member.answerMs,
+      outstanding: member.outstanding,
+      connections: member.connections,
+      openFiles: figures?.openFiles,
+      openFilesMax: figures?.openFilesMax,
+      lag: mode === 'leader' ? 0 : lag,
+      znodes: member.nodeCount,
+      dataBytes: figures?.dataBytes,
+      watches: figures?.watches,
+      ephemerals: figures?.ephemerals,
+      sessions: member.sessions,
+      writesPerSecond: this.#writes(member.zxid, nowMs),
+      followersInSync: mode === 'leader' ? figures?.followersInSync : null,
+      leads: mode === 'leader' ? 1 : 0,
+      uptimeMs: member.uptimeMs,
+      ...this.#rates,
+      ...this.#times,
+    });
+  }
+
+  #forget(): void {
+    this.#figures = null;
+    this.#times = {};
+    this.#packets = null;
+    this.#rates = {};
+    this.#zxid = null;
+  }
+
+  #readTimes(figures: MonitorFigures | null): void {
+    const before = this.#figures;
+    if (figures?.atMs === before?.atMs) return;
+    this.#figures = figures;
+    this.#times = {};
+    if (figures === null || before === null) return;
+    const { requests, fsyncs, snapshots, pauses } = figures;
+    const pausedMs = since(before.pauses, pauses)?.sumMs;
+    const spanMs = figures.atMs - before.atMs;
+    this.#times = {
+      ...(requests === undefined ? {} : { latencyMs: averageOf(since(before.requests, requests)) }),
+      fsyncMs: averageOf(since(before.fsyncs, fsyncs)),
+      snapshotMs: averageOf(since(before.snapshots, snapshots)),
+      jvmPauseMs: pausedMs === undefined ? null : (60_000 * pausedMs) / spanMs,
+    };
+  }
+
+  #readPackets({ asOfMs, received, sent }: MemberView): void {
+    const before = this.#packets;
+    if (asOfMs === null || received === null || sent === null || asOfMs === before?.asOfMs) return;
+    this.#packets = { asOfMs, received, sent };
+    this.#rates = {};
+    if (before === null || received < before.received || sent < before.sent || asOfMs < before.asOfMs) return;
+    const seconds = (asOfMs - before.asOfMs) / 1_000;
+    this.#rates = {
+      packetsReceivedPerSecond: (received - before.received) / seconds,
+      packetsSentPerSecond: (sent - before.sent) / seconds,
+    };
+  }
+
+  #writes(zxid: number | null, nowMs: number): number | null {
+    const before = this.#zxid;
+    this.#zxid = zxid === null ? null : { zxid, atMs: nowMs };
+    if (zxid === null || before === null || nowMs <= before.atMs) return null;
+    return (1_000 * txnsBetween(before.zxid, zxid)) / (nowMs - before.atMs);
+  }
+}
+
+function isServing({ failure, mode }: MemberView): boolean {
+  return failure === null && mode !== null && mode !== 'looking';
+}
+
+/** Returns a counter's increase between two readings, allowing for a restart or reset that zeroed it. */
+function since(before: TimedCount | undefined, now: TimedCount | undefined): TimedCount | undefined {
+  if (before === undefined || now === undefined) return undefined;
+  if (now.count < before.count || now.sumMs < before.sumMs) return now;
+  return { count: now.count - before.count, sumMs: now.sumMs - before.sumMs };
+}
+
+function averageOf(timed: TimedCount | undefined): number | null {
+  return timed === undefined || timed.count === 0 ? null : timed.sumMs / timed.count;
+}
+
+function known(found: Found): SampleValues {
+  return Object.fromEntries(Object.entries(found).filter(([, value]) => typeof value === 'number'));
+}

@@ -1,0 +1,71 @@
+import { join } from 'node:path';
+import type { GrowthView, SeriesPage } from '@vivarium/contract';
+import { systemClock } from '@vivarium/observe';
+import type { RecordDeps } from '../../main/record-ports.ts';
+import { BesideFacts } from './beside-facts.ts';
+import type { MemberSample } from './member-sample.ts';
+import { dropUnused, Recorder, type Wanted } from './recorder.ts';
+import { type SampleClock, Sampler } from './sampler.ts';
+import { SubtreeGrowth } from './subtree-growth.ts';
+
+/** The metrics of all members over time. */
+export interface Series {
+  /** Calls `listener` with each new sample, every ten seconds per member. Returns a function that unsubscribes. */
+  onSample(listener: (sample: MemberSample) => void): () => void;
+  /** Returns the recorded metrics of the current members for a time range. */
+  read(wanted: Wanted): Promise<SeriesPage>;
+  /** Returns the subtrees that are growing. Requires the observer tap, which receives the leader's transactions. */
+  growth(): Promise<GrowthView>;
+  close(): Promise<void>;
+}
+
+export async function openSeries(
+  { watch, sessions, largest, state, wallMs, log }: RecordDeps,
+  clock: SampleClock = systemClock,
+): Promise<Series> {
+  const listeners = new Set<(sample: MemberSample) => void>();
+  const beside = new BesideFacts({ watch, sessions, largest }, () => clock.nowMs());
+  const { viewModel } = watch;
+  const dir = join(state.dir, 'metrics');
+  await dropUnused(dir, wallMs()).catch((error) => log(`Old metrics could not be deleted: ${error}`));
+  const recorder = new Recorder({ dir, wallMs: () => clock.wallMs(), log });
+  const growth = await SubtreeGrowth.open({
+    dir,
+    clock,
+    counts: () => (watch.replica() === null ? null : watch.quorumObserver.counts),
+    log,
+  });
+  const tell = (sample: MemberSample): void => {
+    for (const listener of [...listeners]) {
+      try {
+        listener(sample);
+      } catch (error) {
+        log(`A sample of ${viewModel.nameOf(sample.member)} could not be used: ${error}`);
+      }
+    }
+  };
+  const sampler = new Sampler({
+    clock,
+    view: () => viewModel.current,
+    beside: (member, leads) => beside.of(member, leads),
+    onSamples(samples) {
+      for (const sample of samples) {
+        void recorder.write(viewModel.nameOf(sample.member), sample.atMs, sample.values);
+        tell(sample);
+      }
+    },
+  });
+  return {
+    onSample(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    growth: () => growth.view(),
+    read: (wanted) => recorder.page(viewModel.current.members, wanted),
+    async close() {
+      sampler.close();
+      listeners.clear();
+      await Promise.all([recorder.close(), growth.close()]);
+    },
+  };
+}

@@ -1,0 +1,200 @@
+import { rename } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import type { GrowthView } from '@vivarium/contract';
+import type { SubtreeCounts } from '@vivarium/observe';
+import { readStored } from '../../storage/files/read-stored.ts';
+import { replaceFile } from '../../storage/files/replace-file.ts';
+import type { SampleClock } from './sampler.ts';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
+/** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
+const HOURLY_MS = DAY_MS + HOUR_MS;
+const KEPT_MS = 90 * DAY_MS;
+/**
+ * To record subtree sizes, at most `SUBTREES` znodes are visited. For each of them, the sizes of its `BRANCHES` largest
+ * child subtrees are stored.
+ */
+const SUBTREES = 100;
+const BRANCHES = 16;
+const LISTED = 5;
+/**
+ * A subtree is left out of the growth report if one of its descendants accounts for at least this share of its growth.
+ */
+const SAME_GROWTH = 0.8;
+
+/** Znode count and data bytes of each subtree, by path. */
+type Sizes = Readonly<Record<string, readonly [number, number]>>;
+interface SizeRecord {
+  readonly atMs: number;
+  readonly sizes: Sizes;
+}
+
+export interface SubtreeGrowthOptions {
+  readonly dir: string;
+  readonly clock: SampleClock;
+  /** Returns the replica's subtree sizes; null if there is no up-to-date replica. */
+  readonly counts: () => Pick<SubtreeCounts, 'ready' | 'of' | 'largestBelow'> | null;
+  readonly log: (text: string) => void;
+}
+
+/** Remembers the sizes of the largest subtrees, to find those that grow. */
+export class SubtreeGrowth {
+  readonly #options: SubtreeGrowthOptions;
+  readonly #file: string;
+  readonly #stop: () => void;
+  /** Null while the file cannot be read. Nothing is recorded then, because that would overwrite the history. */
+  #records: readonly SizeRecord[] | null;
+  #taking: Promise<void> = Promise.resolve();
+
+  private constructor(options: SubtreeGrowthOptions, file: string, records: readonly SizeRecord[] | null) {
+    this.#options = options;
+    this.#file = file;
+    this.#records = records;
+    this.#stop = options.clock.every(MINUTE_MS, () => {
+      this.#taking = this.#taking.then(() => this.#take()).catch((error) => this.#complain(error));
+    });
+  }
+
+  static async open(options: SubtreeGrowthOptions): Promise<SubtreeGrowth> {
+    const file = join(options.dir, 'subtrees.json');
+    const records = await readRecords(file, options.log).catch((error: Error) => {
+      options.log(`Recording of subtree sizes is paused: ${error.message}`);
+      return null;
+    });
+    return new SubtreeGrowth(options, file, records);
+  }
+
+  async view(): Promise<GrowthView> {
+    const now = await this.#sizes();
+    const atMs = this.#options.clock.wallMs();
+    const before =
+      this.#records?.findLast((record) => atMs - record.atMs >= DAY_MS) ??
+      this.#records?.find((record) => atMs - record.atMs >= HOUR_MS);
+    if (now === null || before === undefined) return { sinceMs: null, subtrees: null };
+    return { sinceMs: before.atMs, subtrees: growthOf(before.sizes, now, (atMs - before.atMs) / DAY_MS) };
+  }
+
+  /** Resolves when no record is being written. */
+  async settled(): Promise<void> {
+    await this.#taking;
+  }
+
+  async close(): Promise<void> {
+    this.#stop();
+    await this.#taking;
+  }
+
+  async #take(): Promise<void> {
+    // If the file could not be read at startup, try again. Do not log a failure, because `open` already has.
+    this.#records ??= await readRecords(this.#file, this.#options.log).catch(() => null);
+    if (this.#records === null) return;
+    const atMs = this.#options.clock.wallMs();
+    const last = this.#records.at(-1);
+    if (last !== undefined && atMs >= last.atMs && atMs - last.atMs < HOUR_MS) return;
+    const sizes = await this.#sizes();
+    if (sizes === null) return;
+    this.#records = [...thinned(this.#records, atMs), { atMs, sizes }];
+    await replaceFile(this.#file, JSON.stringify({ version: 1, records: this.#records }));
+  }
+
+  async #sizes(): Promise<Sizes | null> {
+    const counts = this.#options.counts();
+    if (counts === null) return null;
+    await counts.ready();
+    const sizes: Record<string, readonly [number, number]> = {};
+    const open = [{ path: '/', nodes: 0 }];
+    for (let taken = 0; taken < SUBTREES; taken += 1) {
+      const next = open.shift();
+      if (next === undefined) break;
+      for (const path of counts.largestBelow(next.path, BRANCHES)) {
+        const size = counts.of(path);
+        if (size === null || size.children === 0) continue;
+        sizes[path] = [size.nodes, size.dataBytes];
+        open.push({ path, nodes: size.nodes });
+      }
+      open.sort((a, b) => b.nodes - a.nodes);
+    }
+    return sizes;
+  }
+
+  #complain(error: unknown): void {
+    this.#options.log(`The sizes of subtrees could not be recorded: ${error}`);
+  }
+}
+
+/** Returns the subtrees that grew, fastest first. */
+export function growthOf(before: Sizes, now: Sizes, days: number): NonNullable<GrowthView['subtrees']> {
+  const grown = Object.entries(now)
+    .map(([path, [nodes, bytes]]) => {
+      const nodesBefore = mostNodes(before, path);
+      // If the earlier byte count was not recorded, estimate it from the current average size of a znode.
+      const bytesBefore = before[path]?.[1] ?? (bytes * nodesBefore) / nodes;
+      return {
+        path,
+        nodes,
+        nodesPerDay: (nodes - nodesBefore) / days,
+        bytesPerDay: (bytes - bytesBefore) / days,
+      };
+    })
+    .filter(({ nodesPerDay }) => nodesPerDay > 0);
+  const isExplained = ({ path, nodesPerDay }: (typeof grown)[number]): boolean =>
+    grown.some((part) => part.path.startsWith(`${path}/`) && part.nodesPerDay >= SAME_GROWTH * nodesPerDay);
+  return grown
+    .filter((each) => !isExplained(each))
+    .sort((a, b) => b.nodesPerDay - a.nodesPerDay)
+    .slice(0, LISTED);
+}
+
+/**
+ * Returns an upper bound for the znode count of the subtree at `path` when `sizes` was recorded. Only the largest
+ * subtrees are recorded, so a subtree that is missing from `sizes` may still have existed. Returns 0 only if the
+ * subtree cannot have existed.
+ */
+function mostNodes(sizes: Sizes, path: string): number {
+  const recorded = sizes[path];
+  if (recorded !== undefined) return recorded[0];
+  const parent = posix.dirname(path);
+  const all = Object.entries(sizes);
+  const siblings = all.filter(([each]) => posix.dirname(each) === parent).map(([, [nodes]]) => nodes);
+  if (siblings.length >= BRANCHES) return Math.min(...siblings);
+  const wasParentVisited =
+    parent === '/' || siblings.length > 0 || (parent in sizes && all.length < SUBTREES);
+  return wasParentVisited ? 0 : mostNodes(sizes, parent);
+}
+
+/** Thins size records older than a day to one per day, and drops expired ones. */
+function thinned(records: readonly SizeRecord[], nowMs: number): readonly SizeRecord[] {
+  const dayOf = ({ atMs }: SizeRecord): number => Math.floor(atMs / DAY_MS);
+  return records.filter((record, at) => {
+    if (record.atMs > nowMs || nowMs - record.atMs > KEPT_MS) return false;
+    const before = records[at - 1];
+    return nowMs - record.atMs <= HOURLY_MS || before === undefined || dayOf(before) !== dayOf(record);
+  });
+}
+
+/** Loads the stored size records. A file with invalid content is renamed to `*.unreadable`. */
+async function readRecords(file: string, log: (text: string) => void): Promise<readonly SizeRecord[]> {
+  const text = await readStored(file);
+  if (text === null) return [];
+  try {
+    const { version, records } = JSON.parse(text) as { version?: unknown; records?: unknown };
+    if (version === 1 && Array.isArray(records) && records.every(isRecord)) return records;
+  } catch {
+    // Invalid JSON is handled below, like any other invalid content.
+  }
+  const aside = `${file}.unreadable`;
+  await rename(file, aside);
+  log(`The sizes of subtrees could not be read. They are kept as ${aside}, and recording starts again`);
+  return [];
+}
+
+function isRecord(value: unknown): value is SizeRecord {
+  if (typeof value !== 'object' || value === null || !('atMs' in value) || !('sizes' in value)) return false;
+  const { atMs, sizes } = value;
+  if (typeof atMs !== 'number' || typeof sizes !== 'object' || sizes === null) return false;
+  return Object.values(sizes).every(
+    (size) => Array.isArray(size) && size.length === 2 && size.every((n) => typeof n === 'number'),
+  );
+}

@@ -1,0 +1,34 @@
+import { type Fault, type Right, right } from '@vivarium/contract';
+import type { FastifyRequest } from 'fastify';
+import { helpersFor, pathOf } from '../auth/access/explain.ts';
+import { roleFor } from '../auth/access/roles.ts';
+import { fits } from '../base/fits.ts';
+import type { ServerDeps } from '../main/deps.ts';
+
+/** Adds the required role, and the people who have that role, to a NO_RIGHT error. */
+export function explainRefusal(
+  { team, people }: ServerDeps,
+  ensemble: string | null,
+  request: FastifyRequest,
+  fault: Fault,
+): Fault {
+  const isAboutRight = fault.code === 'NO_RIGHT' && fits(right, fault.about);
+  if (!isAboutRight || team === null || people === null || request.principal?.person === undefined)
+    return fault;
+  const wanted = fault.about as Right;
+  const needs = { role: roleFor(wanted), ensemble, path: pathIn(request), helpers: [] as string[] };
+  if (ensemble === null) return { ...fault, needs };
+  const question = { right: wanted, ensemble, path: needs.path ?? undefined };
+  const known = { people: people.all, isHere: people.isHere.bind(people), showsSeen: false };
+  const helpers = helpersFor(team.current(), { ...question, path: pathOf(question) }, known);
+  return { ...fault, needs: { ...needs, helpers: helpers.map(({ name }) => name) } };
+}
+
+/** Returns the path that a request is about. */
+function pathIn({ query, body }: FastifyRequest): string | null {
+  for (const source of [body, query]) {
+    const { path } = (source ?? {}) as { readonly path?: unknown };
+    if (typeof path === 'string') return path;
+  }
+  return null;
+}

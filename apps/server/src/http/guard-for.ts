@@ -1,0 +1,35 @@
+import { type AccessHere, type GuardView, type Right, type Role, right } from '@vivarium/contract';
+import { isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
+import { highest } from '../auth/access/roles.ts';
+import { wholePath } from '../auth/access/rules.ts';
+import type { Person, Principal } from '../base/principal.ts';
+import type { Deps } from '../main/deps.ts';
+import { seenFrom } from '../writes/guard/safe-mode.ts';
+
+export const RIGHTS: readonly Right[] = right.anyOf.map((each) => each.const);
+
+type OwnDeps = Pick<Deps, 'may' | 'team' | 'name' | 'writes'>;
+
+/** Returns the safe-mode state to show to one user. If the user has signed in, it includes their access rights. */
+export function guardFor(deps: OwnDeps, principal: Principal): GuardView {
+  const view = deps.writes.safeMode.viewFor(principal);
+  return principal.person === undefined
+    ? view
+    : { ...view, access: accessHere(deps, principal, principal.person) };
+}
+
+function accessHere(
+  { may, team, name }: Omit<OwnDeps, 'writes'>,
+  principal: Principal,
+  person: Person,
+): AccessHere {
+  const rights = RIGHTS.filter((each) => may(principal, each));
+  const now = team?.current();
+  const declared = now?.ensembles.find((each) => each.name === name);
+  if (now === undefined || declared === undefined) return { role: null, rights, below: [] };
+  const lines = linesOf(now, person).filter((line) => isOn(line, now, name));
+  const role: Role | null = highest(lines.map((line) => line.role));
+  const root = wholePath(declared, '/');
+  const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));
+  return { role, rights, below: [...new Set(below)] };
+}

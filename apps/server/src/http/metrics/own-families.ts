@@ -1,0 +1,37 @@
+import type { Deps } from '../../main/deps.ts';
+import type { Family } from './prometheus.ts';
+
+/** Returns metrics of this process. */
+export function processFamilies(): Family[] {
+  const { rss, heapUsed } = process.memoryUsage();
+  return [
+    gauge('uptime_seconds', 'Time since the process started.', process.uptime()),
+    gauge('resident_memory_bytes', 'Resident memory of the process.', rss),
+    gauge('heap_used_bytes', 'JavaScript heap in use.', heapUsed),
+  ];
+}
+
+/** Returns metrics of the dashboard of one ensemble. */
+export function dashboardFamilies({
+  jobs,
+  hub,
+  requests,
+}: Pick<Deps, 'jobs' | 'hub' | 'requests'>): Family[] {
+  const byState = new Map<string, number>();
+  for (const { state } of jobs.list()) byState.set(state, (byState.get(state) ?? 0) + 1);
+  return [
+    gauge('pages', 'Browser pages connected to the event stream.', hub.size),
+    gauge('stream_changes', 'Changes published on the event stream.', hub.seq),
+    {
+      name: 'vivarium_jobs',
+      type: 'gauge',
+      text: 'Stored jobs, by state.',
+      samples: [...byState].map(([state, value]) => ({ labels: { state }, value })),
+    },
+    ...requests.families(),
+  ];
+}
+
+export function gauge(name: string, text: string, value: number): Family {
+  return { name: `vivarium_${name}`, type: 'gauge', text, samples: [{ value }] };
+}

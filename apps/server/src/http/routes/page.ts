@@ -1,0 +1,77 @@
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import fastifyStatic from '@fastify/static';
+import type { FastifyPluginAsync } from 'fastify';
+import { basePathOf } from '../../auth/public-address.ts';
+import type { Principal } from '../../base/principal.ts';
+import type { ServerDeps } from '../../main/deps.ts';
+import { contentPolicy } from '../session/policy.ts';
+
+const HASHED = 'private, max-age=31536000, immutable';
+const ROOT_FILES = ['theme.js', 'early-keys.js', 'layers.css', 'favicon.svg'] as const;
+const PAGES = [
+  '/',
+  '/add',
+  '/access',
+  '/c/*',
+  '/jobs',
+  '/jobs/*',
+  '/connections',
+  '/connections/*',
+  '/settings',
+] as const;
+
+/**
+ * Serves the built web app: static files, and index.html for every page URL. `onlyOne` returns the ensemble to which
+ * `/` redirects; null for no redirect.
+ */
+export const pageRoutes =
+  (deps: ServerDeps, onlyOne: (principal: Principal) => string | null = () => null): FastifyPluginAsync =>
+  async (app) => {
+    const { webRoot } = deps;
+    if (webRoot === null) return;
+    await app.register(fastifyStatic, {
+      root: webRoot,
+      serve: false,
+      dotfiles: 'deny',
+      cacheControl: false,
+    });
+    const config = { right: 'view', proof: 'cookie' } as const;
+    // Browsers may cache built assets, because their names contain a content hash. Other files are not cached.
+    app.get<{ Params: { '*': string } }>('/assets/*', { config }, (request, reply) =>
+      reply.header('cache-control', HASHED).sendFile(`assets/${request.params['*']}`),
+    );
+    for (const file of ROOT_FILES) {
+      app.get(
+        `/${file}`,
+        { config: file === 'favicon.svg' ? { right: 'open' } : config },
+        (_request, reply) => reply.header('cache-control', 'no-store').sendFile(file),
+      );
+    }
+    for (const url of PAGES) {
+      app.get(url, { config }, async ({ principal }, reply) => {
+        const only = url === '/' ? onlyOne(principal) : null;
+        // Redirect to a relative URL, because a proxy may serve the dashboard below a path prefix.
+        if (only !== null)
+          return reply.header('cache-control', 'no-store').redirect(`c/${encodeURIComponent(only)}`);
+        const nonce = randomBytes(16).toString('base64');
+        const document = await readFile(join(webRoot, 'index.html'), 'utf8');
+        return reply
+          .header('cache-control', 'no-store')
+          .header('content-security-policy', contentPolicy(nonce))
+          .type('text/html; charset=utf-8')
+          .send(withNonce(document, nonce, basePathOf(deps)));
+      });
+    }
+  };
+
+/**
+ * Adds two tags to index.html. `<base>` holds the server's base path, for relative URLs. `<meta>` holds the CSP nonce
+ * for the editor's style element; it uses the `nonce` attribute, which CSS selectors cannot read.
+ */
+export function withNonce(document: string, nonce: string, basePath = '/'): string {
+  return document
+    .replace('<head>', () => `<head><base href="${basePath}" />`)
+    .replace('</head>', () => `<meta name="csp-nonce" nonce="${nonce}" /></head>`);
+}

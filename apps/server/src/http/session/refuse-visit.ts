@@ -1,0 +1,30 @@
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { FaultError } from '../../base/faults.ts';
+import type { ServerDeps } from '../../main/deps.ts';
+import { sendOnward } from '../sign-in/entered.ts';
+import { usesProvider } from '../sign-in/return-cookie.ts';
+import { cookieOf, placeOf } from './cookie.ts';
+import { showRefusal } from './refusal-page.ts';
+
+/** Shows an error as a page, or redirects to sign-in if the error is a missing session. */
+export function refuseVisit(
+  deps: ServerDeps,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  error: FaultError,
+): FastifyReply {
+  const { code } = error.fault;
+  const place = placeOf(deps);
+  const isWithoutSession =
+    code === 'SESSION_ENDED' || (code === 'NO_SESSION' && !request.url.startsWith('/enter'));
+  // A browser omits a SameSite=Strict cookie when the user follows a link from another site, such as a chat. Reply with
+  // a page that navigates to the same URL again; the browser then sends the cookie.
+  const isFromElsewhere = ['cross-site', 'same-site'].includes(String(request.headers['sec-fetch-site']));
+  if (isWithoutSession && isFromElsewhere && cookieOf(request.headers.cookie, place.cookie) === undefined)
+    return sendOnward(reply, place.path + request.url.slice(1));
+  if (code !== 'SESSION_ENDED') return showRefusal(request, reply, error, place.path);
+  const isAtProvider = deps.login?.provider.declared != null && usesProvider(request, place);
+  return reply
+    .header('cache-control', 'no-store')
+    .redirect(`${place.path}sign-in${isAtProvider ? '/oidc' : ''}?to=${encodeURIComponent(request.url)}`);
+}

@@ -1,0 +1,27 @@
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Account } from '../../auth/login/accounts.ts';
+import { recordSignIn } from '../../auth/login/sign-in-log.ts';
+import type { TeamLogin } from '../../auth/login/team-login.ts';
+import type { Person } from '../../base/principal.ts';
+import type { ServerDeps } from '../../main/deps.ts';
+import { enter } from './entered.ts';
+
+/** Opens a session for the owner of an account. The session ends when the password changes. */
+export async function enterAccount(
+  deps: ServerDeps,
+  { accounts }: TeamLogin,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { name, since }: Account,
+  to: string,
+): Promise<FastifyReply> {
+  const person: Person = { id: `local:${name}`, name, groups: [] };
+  const entry = deps.secrets.open({
+    principal: { who: person.id, rights: [], person },
+    how: 'password',
+    visitor: 'browser',
+    isWelcome: () => accounts.find(name)?.since === since && deps.team?.current().signIn.local === true,
+  });
+  await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'password', outcome: 'ok' });
+  return enter(deps, reply, entry, to);
+}

@@ -1,0 +1,120 @@
+import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
+import type { FastifyReply, FastifyRequest } from 'fastify';
+import Type from 'typebox';
+import { type Cause, causeOf } from '../../auth/login/oidc-cause.ts';
+import { personOf } from '../../auth/login/oidc-person.ts';
+import type { Attempt, OidcProvider } from '../../auth/login/oidc-provider.ts';
+import { recordSignIn } from '../../auth/login/sign-in-log.ts';
+import { addressOf } from '../../auth/public-address.ts';
+import { refuse } from '../../base/faults.ts';
+import type { ServerDeps } from '../../main/deps.ts';
+import { cookieOf, type Place, placeOf } from '../session/cookie.ts';
+import { enter, wantedPath } from './entered.ts';
+import { rememberProvider } from './return-cookie.ts';
+import { showSignIn } from './sign-in-page.ts';
+
+const OPEN = { right: 'open' } as const;
+/** Time that a user has to complete the sign-in at the provider, s. */
+const ATTEMPT_S = 600;
+
+const start = Type.Object({ to: Type.Optional(Type.String({ maxLength: 2_000 })) });
+/** Query string of the provider's redirect back to us. Providers may add parameters of their own. */
+const answer = Type.Object({ state: Type.Optional(Type.String({ maxLength: 200 })) });
+
+/** Routes that redirect the user to the OpenID provider and handle the redirect back. */
+export const oidcRoutes =
+  (deps: ServerDeps, provider: OidcProvider): FastifyPluginAsyncTypebox =>
+  async (app) => {
+    const publicUrl = (path: string): URL => new URL(`${addressOf(deps)}/${path}`);
+    const failed = async (
+      request: FastifyRequest,
+      reply: FastifyReply,
+      { text, reason }: Cause,
+      to: string,
+    ): Promise<FastifyReply> => {
+      deps.log(`signing in at ${provider.declared?.issuer.href} failed: ${reason}`);
+      await recordSignIn(deps, request, {
+        op: 'sign-in',
+        who: 'user:?',
+        about: `oidc: ${reason}`,
+        outcome: text,
+      });
+      const fill = { title: titleOf(provider), reason };
+      reply.header('set-cookie', rememberProvider(placeOf(deps), false));
+      return showSignIn(deps, request, reply, {
+        status: 401,
+        to,
+        note: { text: (say) => say(text, fill), isError: true },
+      });
+    };
+    app.get('/sign-in/oidc', { config: OPEN, schema: { querystring: start } }, async (request, reply) => {
+      if (provider.declared === null) throw refuse('NOT_FOUND');
+      const to = wantedPath(request.query.to);
+      try {
+        const { url, attempt } = await provider.begin(publicUrl('sign-in/callback'));
+        return reply
+          .header('set-cookie', attemptCookie(placeOf(deps), attempt, to))
+          .header('cache-control', 'no-store')
+          .redirect(url.href);
+      } catch (error) {
+        return failed(request, reply, causeOf(error), to);
+      }
+    });
+    app.get(
+      '/sign-in/callback',
+      { config: OPEN, schema: { querystring: answer } },
+      async (request, reply) => {
+        const { declared } = provider;
+        if (declared === null) throw refuse('NOT_FOUND');
+        const place = placeOf(deps);
+        const known = attemptIn(request, place, request.query.state ?? '');
+        if (known === null)
+          return failed(request, reply, { text: 'oidcLost', reason: 'no sign-in has this state' }, '/');
+        const { attempt, to } = known;
+        try {
+          const search = request.url.slice(request.url.indexOf('?'));
+          const { claims, idToken } = await provider.finish(publicUrl(`sign-in/callback${search}`), attempt);
+          const person = personOf(claims, declared.groupsClaim);
+          const entry = deps.secrets.open({
+            principal: { who: person.id, rights: [], person },
+            how: 'oidc',
+            visitor: 'browser',
+            isWelcome: () => provider.declared?.issuer.href === declared.issuer.href,
+            ...(idToken === null ? {} : { idToken }),
+          });
+          await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'oidc', outcome: 'ok' });
+          reply.header('set-cookie', `${attemptName(place, attempt.state)}=; Path=${place.path}; Max-Age=0`);
+          reply.header('set-cookie', rememberProvider(place, true));
+          return enter(deps, reply, entry, to);
+        } catch (error) {
+          return failed(request, reply, causeOf(error), to);
+        }
+      },
+    );
+  };
+
+function titleOf({ declared }: OidcProvider): string {
+  return declared?.title ?? declared?.issuer.host ?? '';
+}
+
+/** Each attempt has its own cookie, so that several tabs can sign in at the same time. */
+function attemptName({ cookie }: Place, state: string): string {
+  return `${cookie}-${state.replace(/[^\w-]/g, '').slice(0, 12)}`;
+}
+
+/** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
+function attemptCookie(place: Place, { state, nonce, verifier }: Attempt, to: string): string {
+  const value = [state, nonce, verifier, Buffer.from(to).toString('base64url')].join('.');
+  const secure = place.isSecure ? '; Secure' : '';
+  return `${attemptName(place, state)}=${value}; Path=${place.path}; HttpOnly; SameSite=Lax; Max-Age=${ATTEMPT_S}${secure}`;
+}
+
+function attemptIn(
+  { headers }: FastifyRequest,
+  place: Place,
+  state: string,
+): { readonly attempt: Attempt; readonly to: string } | null {
+  const [known, nonce, verifier, to] = cookieOf(headers.cookie, attemptName(place, state))?.split('.') ?? [];
+  if (known !== state || nonce === undefined || verifier === undefined || to === undefined) return null;
+  return { attempt: { state, nonce, verifier }, to: wantedPath(Buffer.from(to, 'base64url').toString()) };
+}

@@ -1,0 +1,167 @@
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { formatEndpoint, parseConnectString } from '@vivarium/client';
+import type { AddEnsembleBody, AddEnsembleResult, ReachResult } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+import type { ConnectedEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { checkServer } from '../../source/connection/server-check.ts';
+import { StoredFile } from '../../storage/stored-file.ts';
+import { openConnected } from '../open-connected.ts';
+import type { DashboardServer } from '../server.ts';
+import { type Pinned, pinnedClients } from './pinned-clients.ts';
+import { connectStringIn } from './servers-in-text.ts';
+
+const HOSTS_MAX = 16;
+/** Retry delay for an ensemble whose host names do not resolve to a usable address, ms. */
+const RETRY_MS = 30_000;
+
+/** Stored settings of an ensemble that the user added in the browser. Its secrets are never sent to the browser. */
+export interface StoredEnsemble {
+  readonly name: string;
+  readonly title: string;
+  readonly tag: string | null;
+  readonly connect: string;
+  /** `user:password` for the scheme digest. */
+  readonly login: string | null;
+  /**
+   * Certificates as PEM text; null if TLS is not used. `ca` holds the CA certificates, and `own` holds our client
+   * certificate with its key. Either string may be empty.
+   */
+  readonly tls: { readonly ca: string; readonly own: string } | null;
+}
+
+export interface AddedEnsemblesOptions {
+  readonly server: DashboardServer;
+  readonly dataDir: string;
+  readonly print: (line: string) => void;
+  readonly log: (text: string) => void;
+}
+
+/** The ensembles that the user added on the page in single-user mode. They are reopened at the next start. */
+export class AddedEnsembles {
+  readonly #options: AddedEnsemblesOptions;
+  readonly #file: StoredFile<StoredEnsemble>;
+  readonly #closing = new AbortController();
+
+  constructor(options: AddedEnsemblesOptions) {
+    this.#options = options;
+    this.#file = new StoredFile(join(options.dataDir, 'added-ensembles.json'));
+  }
+
+  /** Opens all stored ensembles, without waiting for those that cannot be reached. */
+  start(): void {
+    for (const each of this.#file.entries()) void this.#reopen(each);
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  has(name: string): boolean {
+    return this.#file.entries().some((each) => each.name === name);
+  }
+
+  /** Tests each server and adds the ensemble if at least one passes. Otherwise the result's `name` is null. */
+  async add(body: AddEnsembleBody): Promise<AddEnsembleResult> {
+    const wanted = this.#read(body);
+    const pinned = await pinnedClients(wanted, [this.#options.server.port]);
+    const { hosts } = await test(pinned);
+    if (!hosts.some(({ steps }) => steps.every(({ ok }) => ok))) return { name: null, hosts };
+    await this.#open(wanted, pinned);
+    await this.#file.change((entries) => [...entries.filter(({ name }) => name !== wanted.name), wanted]);
+    return { name: wanted.name, hosts };
+  }
+
+  /** Closes an ensemble's dashboard and deletes its connection settings. Its records stay in the data folder. */
+  async remove(name: string): Promise<void> {
+    if (!this.has(name)) throw refuse('NOT_FOUND');
+    await this.#file.change((entries) => entries.filter((each) => each.name !== name));
+    await this.#options.server.remove(name);
+  }
+
+  /** @throws BAD_REQUEST if the text names no servers */
+  #read({ servers, title, tag, login, tls }: AddEnsembleBody): StoredEnsemble {
+    try {
+      const connect = connectStringIn(servers, tls !== null);
+      const { hosts } = parseConnectString(connect ?? '');
+      const [first] = hosts;
+      if (connect !== null && first !== undefined && hosts.length <= HOSTS_MAX) {
+        const shown = title.trim() || formatEndpoint(first);
+        return { name: this.#freeName(shown), title: shown, tag, connect, login, tls };
+      }
+    } catch {
+      // Fall through to BAD_REQUEST, which has a message for the page.
+    }
+    throw refuse('BAD_REQUEST');
+  }
+
+  /** Returns an unused slug of the title, for use in URLs and folder names. */
+  #freeName(title: string): string {
+    const plain = title
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-+|-+$/g, '')
+      .slice(0, 40);
+    const base = plain === '' || plain === 'local' ? 'ensemble' : plain;
+    const taken = new Set([
+      ...this.#options.server.ensembles.map(({ name }) => name),
+      ...this.#file.entries().map(({ name }) => name),
+    ]);
+    for (let number = 1; ; number += 1) {
+      const name = number === 1 ? base : `${base}-${number}`;
+      if (!taken.has(name)) return name;
+    }
+  }
+
+  async #reopen(stored: StoredEnsemble): Promise<void> {
+    const { signal } = this.#closing;
+    const { server, print, log } = this.#options;
+    for (let tries = 1; !signal.aborted && this.has(stored.name); tries += 1) {
+      try {
+        const pinned = await pinnedClients(stored, [server.port]);
+        if (pinned.clients !== null) return await this.#open(stored, pinned);
+        if (tries === 1) print(`${stored.title} has no address that can be used; trying again every 30 s`);
+      } catch (error) {
+        log(`${stored.name} cannot start: ${(error as Error).stack}`);
+      }
+      await delay(RETRY_MS, undefined, { signal, ref: false }).catch(() => undefined);
+    }
+  }
+
+  async #open({ name, title, tag }: StoredEnsemble, { clients, servers }: Pinned): Promise<void> {
+    if (clients === null || this.#closing.signal.aborted) return;
+    const { server, dataDir, print, log } = this.#options;
+    const external: ConnectedEnsemble = {
+      clients,
+      label: tag === null ? title : `${title} · ${tag}`,
+      title,
+      tag,
+      name,
+      memberNames: servers.flatMap((each) => (each.server === null ? [] : [each.name])),
+      pollMs: null,
+      // Contact only the servers that the user entered. Probing election ports, joining as an observer (`tap`) and
+      // following a `reconfig` would all connect to unchecked addresses that the ensemble reports.
+      probe: false,
+      tap: false,
+      isPinned: true,
+      protectedPrefixes: [],
+      unused: [],
+      auditLogs: [],
+    };
+    await openConnected(server, external, { dataDir, adminPort: 0, print, log });
+  }
+}
+
+/** Runs the connection check on every server of an ensemble, including the checks of login and permissions. */
+async function test({ servers, clients }: Pinned): Promise<ReachResult> {
+  const hosts = await Promise.all(
+    servers.map(async ({ name, server }) => ({
+      host: name,
+      steps:
+        server === null || clients === null
+          ? [{ step: 'resolve' as const, ok: false, tookMs: 0, text: null }]
+          : await checkServer(clients, server, true),
+    })),
+  );
+  return { hosts };
+}

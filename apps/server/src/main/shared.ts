@@ -1,0 +1,83 @@
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { mayByLines } from '../auth/access/lines.ts';
+import { People } from '../auth/access/people.ts';
+import { newUrlPrinter } from '../auth/entry-url.ts';
+import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
+import { addressOf } from '../auth/public-address.ts';
+import { Secrets } from '../auth/secrets.ts';
+import { type May, mayBySession } from '../base/principal.ts';
+import type { TeamSettings } from '../base/team-settings.ts';
+import type { DeclaredRoute } from '../http/openapi.ts';
+import { AuditLog } from '../storage/audit/audit-log.ts';
+import { SessionAliases } from '../storage/session-aliases.ts';
+
+const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
+
+/** Parts that all ensembles of a server share. */
+export interface Shared {
+  /** The port of the server; known once it listens. */
+  readonly port: () => number;
+  readonly wallMs: () => number;
+  readonly secrets: Secrets;
+  readonly may: May;
+  /** Team configuration; null for a single-user dashboard, whose printed sign-in URL grants all rights. */
+  readonly team: TeamSettings | null;
+  /** The sign-in methods; null for a single-user dashboard. */
+  readonly login: TeamLogin | null;
+  /** People who have signed in; null for a single-user dashboard. */
+  readonly people: People | null;
+  readonly audit: AuditLog;
+  readonly aliases: SessionAliases;
+  /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
+  readonly printNewUrl: () => void;
+  /** Routes that belong to no ensemble. Collected at startup, and added to each ensemble's OpenAPI document. */
+  readonly serverRoutes: DeclaredRoute[];
+  /** Folder of the built web app; null if no web app is served, as in API tests. */
+  readonly webRoot: string | null;
+  /** Logs errors of this program. */
+  readonly log: (text: string) => void;
+  /** Logs events for operators: sign-ins, refused requests and configuration changes. */
+  readonly tell: Tell;
+}
+
+/** Logs an event. Each entry of `facts` becomes a field of the JSON log line. */
+export type Tell = (event: string, facts: Readonly<Record<string, unknown>>) => void;
+
+export interface SharedOptions {
+  readonly dataDir: string;
+  readonly port: () => number;
+  readonly log: (text: string) => void;
+  readonly team?: TeamSettings;
+  readonly tell?: Tell;
+  /** Prints lines for the person who runs the server. */
+  readonly print?: (line: string) => void;
+}
+
+export async function openShared({ dataDir, port, log, print, team, tell }: SharedOptions): Promise<Shared> {
+  const wallMs = Date.now;
+  const login = team === undefined ? null : openTeamLogin(dataDir, team, wallMs);
+  const secrets = new Secrets(wallMs, login?.secrets);
+  const people = team === undefined ? null : await People.open(dataDir, wallMs);
+  return {
+    port,
+    wallMs,
+    secrets,
+    may: team === undefined || people === null ? mayBySession : mayByLines(team, people),
+    team: team ?? null,
+    login,
+    people,
+    audit: await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs),
+    aliases: await SessionAliases.open(join(dataDir, 'alias.key')),
+    printNewUrl: newUrlPrinter(
+      secrets,
+      () => addressOf({ team: team ?? null, port }),
+      print ?? (() => undefined),
+      wallMs,
+    ),
+    serverRoutes: [],
+    webRoot: WEB_ROOT,
+    log,
+    tell: tell ?? (() => undefined),
+  };
+}

@@ -1,0 +1,201 @@
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { claimPort } from '@vivarium/client';
+import { type DeclaredAlerts, EmbeddedEnsemble, lineLogger, loadAlerts } from '@vivarium/host';
+import { KNOWN_RULES } from '../health/alerts/alert-evaluator.ts';
+import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';
+import { refuseNewer } from '../storage/files/refuse-newer.ts';
+import { openServerLog } from '../storage/files/server-log.ts';
+import { FolderLock } from '../storage/state/folder-lock.ts';
+import { openEmbeddedState } from '../storage/state/open-state.ts';
+import type { DashboardOptions } from './dashboard-options.ts';
+import { AddedEnsembles } from './ensembles/added-ensembles.ts';
+import { openConnected, type PageOptions } from './open-connected.ts';
+import { DashboardServer, type Serving } from './server.ts';
+
+const DEFAULT_PORT = 8080;
+const DEFAULT_DATA_DIR = '.vivarium';
+const PORTS_TRIED = 100;
+/** Longest wait for the members to start before the page's URL is printed anyway, ms. */
+const SLOW_START_MS = 3_000;
+
+export interface Dashboard extends Pick<Serving, 'url' | 'port' | 'newUrl' | 'close'> {
+  /** The connect string for ZooKeeper clients: `host:port` of every member. */
+  readonly member: string;
+}
+
+/**
+ * Starts the members and serves their dashboard until `close`. Prints the single-use sign-in URL as the last line. If
+ * the members start slowly, a URL is printed earlier too, because the page shows their progress.
+ * @throws StartError and other errors with a message for the operator; TypeError for an unreadable `connect`
+ */
+export async function startDashboard(options: DashboardOptions = {}): Promise<Dashboard> {
+  const dataDir = resolve(options.dataDir ?? DEFAULT_DATA_DIR);
+  const external = await connectedEnsemble(options);
+  const { alertsFile } = options;
+  const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
+  await mkdir(dataDir, { recursive: true, mode: 0o700 });
+  const lock = await FolderLock.take(dataDir);
+  const claims: (() => void)[] = [];
+  const release = async (): Promise<void> => {
+    for (const giveUp of claims) giveUp();
+    await lock.release();
+  };
+  try {
+    await refuseNewer(dataDir);
+    const dashboard = await startIn(dataDir, lock, claims, external, { ...options, ...alerts });
+    const close = async (): Promise<void> => {
+      await dashboard.close().finally(release);
+    };
+    return { ...dashboard, close };
+  } catch (error) {
+    await release();
+    throw error;
+  }
+}
+
+/**
+ * Starts the dashboard in a data folder that the caller has locked. Appends to `claims` the functions that unregister
+ * the members' client ports; see `claimsOf`.
+ */
+async function startIn(
+  dataDir: string,
+  lock: FolderLock,
+  claims: (() => void)[],
+  external: ConnectedEnsemble | null,
+  options: DashboardOptions & { readonly alerts?: DeclaredAlerts },
+): Promise<Dashboard> {
+  const print = options.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
+  // Members log to a file beside their data, because the user does not need their output in the terminal.
+  const { add: log, close: closeLog } = openServerLog(dataDir);
+  const server = await DashboardServer.open({ dataDir, log, print });
+  let ensemble: EmbeddedEnsemble | null = null;
+  const taken: number[] = [];
+  try {
+    if (external === null) {
+      ensemble = await prepare(options, dataDir, log, taken);
+      claims.push(...claimsOf(ensemble));
+      await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
+    } else await openConnected(server, external, { ...options, dataDir, log, print });
+    server.added = new AddedEnsembles({ server, dataDir, print, log });
+    await listen(server, options, taken);
+    server.added.start();
+    await lock.serves(`http://127.0.0.1:${server.port}`);
+    const url = server.newUrl();
+    const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);
+    await ensemble?.start().finally(() => clearTimeout(early));
+    clearTimeout(early);
+    const member = external?.clients.connectString ?? connectStringOf(ensemble);
+    if (taken.length > 0)
+      print(`Other programs use port ${taken.join(', ')}; --port and --client-port choose others`);
+    print(`ZooKeeper clients connect to ${member}; data are in ${dataDir}`);
+    for (const line of remarks(external, options)) print(line);
+    print(`Vivarium is at ${url}`);
+    return {
+      url,
+      port: server.port,
+      member,
+      newUrl: (rights) => server.newUrl(rights),
+      async close() {
+        await server.close();
+        await ensemble?.stop();
+        await closeLog();
+      },
+    };
+  } catch (error) {
+    await server.close();
+    throw error;
+  }
+}
+
+/**
+ * Registers the members' client ports, so that clients in this process never talk to another program that binds the
+ * port of a stopped member. Returns the functions that unregister the ports.
+ */
+function claimsOf(ensemble: EmbeddedEnsemble): (() => void)[] {
+  return ensemble.members.map(({ clientPort }) => claimPort(clientPort, () => ensemble.holds(clientPort)));
+}
+
+function connectStringOf(ensemble: EmbeddedEnsemble | null): string {
+  return (ensemble?.members ?? []).map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(',');
+}
+
+/** Returns the notes to print after startup: ignored settings, or which demo is running. */
+function remarks(external: ConnectedEnsemble | null, { demo = false }: DashboardOptions): string[] {
+  if (external !== null) {
+    const { unused } = external;
+    return unused.length === 0
+      ? []
+      : [`Ignored, because "vivarium up" has one user with all rights: ${unused.join(', ')}`];
+  }
+  if (demo === 'large')
+    return ['A demo runs below /demo, and simulates Kafka, ClickHouse, Solr and HBase with 40,000 znodes'];
+  return demo === false
+    ? []
+    : ['A demo runs below /demo, at most ten writes a second; --no-demo turns it off'];
+}
+
+function prepare(
+  { size, port, clientPort, quorumPort, keepSnapshots = 3, settings = {} }: DashboardOptions,
+  dataDir: string,
+  log: (line: string) => void,
+  taken: number[],
+): Promise<EmbeddedEnsemble> {
+  return EmbeddedEnsemble.prepare({
+    dataDir,
+    size: size ?? null,
+    anyPorts: port === 0,
+    portTaken: (port) => taken.push(port),
+    ...(clientPort === undefined ? {} : { clientPort }),
+    ...(quorumPort === undefined ? {} : { quorumPort }),
+    logger: lineLogger(log),
+    settings: {
+      ...(keepSnapshots === 'all'
+        ? { 'autopurge.purgeInterval': '0' }
+        : { 'autopurge.snapRetainCount': String(keepSnapshots) }),
+      ...settings,
+    },
+  });
+}
+
+/** Serves the dashboard for the embedded members, which run in this process. */
+async function openEmbedded(
+  server: DashboardServer,
+  ensemble: EmbeddedEnsemble,
+  options: DashboardOptions & PageOptions,
+): Promise<void> {
+  const { dataDir, log, print, alerts, safeMode, protectedPrefixes = [], demo = false } = options;
+  const { state, known } = await openEmbeddedState({ dataDir, log: print });
+  await server.add({
+    dataDir,
+    state,
+    describe: (name) => known.describe(name),
+    watched: embeddedWatch(ensemble, join(state.dir, 'history')),
+    protectedPrefixes,
+    ...(safeMode === undefined ? {} : { safeMode }),
+    ...(alerts === undefined ? {} : { alerts }),
+    demo,
+    log,
+  });
+}
+
+/**
+ * Listens on the requested port. If no port was requested, counts up from the default port until one is free, and
+ * appends the busy ports to `taken`.
+ */
+async function listen(
+  server: DashboardServer,
+  { port: asked, isPublishedOnLoopback = false }: DashboardOptions,
+  taken: number[],
+): Promise<void> {
+  for (let port = asked ?? DEFAULT_PORT; ; port += 1) {
+    try {
+      return await server.listen(port, isPublishedOnLoopback ? '0.0.0.0' : '127.0.0.1');
+    } catch (error) {
+      const isTaken = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
+      if (asked !== undefined || !isTaken || port >= DEFAULT_PORT + PORTS_TRIED) throw error;
+      taken.push(port);
+    }
+  }
+}

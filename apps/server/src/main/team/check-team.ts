@@ -1,0 +1,30 @@
+import type { DeclaredTeam } from '@vivarium/host';
+import { Certificate } from '../../http/front/certificate.ts';
+import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { readTeamFile } from './team-file.ts';
+
+export interface CheckedTeam {
+  readonly team: DeclaredTeam;
+  /**
+   * Reasons why configured secrets or certificates cannot be used on this machine. If the list is not empty, the server
+   * would not start here.
+   */
+  readonly missing: readonly string[];
+}
+
+/** Reads a configuration file and what it refers to. @throws ConfigError for a mistake in the file */
+export async function checkTeam(path: string): Promise<CheckedTeam> {
+  const team = await readTeamFile(path);
+  const { tls } = team.server;
+  const attempts: (() => unknown)[] = team.ensembles.map((each) => () => declaredEnsemble(each));
+  if (tls !== null) attempts.push(() => new Certificate(tls));
+  const missing: string[] = [];
+  for (const attempt of attempts) {
+    try {
+      await attempt();
+    } catch (error) {
+      missing.push((error as Error).message);
+    }
+  }
+  return { team, missing };
+}

@@ -1,0 +1,91 @@
+import type { AccessStep, Right } from '@vivarium/contract';
+import type { DeclaredTeam } from '@vivarium/host';
+import { answer, rowsOf } from '../../auth/access/explain.ts';
+import { type KnownPerson, readPeople } from '../../auth/access/people.ts';
+import type { Person } from '../../base/principal.ts';
+import { readTeamFile } from './team-file.ts';
+
+export interface AccessQuestion {
+  /** The configuration file. */
+  readonly file: string;
+  /** The person's id, such as `local:ada` or `user:ada@example.com`. The prefix up to the colon may be omitted. */
+  readonly user: string;
+  /** Groups to assume in addition to those that the user had at their last sign-in. */
+  readonly groups: readonly string[];
+  readonly right?: Right;
+  /** Name of the ensemble to check access for. Defaults to the first one in the configuration. */
+  readonly ensemble?: string;
+  readonly path?: string;
+}
+
+/**
+ * Explains in English whether a user has a right, based on the configuration file and the user's known groups. If the
+ * question names no right, lists everything that the user may do.
+ *
+ * @throws ConfigError for a mistake in the file
+ */
+export async function explainAccess(
+  question: AccessQuestion,
+): Promise<{ readonly lines: string[]; readonly isAllowed: boolean }> {
+  const team = await readTeamFile(question.file);
+  const people = await readPeople(team.server.dataDir);
+  const person = personOf(team, people, question);
+  const { right, path } = question;
+  const ensemble = question.ensemble ?? team.ensembles[0]?.name ?? '';
+  const names = team.ensembles.map(({ name }) => name);
+  if (!names.includes(ensemble))
+    return { lines: [`There is no ensemble ${ensemble}, only ${names.join(', ')}`], isAllowed: false };
+  const groups = person.groups.length === 0 ? 'no known groups' : `groups ${person.groups.join(', ')}`;
+  const who = `${person.id}, ${groups}`;
+  if (right === undefined) return { lines: [who, ...rightsOf(team, person)], isAllowed: true };
+  const known = { people, isHere: () => false, showsSeen: false };
+  const found = answer(team, person, { right, ensemble, path }, known);
+  const where = path === undefined ? ensemble : `${ensemble} at ${path}`;
+  const verdict = found.isAllowed ? 'yes' : 'no';
+  const helpers = found.helpers.map(({ id, role }) => `${id} (${role})`).join(', ');
+  return {
+    lines: [
+      who,
+      `${right} in ${where}: ${verdict}`,
+      ...found.steps.map((step) => `  ${step.isMet ? 'yes' : 'no '}  ${textOf(step, ensemble)}`),
+      ...(found.isAllowed ? [] : [`Who can: ${helpers === '' ? 'nobody' : helpers}`]),
+    ],
+    isAllowed: found.isAllowed,
+  };
+}
+
+function personOf(
+  { access }: DeclaredTeam,
+  people: readonly KnownPerson[],
+  { user, groups }: AccessQuestion,
+): Person {
+  const isMeant = (id: string): boolean => id === user || id.slice(id.indexOf(':') + 1) === user;
+  const found = people.find(({ id }) => isMeant(id));
+  const named = access.flatMap(({ to }) => to).find((id) => !id.startsWith('group:') && isMeant(id));
+  const id = found?.id ?? named ?? (user.includes(':') ? user : `user:${user}`);
+  return { id, name: found?.name ?? user, groups: [...new Set([...(found?.groups ?? []), ...groups])] };
+}
+
+function rightsOf(team: DeclaredTeam, person: Person): string[] {
+  return rowsOf(team, person).map(({ ensembles, role, rights, below, through }) => {
+    const names = ensembles.map(({ name }) => name).join(', ');
+    if (role === null) return `${names}: nothing`;
+    const limit = below.length === 0 ? '' : `; writes below ${below.join(', ')}`;
+    return `${names}: ${role} through ${through.join(', ')} (${rights.join(', ')}${limit})`;
+  });
+}
+
+function textOf(step: AccessStep, ensemble: string): string {
+  switch (step.kind) {
+    case 'name':
+      return step.name === null ? 'no line names this person or their groups' : `named as ${step.name}`;
+    case 'line':
+      return step.line === null
+        ? `no line gives a role in ${ensemble}`
+        : `${step.role} in ${ensemble} by line ${step.line}`;
+    case 'role':
+      return `needs the role ${step.role}`;
+    case 'path':
+      return `writes are limited to ${step.below.join(', ')}`;
+  }
+}

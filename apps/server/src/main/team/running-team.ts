@@ -1,0 +1,113 @@
+import { hasSignIn } from '../../http/session/no-session.ts';
+import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
+import { DashboardServer } from '../server.ts';
+import type { Tell } from '../shared.ts';
+import { MonitorPort } from './monitor-port.ts';
+import { TeamEnsembles } from './team-ensembles.ts';
+import type { TeamFile } from './team-file.ts';
+
+interface Output {
+  readonly tell: Tell;
+  /** Prints lines for the person who runs the server. */
+  readonly print: (line: string) => void;
+}
+
+/** A running dashboard server that a team shares, with the ensembles that its configuration file declares. */
+export class RunningTeam {
+  readonly #settings: TeamFile;
+  readonly #tell: Tell;
+  readonly #print: (line: string) => void;
+  readonly #server: DashboardServer;
+  readonly #ensembles: TeamEnsembles;
+  readonly #monitor: MonitorPort | null;
+  readonly #closeLog: () => Promise<void>;
+  /** Promise chain that applies changes of the configuration file one at a time. */
+  #turn: Promise<void> = Promise.resolve();
+  #isStarted = false;
+
+  private constructor(settings: TeamFile, server: DashboardServer, log: ServerLog, { tell, print }: Output) {
+    const { dataDir, metrics } = settings.current().server;
+    this.#settings = settings;
+    this.#tell = tell;
+    this.#print = print;
+    this.#server = server;
+    this.#ensembles = new TeamEnsembles({ server, dataDir, tell, log: log.add });
+    this.#closeLog = log.close;
+    this.#monitor =
+      metrics === null
+        ? null
+        : new MonitorPort({
+            ensembles: () => server.ensembles,
+            isConfigOk: () => settings.fault === null,
+            unready: () => this.#unready(),
+          });
+  }
+
+  /** Resolves once the server listens and serves every ensemble, whether or not their members answer. */
+  static async start(settings: TeamFile, output: Output): Promise<RunningTeam> {
+    const { dataDir } = settings.current().server;
+    const log = openServerLog(dataDir);
+    const server = await DashboardServer.open({ ...output, dataDir, log: log.add, team: settings });
+    const team = new RunningTeam(settings, server, log, output);
+    try {
+      await team.#start();
+    } catch (error) {
+      await team.close();
+      throw error;
+    }
+    return team;
+  }
+
+  get port(): number {
+    return this.#server.port;
+  }
+
+  /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */
+  reload(): Promise<void> {
+    this.#turn = this.#turn.then(async () => {
+      try {
+        const { needsRestart } = await this.#settings.reload((team) => this.#ensembles.check(team));
+        await this.#ensembles.follow(this.#settings.current());
+        this.#tell('reloaded', needsRestart ? { note: 'the section server: needs a restart' } : {});
+      } catch (error) {
+        this.#tell('reload-refused', { fault: (error as Error).message });
+      }
+    });
+    return this.#turn;
+  }
+
+  async close(): Promise<void> {
+    this.#isStarted = false;
+    this.#tell('stopping', {});
+    this.#settings.close();
+    await this.#turn;
+    await this.#server.close();
+    this.#monitor?.close();
+    await this.#closeLog();
+  }
+
+  async #start(): Promise<void> {
+    const team = this.#settings.current();
+    const { listen, metrics, publicUrl } = team.server;
+    await this.#ensembles.check(team);
+    if (metrics !== null) await this.#monitor?.listen(metrics);
+    await this.#server.listen(listen.port, listen.host);
+    this.#tell('listening', { host: listen.host, port: this.#server.port, publicUrl: publicUrl.href });
+    if (!hasSignIn(this.#server.shared)) this.#print(`Vivarium is at ${this.#server.newUrl()}`);
+    await this.#ensembles.follow(team);
+    this.#isStarted = true;
+    this.#settings.watch(() => void this.reload());
+  }
+
+  /**
+   * Returns the reason why the server is not ready; null if it is ready. The server stays ready when an ensemble loses
+   * its quorum, because the page must be able to show that outage.
+   */
+  async #unready(): Promise<string | null> {
+    if (!this.#isStarted) return 'ensembles are starting, or the server is stopping';
+    return this.#server.shared.audit.check().then(
+      () => null,
+      (error: Error) => `the audit log cannot be written: ${error.message}`,
+    );
+  }
+}

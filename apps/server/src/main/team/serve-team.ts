@@ -1,0 +1,48 @@
+import { mkdir } from 'node:fs/promises';
+import { refuseNewer } from '../../storage/files/refuse-newer.ts';
+import { FolderLock } from '../../storage/state/folder-lock.ts';
+import { jsonLines } from './log-lines.ts';
+import { RunningTeam } from './running-team.ts';
+import { TeamFile } from './team-file.ts';
+
+export interface TeamOptions {
+  /** The configuration file. */
+  readonly file: string;
+  /** Receives the machine-readable event log, one JSON line per event. */
+  readonly write: (line: string) => void;
+  /** Prints lines for the person who runs the server, such as a sign-in URL if no sign-in method is set up. */
+  readonly print: (line: string) => void;
+}
+
+/** A running server that hosts the dashboards of all ensembles in a configuration file. */
+export interface TeamServer {
+  readonly port: number;
+  /** Reloads the configuration file. If it is invalid, reports the error and keeps the current settings. */
+  reload(): Promise<void>;
+  close(): Promise<void>;
+}
+
+/**
+ * Serves all ensembles of a configuration file until `close`.
+ *
+ * @throws ConfigError, StartError and other errors with a message for the operator
+ */
+export async function serveTeam({ file, write, print }: TeamOptions): Promise<TeamServer> {
+  const settings = await TeamFile.open(file);
+  const { dataDir } = settings.current().server;
+  await mkdir(dataDir, { recursive: true, mode: 0o700 });
+  const lock = await FolderLock.take(dataDir);
+  try {
+    await refuseNewer(dataDir);
+    const team = await RunningTeam.start(settings, { tell: jsonLines(write), print });
+    await lock.serves(settings.current().server.publicUrl.href);
+    return {
+      port: team.port,
+      reload: () => team.reload(),
+      close: () => team.close().finally(() => lock.release()),
+    };
+  } catch (error) {
+    await lock.release();
+    throw error;
+  }
+}

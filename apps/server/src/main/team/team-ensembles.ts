@@ -1,0 +1,75 @@
+import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/host';
+import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { openConnected } from '../open-connected.ts';
+import type { DashboardServer } from '../server.ts';
+import type { Tell } from '../shared.ts';
+
+export interface TeamEnsemblesOptions {
+  readonly server: DashboardServer;
+  readonly dataDir: string;
+  readonly tell: Tell;
+  readonly log: (text: string) => void;
+}
+
+/** Runs the dashboards of the ensembles in the configuration file. Starts and stops each as the file changes. */
+export class TeamEnsembles {
+  readonly #options: TeamEnsemblesOptions;
+  /** Settings with which each running ensemble was started, by name. */
+  readonly #started = new Map<string, string>();
+
+  constructor(options: TeamEnsemblesOptions) {
+    this.#options = options;
+  }
+
+  /** Checks that the secrets and certificates of all ensembles can be read. @throws ConfigError */
+  async check({ ensembles }: DeclaredTeam): Promise<void> {
+    for (const ensemble of ensembles) await declaredEnsemble(ensemble);
+  }
+
+  /** Starts added ensembles, stops removed ones, and restarts those whose startup settings (`startOf`) changed. */
+  async follow(team: DeclaredTeam): Promise<void> {
+    const { server } = this.#options;
+    const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each, team)]));
+    const gone = [...this.#started].filter(([name, start]) => wanted.get(name) !== start);
+    for (const [name] of gone) await this.#stop(name);
+    const missing = team.ensembles.filter(({ name }) => !this.#started.has(name));
+    // Start in parallel, because an unreachable ensemble takes seconds and must not delay the others.
+    await Promise.all(missing.map((each) => this.#start(each, team)));
+    server.arrange(team.ensembles.map(({ name }) => name));
+  }
+
+  async #start(ensemble: DeclaredEnsemble, team: DeclaredTeam): Promise<void> {
+    const { server, dataDir, log, tell } = this.#options;
+    const { name } = ensemble;
+    const print = (line: string): void => tell('notice', { ensemble: name, text: line });
+    const { alerts } = team;
+    try {
+      const external = withoutMode(await declaredEnsemble(ensemble));
+      await openConnected(server, external, { dataDir, log, print, ...(alerts === null ? {} : { alerts }) });
+      this.#started.set(name, startOf(ensemble, team));
+      tell('ensemble-started', { ensemble: name });
+    } catch (error) {
+      tell('ensemble-failed', { ensemble: name, fault: (error as Error).message });
+      log(`${name} cannot start: ${(error as Error).stack}`);
+    }
+  }
+
+  async #stop(name: string): Promise<void> {
+    await this.#options.server.remove(name);
+    this.#started.delete(name);
+    this.#options.tell('ensemble-stopped', { ensemble: name });
+  }
+}
+
+/** Removes `safeMode` from the start options, because that setting can change in the file without a restart. */
+function withoutMode({ safeMode: _safeMode, ...external }: ConnectedEnsemble): ConnectedEnsemble {
+  return external;
+}
+
+/**
+ * Serializes the settings that take effect only when the ensemble's dashboard restarts. All other settings are read
+ * each time they are used.
+ */
+function startOf({ mask: _mask, writes, ...rest }: DeclaredEnsemble, { alerts }: DeclaredTeam): string {
+  return JSON.stringify([rest, writes.protect, alerts]);
+}

@@ -1,0 +1,93 @@
+import { readFile } from 'node:fs/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import { parseConnectString } from '@vivarium/client';
+import { type DeclaredTeam, loadTeam } from '@vivarium/host';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import { KNOWN_RULES } from '../../health/alerts/alert-evaluator.ts';
+
+/** Poll interval for the configuration file, ms. Kubernetes swaps symlinks, which a file watch would miss. */
+const LOOK_MS = 10_000;
+/** Debounce delay, ms, so that a file that an editor is still writing is not loaded. */
+const SETTLE_MS = 200;
+
+/** Reads a vivarium.yaml. @throws ConfigError with file, line, column and how to fix it */
+export const readTeamFile = (path: string): Promise<DeclaredTeam> =>
+  loadTeam(path, { parseConnect: parseConnectString, rules: KNOWN_RULES });
+
+/** The configuration file of a team, and its last valid content. */
+export class TeamFile implements TeamSettings {
+  readonly #path: string;
+  readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
+  #team: DeclaredTeam;
+  /** The file content that was read last, whether valid or not. */
+  #seen: string;
+  #fault: string | null = null;
+  #looking: ReturnType<typeof setInterval> | undefined;
+
+  private constructor(path: string, team: DeclaredTeam, seen: string) {
+    this.#path = path;
+    this.#team = team;
+    this.#seen = seen;
+  }
+
+  /** @throws ConfigError */
+  static async open(path: string): Promise<TeamFile> {
+    const seen = await contentOf(path);
+    return new TeamFile(path, await readTeamFile(path), seen);
+  }
+
+  readonly current = (): DeclaredTeam => this.#team;
+
+  readonly onChange = (listener: (team: DeclaredTeam) => void): void => {
+    this.#listeners.push(listener);
+  };
+
+  /** The error in the file's current content; null if it is valid. */
+  get fault(): string | null {
+    return this.#fault;
+  }
+
+  /** Calls `act` after each change of the content. */
+  watch(act: () => void, everyMs = LOOK_MS): void {
+    this.#looking = setInterval(async () => {
+      const content = await contentOf(this.#path);
+      if (content === this.#seen) return;
+      await delay(SETTLE_MS);
+      if (content === (await contentOf(this.#path))) act();
+    }, everyMs);
+    this.#looking.unref();
+  }
+
+  /**
+   * Reloads the file, and keeps the current settings if it is invalid. Changes to the section `server:` are never
+   * applied, because they need a restart.
+   *
+   * @param check may refuse the new content by throwing
+   * @returns whether `server:` has changed since the server started
+   * @throws ConfigError
+   */
+  async reload(check: (team: DeclaredTeam) => Promise<void>): Promise<{ readonly needsRestart: boolean }> {
+    this.#seen = await contentOf(this.#path);
+    try {
+      const read = await readTeamFile(this.#path);
+      await check(read);
+      const { server } = this.#team;
+      this.#team = { ...read, server };
+      this.#fault = null;
+      for (const listener of this.#listeners) listener(this.#team);
+      return { needsRestart: JSON.stringify(read.server) !== JSON.stringify(server) };
+    } catch (error) {
+      this.#fault = (error as Error).message;
+      throw error;
+    }
+  }
+
+  close(): void {
+    clearInterval(this.#looking);
+  }
+}
+
+/** Reads a file only to detect changes. Returns its content, or the error code if it is unreadable. */
+function contentOf(path: string): Promise<string> {
+  return readFile(path, 'latin1').catch(({ code }: NodeJS.ErrnoException) => `${code}`);
+}

@@ -1,0 +1,111 @@
+import {
+  type ConnectString,
+  type Endpoint,
+  formatConnectString,
+  parseConnectString,
+  ZooKeeper,
+  type ZooKeeperOptions,
+} from '@vivarium/client';
+import type { Where } from '@vivarium/observe';
+import { digestIdsIn, ShellClient } from './shell-client.ts';
+
+/**
+ * Maximum number of ids that the dashboard remembers of its own ZooKeeper sessions. This is more than the number of
+ * sessions that it opens within one session timeout.
+ */
+const OPENED_MAX = 1_000;
+
+/**
+ * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/host`
+ * returns these settings.
+ */
+export interface EnsembleConnection {
+  readonly connectString: string;
+  readonly options: Pick<ZooKeeperOptions, 'tls' | 'auth' | 'sasl' | 'beforeRead'>;
+}
+
+/** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, TLS and logins. */
+export class EnsembleClients {
+  readonly servers: readonly Endpoint[];
+  /** Chroot path from the connect string; "" if there is no chroot. */
+  readonly chroot: string;
+  readonly connectString: string;
+  readonly login: EnsembleConnection['options'];
+  /**
+   * Ids of the sessions that these clients opened, oldest first. The ids of ended sessions are kept too, because
+   * members list those sessions until they expire.
+   */
+  readonly #opened = new Set<bigint>();
+
+  /** @throws TypeError for an invalid connect string */
+  constructor({ connectString, options }: EnsembleConnection) {
+    const parsed: ConnectString = parseConnectString(connectString);
+    this.servers = parsed.hosts;
+    this.chroot = parsed.chroot;
+    this.connectString = formatConnectString(parsed);
+    this.login = options;
+  }
+
+  /** Creates clients without TLS, login or chroot, for members that run inside this process. */
+  static plain(servers: readonly Endpoint[]): EnsembleClients {
+    return new EnsembleClients({
+      connectString: formatConnectString({ hosts: servers, chroot: '' }),
+      options: {},
+    });
+  }
+
+  /** Returns clients for the same servers and logins with another chroot. */
+  below(chroot: string): EnsembleClients {
+    const connectString = formatConnectString({ hosts: this.servers, chroot });
+    return new EnsembleClients({ connectString, options: this.login });
+  }
+
+  /**
+   * Returns the ACL ids (`user:hash`) of the digest credentials that these clients use.
+   * @throws ConfigError if a secret cannot be read
+   */
+  get digestIds(): string[] {
+    return digestIdsIn(this.login);
+  }
+
+  open(options: ZooKeeperOptions = {}): ZooKeeper {
+    return this.#remember(new ZooKeeper(this.connectString, { ...options, ...this.login }));
+  }
+
+  /** Whether one of these clients opened `session`, an unsigned session id. Sessions from `openShell` do not count. */
+  hasOpened(session: bigint): boolean {
+    return this.#opened.has(session);
+  }
+
+  /**
+   * Whether these clients may connect to a member. The clients and the member's port must both use TLS, or neither; a
+   * port known only from the ensemble's configuration counts as plain text. Clients with credentials connect only to
+   * servers in the connect string, so that somebody who can add a member cannot capture the credentials.
+   */
+  reaches({ host, port, tls }: Where): boolean {
+    const { auth, sasl } = this.login;
+    if ((tls === undefined) !== (this.login.tls === undefined)) return false;
+    const hasLogin = (auth?.length ?? 0) > 0 || sasl !== undefined;
+    return !hasLogin || this.servers.some((server) => server.host === host && server.port === port);
+  }
+
+  /** Creates a client of one server only, given as `host:port`. */
+  openAt(server: string, options: ZooKeeperOptions = {}): ZooKeeper {
+    return this.#remember(new ZooKeeper(server + this.chroot, { ...options, ...this.login }));
+  }
+
+  /** Creates a client for a page's shell. It writes only while `mayWrite` returns true. */
+  openShell(mayWrite: () => boolean): ShellClient {
+    return new ShellClient(this.connectString, this.login, mayWrite);
+  }
+
+  #remember(client: ZooKeeper): ZooKeeper {
+    client.subscribe((state) => {
+      if (!('sessionId' in state)) return;
+      this.#opened.add(BigInt(state.sessionId));
+      const [oldest] = this.#opened;
+      if (this.#opened.size > OPENED_MAX && oldest !== undefined) this.#opened.delete(oldest);
+    });
+    return client;
+  }
+}

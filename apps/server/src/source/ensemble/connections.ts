@@ -1,0 +1,104 @@
+import type { ConnectionView, MeansName, MeansView } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import { type Answer, PROBE_BUSY_MS, PROBE_IDLE_MS } from '@vivarium/observe';
+import {
+  because,
+  type EnsembleView,
+  type MeansState,
+  type MemberView,
+  type Reason,
+} from '@vivarium/timeline';
+import type { QuorumObserver } from './quorum-observer.ts';
+
+export interface Connected {
+  readonly label: string;
+  readonly embedded: boolean;
+  readonly pollIntervalMs: number;
+  /** The reason for each data source that is turned off. */
+  readonly off: Readonly<Partial<Record<MeansName, Reason>>>;
+  /** Whether the members run in this process and report their events directly. */
+  readonly fed: boolean;
+}
+
+const NAMES: readonly MeansName[] = ['member-feed', 'status-poll', 'election-probe', 'observer-tap'];
+/**
+ * Timing precision of the dashboard's observer connection to the leader, ± ms. `idle` is the delay until a commit is
+ * reported. `busy` applies during an election; it is the interval between attempts to find the new leader.
+ */
+const TAP_RESOLUTION_MS = { idle: 5, busy: 20 };
+const FEED_RESOLUTION_MS = { idle: 1, busy: 1 };
+
+/** Returns the state of each data source. */
+export function dataSourcesOf(view: EnsembleView, connected: Connected): MeansView[] {
+  return NAMES.map((name): MeansView => {
+    const state = name === 'member-feed' && connected.fed ? ({ name: 'on' } as const) : view.means[name];
+    const reason = reasonOf(state) ?? (state.name === 'off' ? (connected.off[name] ?? null) : null);
+    const resolutionMs = resolutionOf(name, connected);
+    return {
+      name,
+      state: state.name,
+      ...causedBy(reason),
+      resolutionMs,
+      members: membersOf(name, view.members),
+    };
+  });
+}
+
+function resolutionOf(name: MeansName, { pollIntervalMs }: Connected): MeansView['resolutionMs'] {
+  if (name === 'member-feed') return FEED_RESOLUTION_MS;
+  if (name === 'election-probe') return { idle: PROBE_IDLE_MS, busy: PROBE_BUSY_MS };
+  return name === 'observer-tap' ? TAP_RESOLUTION_MS : { idle: pollIntervalMs, busy: pollIntervalMs };
+}
+
+function membersOf(name: MeansName, members: readonly MemberView[]): MeansView['members'] {
+  if (name === 'observer-tap') return [];
+  return members.flatMap((member) => {
+    const { id } = member;
+    const state = name === 'status-poll' ? pollOf(member) : member.means[name];
+    if (state === undefined) return [];
+    return [{ id, state: state.name, ...causedBy(reasonOf(state)) }];
+  });
+}
+
+function reasonOf(state: MeansState): Reason | null {
+  return 'reason' in state ? state.reason : null;
+}
+
+function causedBy(reason: Reason | null): { cause: string | null; reason: Reason | null } {
+  return reason === null ? { cause: null, reason } : because(reason);
+}
+
+/** Returns the state of the status poll for a member. A "not serving requests" reply counts as a working poll. */
+function pollOf({ failure, asOfMs }: MemberView): MeansState | undefined {
+  if (failure === null) return asOfMs === null ? undefined : { name: 'on' };
+  return failure.kind === 'not-serving' ? { name: 'on' } : { name: 'failed', ...because(failure.reason) };
+}
+
+/** Returns everything that is known about the connection to an ensemble. */
+export async function connectionView(
+  view: EnsembleView,
+  connected: Connected,
+  quorumObserver: QuorumObserver | null,
+  mntr: (id: number) => Answer | null,
+): Promise<ConnectionView> {
+  const standing = (await quorumObserver?.standing()) ?? null;
+  const refusedWords = view.members.flatMap(({ id }) => {
+    const answer = mntr(id);
+    if (answer === null || answer.outcome === 'text') return [];
+    return [{ id, word: 'mntr', cause: answer.cause, reason: answer.reason }];
+  });
+  const { cause: fault, reason } = causedBy(standing?.historyFault ?? null);
+  const { label, embedded } = connected;
+  const means = dataSourcesOf(view, connected);
+  if (standing === null) return { label, embedded, means, refusedWords, replica: null, history: null };
+  const { streaming, leader, zxid, nodes, copies, lastCopyAtMs } = standing;
+  const fromZxid = standing.historyFrom === null ? null : hex64(standing.historyFrom);
+  return {
+    label,
+    embedded,
+    means,
+    refusedWords,
+    replica: { streaming, leader, zxid: hex64(zxid), nodes, copies, lastCopyAtMs },
+    history: { bytes: standing.historyBytes, fromZxid, fault, reason },
+  };
+}

@@ -1,0 +1,41 @@
+import type { MeansName } from '@vivarium/contract';
+import type { EnsembleView, Reason } from '@vivarium/timeline';
+import type { Hub } from '../../stream/hub.ts';
+import { type Connected, dataSourcesOf } from './connections.ts';
+import type { WatchedEnsemble } from './watch-ensemble.ts';
+
+/** Returns a description of the connection, including which data sources are turned off and why. */
+export function connectedBy(watched: WatchedEnsemble): Connected {
+  const { label, embedded, pollIntervalMs, quorumObserver, ensemble, members, clients } = watched;
+  const off: Partial<Record<MeansName, Reason>> = {};
+  if (ensemble === undefined) off['member-feed'] = { code: 'membersElsewhere' };
+  const isAlone = ensemble !== undefined && members.length === 1;
+  if (isAlone) off['election-probe'] = off['observer-tap'] = { code: 'singleServer' };
+  if (quorumObserver?.probe !== true) off['election-probe'] = { code: 'probeNotStarted' };
+  if (quorumObserver?.tap !== true) off['observer-tap'] = { code: 'tapNotStarted' };
+  if ((clients?.chroot ?? '') !== '') off['observer-tap'] = { code: 'belowChroot' };
+  return { label, embedded, pollIntervalMs, off, fed: ensemble !== undefined };
+}
+
+/** Sends the state of the data sources to the connected browsers whenever that state changes. */
+export class DataSourceNews {
+  readonly #hub: Hub;
+  readonly #connected: Connected;
+  #told: EnsembleView | null = null;
+  #text = '';
+
+  constructor(hub: Hub, connected: Connected) {
+    this.#hub = hub;
+    this.#connected = connected;
+  }
+
+  look(view: EnsembleView): void {
+    if (this.#told?.means === view.means && this.#told.members === view.members) return;
+    this.#told = view;
+    const means = dataSourcesOf(view, this.#connected);
+    const text = JSON.stringify(means);
+    if (text === this.#text) return;
+    this.#text = text;
+    this.#hub.publish({ kind: 'means', means });
+  }
+}

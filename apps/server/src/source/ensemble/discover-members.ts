@@ -1,0 +1,136 @@
+import { lookup } from 'node:dns/promises';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { ZooKeeper } from '@vivarium/client';
+import {
+  askFourLetterWord,
+  type Discovery,
+  discoverEnsemble,
+  EVERYWHERE,
+  type PolledMember,
+  reachableMembers,
+} from '@vivarium/observe';
+import { because, type EventBody, type Reason } from '@vivarium/timeline';
+import { speaksTls } from '../connection/speaks-tls.ts';
+import { configOf } from './config-of.ts';
+import type { QuorumObserver } from './quorum-observer.ts';
+import { unsafeDataSources } from './safe-data-sources.ts';
+
+const SECURED = { name: 'failed', ...because({ code: 'sslQuorum' }) } as const;
+const RETRY_MS = 1_000;
+const RETRY_MAX_MS = 10_000;
+const TRIES_FOR_NAMES = 5;
+
+export interface Search {
+  readonly members: readonly PolledMember[];
+  /** Called with the new list when further members or server ids are discovered. */
+  readonly relist: (members: readonly PolledMember[]) => void;
+  readonly quorumObserver: QuorumObserver;
+  /** Returns the ZooKeeper client; throws if it is not connected. */
+  readonly client: () => ZooKeeper;
+  /** Emits an event about the ensemble. */
+  readonly tell: (body: EventBody) => void;
+  /** Whether clients connect to the members over TLS. If so, the members might also use TLS with each other. */
+  readonly isTls: boolean;
+  /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
+  readonly versions: () => readonly (string | null)[];
+  /** Which data sources to start once the members are found: the election probe and the observer tap. */
+  readonly wanted: { readonly probe: boolean; readonly tap: boolean };
+}
+
+/**
+ * Finds the members of a running ensemble and their server ids, and then starts the election probe and the
+ * observer tap.
+ *
+ * @returns a function that stops the search
+ */
+export function discoverMembers(search: Search): () => void {
+  const abort = new AbortController();
+  void seek(search, abort.signal);
+  return () => abort.abort();
+}
+
+async function seek(search: Search, signal: AbortSignal): Promise<void> {
+  const { members, relist, quorumObserver, wanted, tell } = search;
+  let told = '';
+  for (let tries = 1; !signal.aborted; tries += 1) {
+    const found = await discover(search);
+    if (signal.aborted) return;
+    const isNamed = found.reason === null;
+    if (found.reason !== null && JSON.stringify(found.reason) !== told) {
+      told = JSON.stringify(found.reason);
+      const state = { name: 'failed', ...because(found.reason) } as const;
+      if (wanted.probe) tell({ type: 'meansChanged', means: 'election-probe', state });
+      if (wanted.tap && found.members.size === 0)
+        tell({ type: 'meansChanged', means: 'observer-tap', state });
+    }
+    if (search.isTls && (await isQuorumSecured(found))) {
+      if (wanted.probe) tell({ type: 'meansChanged', means: 'election-probe', state: SECURED });
+      if (wanted.tap) tell({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
+      return;
+    }
+    // Wait until a member has reported its version: the election probe and the observer tap are unsafe on some
+    // versions. After `TRIES_FOR_NAMES` tries, start the tap even if the ids of unreachable members are still unknown.
+    const isKnown = search.versions().some((version) => version !== null);
+    if (found.members.size > 0 && isKnown && (isNamed || tries >= TRIES_FOR_NAMES)) {
+      const unsafe = unsafeDataSources(search.versions());
+      const off = (reason: Reason) => ({ name: 'off', ...because(reason) }) as const;
+      if (wanted.probe && unsafe.probe !== null)
+        tell({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
+      if (wanted.tap && unsafe.tap !== null)
+        tell({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
+      const reachable = { ...found, members: await reachableMembers(found, members, resolves) };
+      if (isNamed) relist(named(members, reachable));
+      await quorumObserver.start(reachable, isNamed, {
+        probe: unsafe.probe === null,
+        tap: unsafe.tap === null,
+      });
+      return;
+    }
+    await pause(Math.min(tries * RETRY_MS, RETRY_MAX_MS), signal);
+  }
+}
+
+/**
+ * Whether the members use TLS with each other. Tries a handshake with only one member, because a member without TLS
+ * logs a warning for it.
+ */
+async function isQuorumSecured({ members }: Discovery): Promise<boolean> {
+  const first = [...members.values()].find(({ host }) => !EVERYWHERE.has(host));
+  return first !== undefined && speaksTls({ host: first.host, port: first.electionPort });
+}
+
+function discover({ members, client }: Search): Promise<Discovery> {
+  return discoverEnsemble({
+    targets: members,
+    ask: askFourLetterWord,
+    config: () => configOf(client),
+  });
+}
+
+export const resolves = (host: string): Promise<boolean> =>
+  lookup(host).then(
+    () => true,
+    () => false,
+  );
+
+/**
+ * Returns the members to poll, each with its server id as `id`. The list contains the given `members`, plus every other
+ * server whose `server.N` line has a client port.
+ */
+export function named(members: readonly PolledMember[], { members: known, sids }: Discovery): PolledMember[] {
+  const polled: PolledMember[] = [];
+  for (const [sid, { host, role, client }] of known) {
+    const at = sids.indexOf(sid);
+    const told = at < 0 ? undefined : members[at];
+    const part = role === 'observer' ? 'observer' : 'voter';
+    if (told !== undefined) polled.push({ ...told, id: sid, role: part });
+    else if (client !== null)
+      polled.push({ id: sid, name: `${host}:${client.port}`, host, port: client.port, role: part });
+  }
+  return polled;
+}
+
+/** Resolves after `ms`, or as soon as the signal aborts. */
+export function pause(ms: number, signal: AbortSignal): Promise<void> {
+  return delay(ms, undefined, { signal }).catch(() => undefined);
+}

@@ -1,0 +1,37 @@
+import { type EnsembleView, isSilent, type Mode, type TimelineEvent } from '@vivarium/timeline';
+import type { Hub } from '../../stream/hub.ts';
+
+interface Known {
+  readonly isUp: boolean;
+  readonly mode: Mode | null;
+}
+
+/** Adds an entry to the event list when a member goes up or down or changes its mode. */
+export class MemberNews {
+  readonly #hub: Hub;
+  readonly #known = new Map<number, Known>();
+
+  constructor(hub: Hub) {
+    this.#hub = hub;
+  }
+
+  /** Reports the event's member if it went up or down or changed its mode. `view` is the state after the event. */
+  look(event: TimelineEvent, view: EnsembleView): void {
+    const member = view.members.find(({ id }) => id === event.member);
+    if (member === undefined || (member.mode === null && member.failure === null)) return;
+    const before = this.#known.get(member.id) ?? { isUp: false, mode: null };
+    const isUp = !isSilent(member);
+    const { mode, name } = member;
+    if (before.isUp === isUp && (before.mode === mode || !isUp) && this.#known.has(member.id)) return;
+    this.#known.set(member.id, { isUp, mode });
+    if (!isUp) {
+      const { failure } = member;
+      const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };
+      this.#hub.tell('memberDown', { member: name, ...why });
+      return;
+    }
+    if (!before.isUp) this.#hub.tell('memberUp', { member: name });
+    const now = mode === null ? {} : { mode };
+    this.#hub.tell('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });
+  }
+}

@@ -1,0 +1,52 @@
+import type { Stratum } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { EnsembleView } from '@vivarium/timeline';
+import { txnsBetween } from './txns-between.ts';
+
+const STRATA_MAX = 2_400;
+
+/** Counts committed transactions per interval, for the timeline. An interval without a leader has the count null. */
+export class TxnBuckets {
+  readonly #spanMs: number;
+  #layers: Stratum[] = [];
+  #zxid: number | null = null;
+
+  /** @param spanMs duration to assume for the timeline's first bar, which has no previous bar to measure from */
+  constructor(spanMs: number) {
+    this.#spanMs = spanMs;
+  }
+
+  latest(most: number): Stratum[] {
+    return this.#layers.slice(-most);
+  }
+
+  /** Ends the current interval and returns its transaction count, which is drawn as one bar of the timeline. */
+  lay(view: EnsembleView, wallMs: number, tapped: number | null = null): Stratum {
+    const zxid = tapped ?? zxidOf(view);
+    const last = this.#layers.at(-1);
+    const spanMs = last === undefined ? this.#spanMs : Math.max(1, wallMs - last.atMs);
+    const stratum: Stratum = {
+      atMs: wallMs,
+      spanMs,
+      txns: zxid === null ? null : txnsBetween(this.#zxid, zxid),
+      zxid: zxid === null ? null : hex64(zxid),
+      ...(zxid === null ? {} : { means: dataSourcesOf(view, tapped) }),
+    };
+    if (zxid !== null) this.#zxid = zxid;
+    this.#layers.push(stratum);
+    if (this.#layers.length > 2 * STRATA_MAX) this.#layers = this.#layers.slice(-STRATA_MAX);
+    return stratum;
+  }
+}
+
+function dataSourcesOf({ members }: EnsembleView, tapped: number | null): NonNullable<Stratum['means']> {
+  if (tapped !== null) return 'observer-tap';
+  return members.some(({ thread }) => thread !== null) ? 'member-feed' : 'status-poll';
+}
+
+/** Returns the newest committed zxid; null while nothing can be committed. */
+function zxidOf({ members, verdict, gap }: EnsembleView): number | null {
+  if (gap !== null || (verdict.kind !== 'led' && verdict.kind !== 'standalone')) return null;
+  const id = verdict.kind === 'led' ? verdict.leader : verdict.id;
+  return members.find((member) => member.id === id)?.zxid ?? null;
+}

@@ -1,0 +1,197 @@
+import type {
+  Change,
+  ClientView,
+  ConnectionProblem,
+  EnsembleView as EnsembleForPage,
+  FailoverView,
+  ReasonView,
+  StandingView,
+  Stratum,
+} from '@vivarium/contract';
+import { EMPTY_VIEW, type EnsembleView, type FailoverRecord } from '@vivarium/timeline';
+import { failoverSummaryOf, failoverViewOf, markForPage } from './failover-views.ts';
+import { memberForPage, standingForPage } from './member-views.ts';
+import { TxnBuckets } from './txn-buckets.ts';
+
+export interface ViewModelOptions {
+  readonly label: string;
+  readonly embeddedSize?: EnsembleForPage['embeddedSize'];
+  readonly embedded: boolean;
+  readonly pollIntervalMs: number;
+  /** Time that one bar of the transaction timeline covers, ms. Default: the poll interval. */
+  readonly txnBucketMs?: number;
+}
+
+/** Maximum number of election events (`FailoverMark`) in one message to pages. */
+const MARKS_AT_ONCE = 200;
+
+/** Holds the current state of the ensemble, converts it to the format sent to browsers, and reports its changes. */
+export class EnsembleViewModel {
+  readonly #options: ViewModelOptions;
+  readonly #txnBuckets: TxnBuckets;
+  #view: EnsembleView;
+  /** State of the ensemble at the last call of `changes`; the next call reports the differences from it. */
+  #told: EnsembleView;
+  #derived: readonly ReasonView[] = [];
+  #toldDerived: readonly ReasonView[] = [];
+  #client: ClientView;
+  #treeMeans: EnsembleForPage['treeMeans'] = 'recursive watch';
+
+  /** @param failovers elections that were recorded before this process started */
+  constructor(options: ViewModelOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
+    this.#options = options;
+    this.#view = { ...EMPTY_VIEW, failovers };
+    this.#told = this.#view;
+    this.#txnBuckets = new TxnBuckets(options.txnBucketMs ?? options.pollIntervalMs);
+    this.#client = { state: 'connecting', session: null, sinceMs: wallMs };
+  }
+
+  get current(): EnsembleView {
+    return this.#view;
+  }
+
+  /** Returns the name of a member by its id. */
+  readonly nameOf = (id: number): string =>
+    this.#view.members.find((member) => member.id === id)?.name ?? String(id);
+
+  view(): EnsembleForPage {
+    const { label, embeddedSize, embedded, pollIntervalMs: intervalMs, txnBucketMs } = this.#options;
+    const { members, failovers } = this.#view;
+    const isTold = members.length > 0 && members.every(({ sessions }) => sessions === null);
+    const commands = isTold ? ['srvr'] : ['srvr', 'mntr'];
+    return {
+      label,
+      ...(embeddedSize === undefined ? {} : { embeddedSize }),
+      embedded,
+      poll: {
+        command: commands.join(' and '),
+        commands,
+        intervalMs,
+        ...(txnBucketMs === undefined ? {} : { stratumMs: txnBucketMs }),
+      },
+      treeMeans: this.#treeMeans,
+      members: members.map((member) => memberForPage(member, this.#view, embedded)),
+      standing: this.standing(),
+      failovers: failovers.map(failoverSummaryOf),
+      client: this.#client,
+    };
+  }
+
+  standing(): StandingView {
+    return standingForPage(this.#view, this.#derived);
+  }
+
+  /** Replaces the list of problems found by comparing the members' configurations. */
+  derive(reasons: readonly ReasonView[]): void {
+    if (JSON.stringify(reasons) !== JSON.stringify(this.#derived)) this.#derived = reasons;
+  }
+
+  txnBuckets(most: number): Stratum[] {
+    return this.#txnBuckets.latest(most);
+  }
+
+  /**
+   * Adds a bar to the transaction timeline. `tapped` is the newest zxid received from the leader through the observer
+   * tap; null while the tap is not streaming.
+   */
+  lay(wallMs: number, tapped: number | null = null): Stratum {
+    return this.#txnBuckets.lay(this.#view, wallMs, tapped);
+  }
+
+  treeMeans(means: EnsembleForPage['treeMeans']): void {
+    this.#treeMeans = means;
+  }
+
+  client(state: ClientView['state'], session: string | null, wallMs: number): ClientView {
+    const { problem } = this.#client;
+    this.#client = { state, session, sinceMs: wallMs, ...(problem === undefined ? {} : { problem }) };
+    return this.#client;
+  }
+
+  /** Records why the client cannot connect or read. Pass null once the problem has ended. */
+  problem(problem: ConnectionProblem | null): ClientView {
+    const { problem: _before, ...client } = this.#client;
+    this.#client = problem === null ? client : { ...client, problem };
+    return this.#client;
+  }
+
+  take(view: EnsembleView): void {
+    this.#view = view;
+  }
+
+  failover(id: number): FailoverView | null {
+    const record = this.#view.failovers.find((each) => each.id === id);
+    return record === undefined ? null : failoverViewOf(record);
+  }
+
+  /** Returns the changes since the last call. */
+  changes(): Change[] {
+    const before = this.#told;
+    const now = this.#view;
+    const isDerivedNew = this.#toldDerived !== this.#derived;
+    if (before === now && !isDerivedNew) return [];
+    this.#told = now;
+    this.#toldDerived = this.#derived;
+    const isStandingNew = isDerivedNew || !isSameStanding(before, now);
+    return [
+      ...this.#memberChanges(before, now),
+      ...(isStandingNew ? [{ kind: 'standing', standing: this.standing() } as const] : []),
+      ...failoverChanges(before, now),
+    ];
+  }
+
+  #memberChanges(before: EnsembleView, now: EnsembleView): Change[] {
+    const { embedded } = this.#options;
+    const isLeaderNew = zxidOfLeader(before) !== zxidOfLeader(now) || before.cuts !== now.cuts;
+    return now.members
+      .filter((member) => isLeaderNew || !before.members.includes(member))
+      .map((member): Change => ({ kind: 'member', member: memberForPage(member, now, embedded) }));
+  }
+}
+
+/** Returns the leader's zxid, from which each member's lag is computed; null if there is no leader. */
+function zxidOfLeader({ members, verdict }: EnsembleView): number | null {
+  if (verdict.kind !== 'led') return null;
+  return members.find(({ id }) => id === verdict.leader)?.zxid ?? null;
+}
+
+function isSameStanding(before: EnsembleView, now: EnsembleView): boolean {
+  return (
+    before.verdict === now.verdict &&
+    before.epoch === now.epoch &&
+    before.cuts === now.cuts &&
+    isSameFaults(before, now) &&
+    before.gap === now.gap &&
+    before.canary === now.canary
+  );
+}
+
+function isSameFaults(before: EnsembleView, now: EnsembleView): boolean {
+  return (
+    before.members === now.members ||
+    (before.members.length === now.members.length &&
+      now.members.every(({ faults }, at) => faults === before.members[at]?.faults))
+  );
+}
+
+function failoverChanges(before: EnsembleView, now: EnsembleView): Change[] {
+  if (before.failovers === now.failovers) return [];
+  const changes: Change[] = [];
+  for (const record of now.failovers) {
+    const old = before.failovers.find(({ id }) => id === record.id);
+    if (old === record) continue;
+    changes.push({ kind: 'failover', failover: failoverSummaryOf(record) });
+    changes.push(...markChanges(old, record));
+  }
+  return changes;
+}
+
+function markChanges(old: FailoverRecord | undefined, record: FailoverRecord): Change[] {
+  const fresh = record.marks.slice(old?.marks.length ?? 0);
+  const changes: Change[] = [];
+  for (let at = 0; at < fresh.length; at += MARKS_AT_ONCE) {
+    const marks = fresh.slice(at, at + MARKS_AT_ONCE).map(markForPage);
+    changes.push({ kind: 'failoverMarks', id: record.id, marks });
+  }
+  return changes;
+}

@@ -1,0 +1,118 @@
+import { type ClientState, type Identity, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { ClientView } from '@vivarium/contract';
+import { ErrorCode } from '@vivarium/jute';
+import { type TreeChange, TreeObserver } from '@vivarium/observe';
+import type { Hub } from '../../stream/hub.ts';
+import { askedNodes, tappedNodes } from '../../tree/changed-nodes.ts';
+import type { LastKnownSource, ReplicaSource } from '../../tree/replica.ts';
+import { ZnodeReader } from '../../tree/znode-reader.ts';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { ProblemWatch } from '../connection/problem-watch.ts';
+import { TreeFeed } from './tree-feed.ts';
+import type { EnsembleViewModel } from './view-model.ts';
+
+const SESSION_TIMEOUT_MS = 15_000;
+/** Deadline of a ZooKeeper request, ms. Shorter than the page's timeout, so that the page gets the actual error. */
+const REQUEST_DEADLINE_MS = 8_000;
+
+export interface WatchedTree {
+  readonly reader: ZnodeReader;
+  readonly client: () => ZooKeeper;
+  stop(): Promise<void>;
+}
+
+export interface TreeDeps {
+  readonly replica: ReplicaSource;
+  readonly lastKnown: LastKnownSource;
+  readonly onState: (state: ClientState, client: ZooKeeper) => void;
+  readonly onIdentities: (identities: readonly Identity[]) => void;
+  /** Called when the connection closes: the member may have stopped or lost its leader. */
+  readonly onLost?: () => void;
+}
+
+/** Observes the tree over a single ZooKeeper session, which moves to another member if its current member fails. */
+export function watchTree(
+  clients: EnsembleClients,
+  viewModel: EnsembleViewModel,
+  hub: Hub,
+  wallMs: () => number,
+  { replica, lastKnown, onState, onIdentities, onLost }: TreeDeps,
+): WatchedTree {
+  const tree = new TreeObserver({
+    open: () =>
+      clients.open({
+        sessionTimeoutMs: SESSION_TIMEOUT_MS,
+        requestDeadlineMs: REQUEST_DEADLINE_MS,
+        acceptReadOnly: true,
+      }),
+    onChange: (change) => takeChange(change),
+  });
+  const client = (): ZooKeeper => {
+    const { state } = tree.session;
+    if (state.name !== 'connected' && state.name !== 'read-only')
+      throw new ZooKeeperError(ErrorCode.connectionLoss);
+    return tree.session;
+  };
+  const reader = new ZnodeReader(client, tree, wallMs, replica, lastKnown);
+  const feed = new TreeFeed(hub, [tappedNodes(replica), askedNodes((path) => reader.stat(path))]);
+  const takeChange = (change: TreeChange): void => {
+    if (change.type === 'state') {
+      onState(change.state, tree.session);
+      takeState(change.state, viewModel, hub, wallMs());
+      if (change.state.name === 'disconnected') onLost?.();
+      problems.look(change.state);
+      if (change.state.name === 'connected') void askWho(tree.session).then(onIdentities);
+      return;
+    }
+    const isRecursive = tree.watching !== 'one-shot';
+    viewModel.treeMeans(isRecursive ? 'recursive watch' : 'watches on what is open');
+    if (change.type === 'reset') feed.reread(change.cause !== 'connected');
+    else feed.take(change, isRecursive);
+  };
+  const problems = new ProblemWatch({
+    clients,
+    own: () => tree.session,
+    onProblem: (problem) => hub.publish({ kind: 'client', client: viewModel.problem(problem) }),
+  });
+  tree.start();
+  return {
+    reader,
+    client,
+    async stop() {
+      problems.close();
+      await tree.stop();
+    },
+  };
+}
+
+/**
+ * Returns the session's identities from `whoAmI`. Servers before 3.7 do not support it; the local copy of the tree then
+ * shows only the znodes that everybody may read.
+ */
+async function askWho(client: ZooKeeper): Promise<readonly Identity[]> {
+  try {
+    return await client.whoAmI();
+  } catch (error) {
+    if (error instanceof ZooKeeperError) return [];
+    throw error;
+  }
+}
+
+const CLIENT_STATES: Readonly<Record<ClientState['name'], ClientView['state']>> = {
+  connecting: 'connecting',
+  connected: 'connected',
+  'read-only': 'connected',
+  disconnected: 'lost',
+  expired: 'lost',
+  'auth-failed': 'lost',
+  closed: 'lost',
+};
+
+function takeState(state: ClientState, viewModel: EnsembleViewModel, hub: Hub, wallMs: number): void {
+  const before = viewModel.view().client.state;
+  const session = 'sessionId' in state ? state.sessionId : null;
+  const client = viewModel.client(CLIENT_STATES[state.name], session, wallMs);
+  hub.publish({ kind: 'client', client });
+  if (before !== 'connected' && client.state === 'connected') hub.tell('sessionOpened');
+  if (before === 'connected' && client.state === 'lost') hub.tell('sessionLost');
+}

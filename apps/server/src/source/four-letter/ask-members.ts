@@ -1,0 +1,126 @@
+import type { BlindSpot, Word } from '@vivarium/contract';
+import { type Answer, type Ask, fourLetterWord, type PolledMember } from '@vivarium/observe';
+import type { AdminAnswer, AdminServers } from './admin-server.ts';
+import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine, whitelistLine } from './refusals.ts';
+
+const LIMITS = { timeoutMs: 5_000, maxBytes: 1_048_576 };
+/** Timeout and response size limit, chosen to fit the session and watch lists of a large ensemble. */
+const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
+/**
+ * Time to wait before retrying a four-letter command that a member refused, ms. The member logs each attempt, and its
+ * whitelist changes only with a restart.
+ */
+const REFUSAL_KEPT_MS = 20_000;
+
+/** A command that returns a list, with parsers for its four-letter text and its AdminServer JSON. */
+export interface ListReader<T> {
+  readonly word: Word;
+  readonly text: (text: string) => T;
+  readonly json: (json: AdminAnswer['json']) => T;
+}
+
+/** One member's parsed answer to a command that returns a list, such as `cons`. */
+export interface Told<T> {
+  readonly member: number;
+  readonly list: T;
+  /** When the answer arrived, by our wall clock. */
+  readonly atMs: number;
+  readonly source: 'fourLetter' | 'adminServer';
+}
+
+/**
+ * A member's answer to a four-letter command. If the command was refused, `line` is the configuration line that would
+ * allow it, or null if no setting would.
+ */
+export interface Heard {
+  readonly answer: Answer;
+  readonly line: string | null;
+}
+
+export interface FourLetterClientOptions {
+  readonly members: readonly PolledMember[];
+  /** Access to the members' AdminServers, the fallback when a four-letter command is refused. Null: no fallback. */
+  readonly admin?: AdminServers | null;
+  /** Whether a member reported that it is a ClickHouse Keeper, which refuses commands differently from ZooKeeper. */
+  readonly isKeeper?: (id: number) => boolean;
+}
+
+/**
+ * Sends four-letter commands to members. If a member refuses a command, asks that member's AdminServer instead. Only a
+ * fixed set of commands can be sent.
+ */
+export class FourLetterClient {
+  readonly members: readonly PolledMember[];
+  readonly #admin: AdminServers | null;
+  readonly #isKeeper: (id: number) => boolean;
+  readonly #ask: Ask = fourLetterWord(LIMITS);
+  readonly #askList: Ask = fourLetterWord(LIST_LIMITS);
+  readonly #refusals = new Map<string, { readonly heard: Heard; readonly untilMs: number }>();
+
+  constructor({ members, admin = null, isKeeper = () => false }: FourLetterClientOptions) {
+    this.members = members;
+    this.#admin = admin;
+    this.#isKeeper = isKeeper;
+  }
+
+  /**
+   * Returns a member's answer to a command. If the member refuses it, `admin` holds the AdminServer's answer. Returns
+   * null if there is no such member.
+   */
+  async ask(id: number, word: Word): Promise<(Heard & { readonly admin: AdminAnswer | null }) | null> {
+    const member = this.members.find((each) => each.id === id);
+    if (member === undefined) return null;
+    const heard = await this.#hear(this.#ask, member, word);
+    return { ...heard, admin: isRefusal(heard.answer) ? await this.#askAdmin(member, word) : null };
+  }
+
+  /**
+   * Asks all members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
+   * its request times out.
+   */
+  async askAll<T>({ word, text, json }: ListReader<T>): Promise<{ told: Told<T>[]; blind: BlindSpot[] }> {
+    const told: Told<T>[] = [];
+    const blind: BlindSpot[] = [];
+    await Promise.all(
+      this.members.map(async (member) => {
+        const { id } = member;
+        const { answer, line } = await this.#hearList(member, word);
+        const admin = isRefusal(answer) ? await this.#askAdmin(member, word) : null;
+        const atMs = Date.now();
+        if (answer.outcome === 'text')
+          told.push({ member: id, list: text(answer.text), atMs, source: 'fourLetter' });
+        else if (admin !== null)
+          told.push({ member: id, list: json(admin.json), atMs, source: 'adminServer' });
+        else blind.push({ member: id, word, cause: answer.cause, reason: answer.reason, line });
+      }),
+    );
+    return {
+      told: told.sort((a, b) => a.member - b.member),
+      blind: blind.sort((a, b) => a.member - b.member),
+    };
+  }
+
+  async #askAdmin(member: PolledMember, word: Word): Promise<AdminAnswer | null> {
+    return this.#isKeeper(member.id) ? null : (this.#admin?.ask(member, word) ?? null);
+  }
+
+  async #hearList(member: PolledMember, word: Word): Promise<Heard> {
+    const key = `${word} ${member.host} ${member.port}`;
+    const kept = this.#refusals.get(key);
+    if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
+    const heard = await this.#hear(this.#askList, member, word);
+    if (isRefusal(heard.answer))
+      this.#refusals.set(key, { heard, untilMs: performance.now() + REFUSAL_KEPT_MS });
+    else this.#refusals.delete(key);
+    return heard;
+  }
+
+  async #hear(ask: Ask, member: PolledMember, word: Word): Promise<Heard> {
+    const answer = await ask(member, word);
+    if (!this.#isKeeper(member.id)) return { answer, line: isRefusal(answer) ? whitelistLine(word) : null };
+    if (!isEmpty(answer)) return { answer, line: null };
+    const allowed = word === 'conf' ? null : keeperAllows(await ask(member, 'conf'));
+    const meant = emptyAnswer(word, member, allowed);
+    return { answer: meant, line: isRefusal(meant) ? keeperLine(word, allowed) : null };
+  }
+}

@@ -1,0 +1,90 @@
+import { get } from 'node:http';
+import type { Where } from '@vivarium/observe';
+import { checkedAddress } from '../../base/address-policy.ts';
+import { parseExactJson } from './exact-json.ts';
+
+const TIMEOUT_MS = 5_000;
+const MAX_BYTES = 16 * 1_048_576;
+/**
+ * Delay before retrying a host that has never answered. It is long, because the port may belong to another program, and
+ * because a firewall may log each attempt.
+ */
+const ASK_AGAIN_MS = 600_000;
+/** Delay before retrying a host that has answered before and may only be restarting. */
+const ASK_KNOWN_AGAIN_MS = 10_000;
+
+export interface JsonAnswer {
+  readonly url: string;
+  readonly raw: string;
+  /** The parsed body, with 64-bit numbers as strings. */
+  readonly json: Readonly<Record<string, unknown>>;
+}
+
+export interface NamedHostsOptions {
+  /** Servers that the user specified. Only their hosts are contacted, even if the ensemble reports other members. */
+  readonly named: readonly Where[];
+  /** Returns the dashboard's own ports, so that it does not query itself if it runs on a member's host. */
+  readonly ownPorts: () => readonly number[];
+  readonly nowMs?: () => number;
+}
+
+/**
+ * Reads JSON over HTTP from the hosts of the ensemble's servers. After a failure, it waits before it retries the same
+ * host and port.
+ */
+export class NamedHosts {
+  readonly #options: NamedHostsOptions;
+  readonly #silentUntilMs = new Map<string, number>();
+  readonly #known = new Set<string>();
+
+  constructor(options: NamedHostsOptions) {
+    this.#options = options;
+  }
+
+  /** Returns how many of the servers in `named` are on this host. */
+  serversOn(host: string): number {
+    return this.#options.named.filter((each) => each.host === host).length;
+  }
+
+  /**
+   * Fetches JSON from `path`. Returns null if nothing answers. Also returns null if the JSON has no property `key`,
+   * which means that some other program answered. Never rejects.
+   */
+  async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
+    const { ownPorts, nowMs = () => performance.now() } = this.#options;
+    const at = `${host}:${port}`;
+    if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
+    const address = await checkedAddress(host, port, ownPorts());
+    const raw = address === null ? null : await bodyOf(address.address, port, path);
+    const json = raw === null ? null : parseExactJson(raw);
+    if (raw === null || json === null || !(key in json)) {
+      const pauseMs = this.#known.has(at) ? ASK_KNOWN_AGAIN_MS : ASK_AGAIN_MS;
+      this.#silentUntilMs.set(at, nowMs() + pauseMs);
+      return null;
+    }
+    this.#known.add(at);
+    return { url: `http://${host.includes(':') ? `[${host}]` : host}:${port}${path}`, raw, json };
+  }
+}
+
+/** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
+function bodyOf(host: string, port: number, path: string): Promise<string | null> {
+  return new Promise((resolve) => {
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const request = get({ host, port, path, signal, agent: false }, (response) => {
+      const chunks: Buffer[] = [];
+      let bytes = 0;
+      response.on('data', (chunk: Buffer) => {
+        bytes += chunk.length;
+        if (bytes > MAX_BYTES) request.destroy();
+        else chunks.push(chunk);
+      });
+      response.on('error', () => resolve(null));
+      response.on('close', () => {
+        const isWhole = response.complete && response.statusCode === 200;
+        resolve(isWhole ? Buffer.concat(chunks).toString('utf8') : null);
+      });
+    });
+    request.on('error', () => resolve(null));
+  });
+}

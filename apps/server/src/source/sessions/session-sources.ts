@@ -1,0 +1,247 @@
+import { isWithin, withoutChroot } from '@vivarium/client';
+import type { BlindSpot, SessionSource } from '@vivarium/contract';
+import type { ReplicaSession } from '@vivarium/observe';
+import { because } from '@vivarium/timeline';
+import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
+import type { FourLetterClient, ListReader, Told } from '../four-letter/ask-members.ts';
+import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
+import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
+import { parseWchc } from '../four-letter/parse-watches.ts';
+import { mergeDumps, timedDump } from '../four-letter/timed-dump.ts';
+import { type HeldWatch, WatchIndex } from './watch-index.ts';
+
+const CONNECTIONS: ListReader<ConnectionLine[]> = { word: 'cons', text: parseCons, json: connectionsIn };
+/** Timeout for querying an embedded member, ms. It is needed because a paused member does not answer. */
+const OWN_DEADLINE_MS = 2_000;
+const INCOMPLETE = because({ code: 'watchesIncomplete' });
+const STOPPED = because({ code: 'memberStopped' });
+
+/** Returns all watches on an embedded member. Rejects if the member is not running. */
+export type OwnWatches = (
+  member: number,
+) => Promise<readonly { readonly session: bigint; readonly watches: readonly HeldWatch[] }[]>;
+
+/**
+ * Returns the sessions known from the leader's transaction stream (the "observer tap"), keyed by signed session id.
+ * Returns null if the tap is not in use.
+ */
+export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
+
+/** Callback for the connections that members report. `isWhole` is true if all members answered. */
+export type ConnectionsListener = (connections: readonly ConnectionLine[], isWhole: boolean) => void;
+
+/** Facts about one session from all sources. */
+export interface SessionFacts {
+  readonly id: bigint;
+  readonly connection: (ConnectionLine & { readonly member: number }) | null;
+  readonly timeoutMs: number | null;
+  /** Time at which the session expires, in ms by the dashboard server's clock; null if unknown. */
+  readonly expiresMs: number | null;
+  /** Paths of the session's ephemeral nodes; null if the complete list is not known. */
+  readonly ephemerals: readonly string[] | null;
+  /** Paths that the session watches; null if no member reports watches, or they were not requested. */
+  readonly watches: readonly string[] | null;
+}
+
+export interface SessionsFound {
+  readonly sessions: ReadonlyMap<bigint, SessionFacts>;
+  /**
+   * Index for finding the sessions that a change notifies. Null if watches were not requested, or if no member reports
+   * them.
+   */
+  readonly index: WatchIndex | null;
+  readonly blind: readonly BlindSpot[];
+  readonly sources: readonly SessionSource[];
+  /** Whether sessions can currently expire, that is, whether a leader reports expiry times. */
+  readonly timeoutsCount: boolean;
+}
+
+export interface SessionSourcesOptions {
+  readonly words: FourLetterClient;
+  /** Chroot of the connection. Members report full paths; those outside the chroot are dropped. Default: "". */
+  readonly chroot?: string;
+  readonly own?: OwnWatches | null;
+  readonly tapped?: TappedSessions;
+}
+
+/**
+ * Reads the sessions and watches of any ensemble. The data sources are `cons`, `dump` and `wchc`, the AdminServer if a
+ * member refuses these commands, and the observer tap. Embedded members report all their watches directly.
+ */
+export class SessionSources {
+  readonly words: FourLetterClient;
+  readonly #own: OwnWatches | null;
+  readonly #tapped: TappedSessions;
+  readonly #dump: ListReader<Dump>;
+  readonly #watches: ListReader<Map<bigint, string[]>>;
+  readonly #listeners = new Set<ConnectionsListener>();
+
+  constructor({ words, own = null, tapped = () => null, chroot = '' }: SessionSourcesOptions) {
+    this.words = words;
+    const dumpBelow = (dump: Dump): Dump => ({ ...dump, ephemerals: pathsBelow(chroot, dump.ephemerals) });
+    this.#dump = {
+      word: 'dump',
+      text: (text) => dumpBelow(parseDump(text)),
+      json: (json) => dumpBelow(dumpIn(json)),
+    };
+    this.#watches = {
+      word: 'wchc',
+      text: (text) => pathsBelow(chroot, parseWchc(text)),
+      json: (json) => pathsBelow(chroot, watchesIn(json)),
+    };
+    this.#own = own;
+    this.#tapped = tapped;
+  }
+
+  /** Calls `listener` whenever the members' connections are fetched. Returns a function that unsubscribes. */
+  listen(listener: ConnectionsListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */
+  async read(wantsWatches: boolean): Promise<SessionsFound> {
+    const [cons, dumps, watches, own] = await Promise.all([
+      this.words.askAll(CONNECTIONS),
+      this.words.askAll(this.#dump),
+      wantsWatches ? this.words.askAll(this.#watches) : null,
+      wantsWatches ? this.#ownIndex() : null,
+    ]);
+    const tapped = unsigned(this.#tapped());
+    const connections = new Map<bigint, ConnectionLine & { readonly member: number }>();
+    for (const { member, list } of cons.told)
+      for (const line of list) connections.set(line.session, { ...line, member });
+    for (const listener of this.#listeners) listener([...connections.values()], cons.blind.length === 0);
+    const timeouts = new Map([...tapped].map(([id, { timeoutMs }]) => [id, timeoutMs]));
+    for (const { list } of dumps.told)
+      for (const [id, timeoutMs] of list.timeouts) timeouts.set(id, timeoutMs);
+    for (const { session, timeoutMs } of connections.values())
+      if (timeoutMs !== null) timeouts.set(session, timeoutMs);
+    const merged = mergeDumps(dumps.told.map(({ list, atMs }) => timedDump(list, timeouts, atMs)));
+    const watched = watches === null || watches.told.length === 0 ? null : mergeWatches(watches.told);
+    const ids = new Set([
+      ...connections.keys(),
+      ...merged.expiries.keys(),
+      ...merged.ephemerals.keys(),
+      ...tapped.keys(),
+    ]);
+    const sessions = new Map<bigint, SessionFacts>();
+    for (const id of ids) {
+      const seen = tapped.get(id);
+      const ofTap = seen === undefined || seen.hidden > 0 ? null : seen.ephemerals;
+      sessions.set(id, {
+        id,
+        connection: connections.get(id) ?? null,
+        timeoutMs: timeouts.get(id) ?? null,
+        expiresMs: merged.expiries.get(id) ?? null,
+        ephemerals: dumps.told.length === 0 ? ofTap : (merged.ephemerals.get(id) ?? []),
+        watches: watched === null ? null : (watched.get(id) ?? []),
+      });
+    }
+    const firing = own ?? (watches === null ? { index: null, blind: [] } : toldIndex(watches));
+    const told = [...cons.told, ...dumps.told];
+    return {
+      sessions,
+      index: firing.index,
+      blind: [...cons.blind, ...dumps.blind, ...(watches?.blind ?? []), ...firing.blind],
+      sources: [
+        ...(['fourLetter', 'adminServer'] as const).flatMap((name) => {
+          const members = [
+            ...new Set(told.filter(({ source }) => source === name).map(({ member }) => member)),
+          ];
+          return members.length === 0 ? [] : [{ name, members }];
+        }),
+        ...(tapped.size === 0 ? [] : [{ name: 'tap' as const, members: [] }]),
+      ],
+      timeoutsCount: [...merged.expiries.values()].some((expiresMs) => expiresMs !== null),
+    };
+  }
+
+  /** Returns the watched paths of each session; null if no member reports them. */
+  async watches(): Promise<{ bySession: Map<bigint, string[]> | null; blind: BlindSpot[] }> {
+    const { told, blind } = await this.words.askAll(this.#watches);
+    return { bySession: told.length === 0 ? null : mergeWatches(told), blind };
+  }
+
+  /** Returns an index of all watches, for finding the sessions that a change notifies. */
+  async firing(): Promise<Firing> {
+    const own = await this.#ownIndex();
+    if (own !== null) return own;
+    const watches = await this.words.askAll(this.#watches);
+    const { index, blind } = toldIndex(watches);
+    return { index, blind: [...watches.blind, ...blind] };
+  }
+
+  /** Builds the watch index by asking the embedded members directly; null for an external ensemble. */
+  async #ownIndex(): Promise<Firing | null> {
+    const own = this.#own;
+    if (own === null) return null;
+    const index = new WatchIndex();
+    const blind: BlindSpot[] = [];
+    await Promise.all(
+      this.words.members.map(async ({ id }) => {
+        const told = await within(own(id), OWN_DEADLINE_MS);
+        if (told === null) blind.push({ member: id, word: 'wchc', ...STOPPED, line: null });
+        for (const { session, watches } of told ?? []) index.add(BigInt.asUintN(64, session), watches);
+      }),
+    );
+    return { index, blind };
+  }
+
+  /** Returns the number of watches on these paths; null if no member reports them. */
+  async watchesOn(paths: readonly string[]): Promise<number | null> {
+    const { bySession } = await this.watches();
+    if (bySession === null) return null;
+    const wanted = new Set(paths);
+    let count = 0;
+    for (const watched of bySession.values()) for (const path of watched) if (wanted.has(path)) count += 1;
+    return count;
+  }
+}
+
+/** Returns the paths as a client with this chroot sees them. */
+function pathsBelow(chroot: string, lists: ReadonlyMap<bigint, readonly string[]>): Map<bigint, string[]> {
+  return new Map(
+    [...lists].map(([id, paths]) => [
+      id,
+      paths.filter((path) => isWithin(chroot, path)).map((path) => withoutChroot(chroot, path)),
+    ]),
+  );
+}
+
+interface Firing {
+  readonly index: WatchIndex | null;
+  readonly blind: BlindSpot[];
+}
+
+type ToldWatches = readonly Told<ReadonlyMap<bigint, readonly string[]>>[];
+
+function toldIndex({ told }: { readonly told: ToldWatches }): Firing {
+  if (told.length === 0) return { index: null, blind: [] };
+  const index = new WatchIndex();
+  for (const [id, paths] of mergeWatches(told)) index.addTold(id, paths);
+  return { index, blind: told.map(({ member }) => ({ member, word: 'wchc', ...INCOMPLETE, line: null })) };
+}
+
+/** Awaits `answer`; returns null if it rejects or takes longer than `ms`. */
+async function within<T>(answer: Promise<T>, ms: number): Promise<T | null> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const late = new Promise<null>((resolve) => {
+    timer = setTimeout(() => resolve(null), ms);
+  });
+  return Promise.race([answer.catch(() => null), late]).finally(() => clearTimeout(timer));
+}
+
+/** Merges the reports: each member knows the watches of its own connections. */
+function mergeWatches(told: ToldWatches): Map<bigint, string[]> {
+  const merged = new Map<bigint, string[]>();
+  for (const { list } of told) {
+    for (const [id, paths] of list) merged.set(id, [...new Set([...(merged.get(id) ?? []), ...paths])]);
+  }
+  return merged;
+}
+
+/** Converts ids to unsigned numbers, as members print them. */
+function unsigned<T>(sessions: ReadonlyMap<bigint, T> | null): Map<bigint, T> {
+  return new Map([...(sessions ?? [])].map(([id, session]) => [BigInt.asUintN(64, id), session]));
+}

@@ -1,0 +1,169 @@
+import { basename } from 'node:path';
+import {
+  AUDIT_PAGE,
+  type AuditCheck,
+  type AuditPage,
+  type AuditQuery,
+  type AuditRecord,
+} from '@vivarium/contract';
+import { isWithin } from '../../writes/guard/safe-mode.ts';
+import { readBack, readOn } from '../files/whole-lines.ts';
+import { auditFiles, monthOf } from './audit-files.ts';
+import { findOutcomes, type Place } from './audit-outcomes.ts';
+import { startOf } from './audit-position.ts';
+import { ChainCheck } from './chain-check.ts';
+
+/** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
+const PART_BYTES = 33_554_432;
+
+type Line = Readonly<Record<string, unknown>>;
+
+interface Found extends Place {
+  readonly line: Line;
+}
+
+/**
+ * Returns the newest matching records, newest first. Reads the log backwards from its end, or from the record
+ * `before`.
+ */
+export async function searchAudit(
+  base: string,
+  query: AuditQuery,
+  canUndo: (id: string) => boolean,
+  partBytes = query.partial === 'true' ? PART_BYTES : Number.POSITIVE_INFINITY,
+): Promise<AuditPage> {
+  const files = await auditFiles(base);
+  const before = query.before === undefined ? Number.POSITIVE_INFINITY : Number(query.before);
+  const { marks, fits } = filterOf(query);
+  const found: Found[] = [];
+  const start = await startOf(files, before);
+  let left = partBytes;
+  for (let file = start.file; file >= 0 && !isOver(base, files, file, query.from); file -= 1) {
+    const end = file === start.file ? start.end : undefined;
+    for await (const { from, bytes } of readBack(files[file] as string, end)) {
+      const lines = bytes.toString('utf8').split('\n').reverse();
+      for (const text of lines) {
+        if (!marks.every((mark) => text.includes(mark))) continue;
+        const line = parse(text);
+        if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
+        if (line.seq < before && fits(line)) found.push({ seq: line.seq, file, from, line });
+        if (found.length > AUDIT_PAGE) return pageOf(files, found, canUndo, found[AUDIT_PAGE - 1]?.line);
+      }
+      left -= bytes.length;
+      const oldest = left > 0 ? undefined : oldestIn(lines);
+      if (oldest !== undefined) return pageOf(files, found, canUndo, oldest);
+    }
+  }
+  return pageOf(files, found, canUndo);
+}
+
+/** Checks the hash chain from the first line to the last, over all files. */
+export async function checkAudit(base: string): Promise<AuditCheck> {
+  const check = new ChainCheck();
+  let brokenIn: AuditCheck['brokenIn'];
+  for (const file of await auditFiles(base)) {
+    const before = check.lines;
+    for await (const { bytes } of readOn(file)) check.addAll(bytes);
+    if (check.firstBrokenLine === null || brokenIn !== undefined) continue;
+    brokenIn = { file: basename(file), line: check.firstBrokenLine - before };
+  }
+  const { lines, torn, firstBrokenLine, lastHash } = check;
+  return { lines, torn, firstBrokenLine, lastHash, ...(brokenIn === undefined ? {} : { brokenIn }) };
+}
+
+/** Returns a page of records. `last` is where the next page continues; undefined if everything has been read. */
+async function pageOf(
+  files: readonly string[],
+  found: readonly Found[],
+  canUndo: (id: string) => boolean,
+  last?: Line,
+): Promise<AuditPage> {
+  const page = found.slice(0, AUDIT_PAGE);
+  const outcomes = await findOutcomes(files, page.toReversed());
+  const records = page.map(({ line }) => recordOf(line, outcomes, canUndo));
+  if (last === undefined) return { records, more: false };
+  return { records, more: true, next: String(last.seq), readTo: String(last.at) };
+}
+
+/**
+ * Whether all records of a file are older than `from`. The month in the file's name decides, because a monthly file
+ * never contains records of a later month.
+ */
+function isOver(base: string, files: readonly string[], file: number, from: string | undefined): boolean {
+  const month = monthOf(base, files[file] as string) ?? monthOf(base, files[file + 1] ?? base);
+  const fromMs = Date.parse(from ?? '');
+  return month !== null && !Number.isNaN(fromMs) && new Date(fromMs).toISOString().slice(0, 7) > month;
+}
+
+function oldestIn(lines: readonly string[]): Line | undefined {
+  for (const text of lines.toReversed()) {
+    const line = parse(text);
+    if (typeof line?.seq === 'number') return line;
+  }
+  return undefined;
+}
+
+interface Filter {
+  /** Strings that every matching line contains. Lines that lack one can be skipped without parsing. */
+  readonly marks: readonly string[];
+  readonly fits: (line: Line) => boolean;
+}
+
+function filterOf({ who, connection, path: typed, op, kind, from, to }: AuditQuery): Filter {
+  const path = typed?.replace(/(?<=.)\/+$/, '');
+  const fromMs = from === undefined ? Number.NEGATIVE_INFINITY : Date.parse(from);
+  const toMs = to === undefined ? Number.POSITIVE_INFINITY : Date.parse(to);
+  const exact = Object.entries({ who, connection, op, kind }).filter(([, value]) => value !== undefined);
+  const marks = exact.map(([key, value]) => `"${key}":${JSON.stringify(value)}`);
+  if (path !== undefined) marks.push(`"path":${JSON.stringify(path).slice(0, -1)}`);
+  const fits = (line: Line): boolean => {
+    if (exact.some(([key, value]) => line[key] !== value)) return false;
+    if (path !== undefined && (typeof line.path !== 'string' || !isWithin(line.path, path))) return false;
+    const atMs = Date.parse(String(line.at));
+    return !(atMs < fromMs || atMs > toMs);
+  };
+  return { marks, fits };
+}
+
+function recordOf(
+  line: Line,
+  outcomes: ReadonlyMap<number, string>,
+  canUndo: (id: string) => boolean,
+): AuditRecord {
+  const seq = line.seq as number;
+  const job = textOf(line.job);
+  const id = job ?? `w${seq}`;
+  return {
+    seq,
+    at: String(line.at),
+    kind: String(line.kind),
+    op: String(line.op),
+    who: String(line.who),
+    from: String(line.from),
+    connection: String(line.connection),
+    path: textOf(line.path) ?? textOf(line.about),
+    members: Array.isArray(line.members) ? line.members.filter((each) => Number.isInteger(each)) : [],
+    expectsVersion: typeof line.expectsVersion === 'number' ? line.expectsVersion : null,
+    oldSha256: textOf(line.oldSha256),
+    newSha256: textOf(line.newSha256),
+    reason: textOf(line.reason),
+    ticket: textOf(line.ticket),
+    job,
+    undoes: textOf(line.undoes),
+    outcome: outcomes.get(seq) ?? null,
+    undo: (line.kind === 'write' || line.kind === 'job') && canUndo(id) ? id : null,
+  };
+}
+
+function textOf(value: unknown): string | null {
+  return typeof value === 'string' ? value : null;
+}
+
+function parse(text: string): Line | null {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' && value !== null ? (value as Line) : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,20 @@
+import { FaultError, refuse } from '../../base/faults.ts';
+
+/** Converts a disk error from writing to the data folder into an API error. Returns null for any other error. */
+export function diskFault(error: unknown): FaultError | null {
+  if (error instanceof FaultError) return null;
+  switch ((error as Partial<NodeJS.ErrnoException> | null)?.code) {
+    case 'ENOSPC':
+    case 'EDQUOT':
+      return refuse('DISK_FULL');
+    case 'ENOENT':
+    case 'ENOTDIR':
+      return refuse('DATA_FOLDER_MISSING');
+    case 'EROFS':
+    case 'EACCES':
+    case 'EPERM':
+      return refuse('DATA_FOLDER_READ_ONLY');
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,51 @@
+import { createHmac, randomBytes } from 'node:crypto';
+import { readStored } from './files/read-stored.ts';
+import { replaceFile } from './files/replace-file.ts';
+
+const KEY = /^[0-9a-f]{64}$/;
+const ALIAS_CHARS = 8;
+/** Number of cached aliases. Without the cache, each list of sessions computes one HMAC for every session. */
+const CACHED_MAX = 50_000;
+
+/**
+ * Creates aliases to show in place of session ids. A session id must stay secret, because the session's password is
+ * derived from the id.
+ */
+export class SessionAliases {
+  readonly #key: string;
+  readonly #ids = new Map<string, bigint>();
+  readonly #cached = new Map<bigint, string>();
+
+  private constructor(key: string) {
+    this.#key = key;
+  }
+
+  /**
+   * Loads the HMAC key from `file`, or creates and stores one. The key is stored so that aliases in links stay valid
+   * after a restart.
+   */
+  static async open(file: string): Promise<SessionAliases> {
+    const kept = (await readStored(file)) ?? '';
+    if (KEY.test(kept)) return new SessionAliases(kept);
+    const key = randomBytes(32).toString('hex');
+    await replaceFile(file, key);
+    return new SessionAliases(key);
+  }
+
+  of(session: bigint): string {
+    const id = BigInt.asUintN(64, session);
+    const cached = this.#cached.get(id);
+    if (cached !== undefined) return cached;
+    const digest = createHmac('sha256', this.#key).update(id.toString(16)).digest('hex');
+    const alias = `s-${digest.slice(0, ALIAS_CHARS)}`;
+    this.#ids.set(alias, id);
+    if (this.#cached.size >= CACHED_MAX) this.#cached.clear();
+    this.#cached.set(id, alias);
+    return alias;
+  }
+
+  /** Returns the session id for an alias; null if `of` has not returned this alias since startup. */
+  idOf(alias: string): bigint | null {
+    return this.#ids.get(alias) ?? null;
+  }
+}

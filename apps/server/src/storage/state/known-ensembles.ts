@@ -1,0 +1,252 @@
+import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import Type, { type Static } from 'typebox';
+import { fits } from '../../base/fits.ts';
+import { replaceFile } from '../files/replace-file.ts';
+import {
+  EMBEDDED_NAME,
+  ENSEMBLES,
+  type EnsembleState,
+  ensembleFolder,
+  NAME,
+  stateOf,
+} from './ensemble-state.ts';
+import { firstGuard, mergeChoices, readGuard, writeGuard } from './guard-file.ts';
+import { compareTrees, type Fit, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
+
+export const ENSEMBLE_FILE = 'ensemble.json';
+export const ENSEMBLE_VERSION = 1;
+const HOSTS_MAX = 64;
+
+const knownShape = Type.Object({
+  name: Type.String(),
+  /**
+   * `host:port` of every server through which the ensemble was reached, latest first. Empty for the embedded ensemble.
+   */
+  hosts: Type.Array(Type.String()),
+  seenAtMs: Type.Number(),
+  /**
+   * Fingerprints by which the ensemble is recognized: path, czxid and ctime of the top-level znodes. There is one
+   * fingerprint for each chroot.
+   */
+  trees: Type.Array(treeFacts),
+});
+type Known = Static<typeof knownShape>;
+
+/** Observed properties of an ensemble that runs elsewhere. */
+export interface Sighting {
+  /** `host:port` of each server, in any order. */
+  readonly hosts: readonly string[];
+  /** The chroot of the connection; `/` if there is no chroot. */
+  readonly root: string;
+  /** Fingerprint of the ensemble's tree: path, czxid and ctime of its top-level znodes. Null if no server answers. */
+  readonly tree: TreeSight | null;
+  /** Name given by the user. If missing, the ensemble is identified by its hosts and tree. */
+  readonly name?: string;
+}
+
+export interface Recognised {
+  readonly state: EnsembleState;
+  /** A message for the operator if the result may be surprising. */
+  readonly note: string | null;
+}
+
+/** The ensembles in this data folder, under names that stay the same when their hosts change. */
+export class KnownEnsembles {
+  readonly #dataDir: string;
+  readonly #wallMs: () => number;
+  readonly #known: Map<string, Known>;
+
+  private constructor(dataDir: string, known: Map<string, Known>, wallMs: () => number) {
+    this.#dataDir = dataDir;
+    this.#known = known;
+    this.#wallMs = wallMs;
+  }
+
+  static async open(dataDir: string, wallMs: () => number): Promise<KnownEnsembles> {
+    const names = await readdir(join(dataDir, ENSEMBLES)).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') return [];
+      throw error;
+    });
+    const known = new Map<string, Known>();
+    for (const name of names.filter((each) => NAME.test(each)))
+      known.set(name, await readKnown(dataDir, name));
+    return new KnownEnsembles(dataDir, known, wallMs);
+  }
+
+  /** Returns the stored state of the embedded ensemble, whose members run in this process. */
+  async embedded(): Promise<EnsembleState> {
+    if (!this.#known.has(EMBEDDED_NAME))
+      await this.#create(EMBEDDED_NAME, [], [], (label) => label.startsWith('local · '));
+    return stateOf(this.#dataDir, EMBEDDED_NAME);
+  }
+
+  /**
+   * Finds the known ensemble that a connection leads to, or registers a new one. A known ensemble that shares a server
+   * address with the connection matches, unless its tree is clearly a different one. If no address is shared, both the
+   * tree and the configured members must match, so that a copy of a production tree counts as another ensemble.
+   */
+  async recognise({ hosts, root, tree, name }: Sighting): Promise<Recognised> {
+    const addresses = hosts.map(addressKey);
+    const others = [...this.#known.values()].filter((known) => known.name !== EMBEDDED_NAME);
+    const candidates = others.map((known) => {
+      const shared = known.hosts.filter((host) => addresses.includes(host)).length;
+      return { known, shared, ...fitOf(known, tree) };
+    });
+    const best = candidates
+      .filter(({ shared, fit, isSameSetUp }) =>
+        shared > 0 ? fit !== 'other' : fit === 'same' && isSameSetUp,
+      )
+      .sort(
+        (a, b) =>
+          Number(b.fit === 'same') - Number(a.fit === 'same') ||
+          b.shared - a.shared ||
+          b.known.seenAtMs - a.known.seenAtMs,
+      )[0];
+    const chosen = name ?? best?.known.name ?? this.#freeName();
+    // The name that the user gave may belong to another ensemble by now. If the tree fingerprint stored under that name
+    // contradicts the current tree, the user must confirm that the stored state still applies.
+    const isContradicted = candidates.some(({ known, fit }) => known.name === name && fit === 'other');
+    let note: string | null = null;
+    if (!this.#known.has(chosen)) {
+      // A new ensemble inherits the write protections of known ones with the same servers or the same tree.
+      const related = candidates.filter(
+        ({ shared, fit }) => shared > 0 || fit === 'same' || fit === 'rewound',
+      );
+      const isMine = (label: string): boolean => hostsIn(label).some((host) => addresses.includes(host));
+      await this.#create(
+        chosen,
+        addresses,
+        related.map(({ known }) => known.name),
+        isMine,
+      );
+      const [like] = related;
+      if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
+    }
+    await this.#saw(chosen, addresses, isContradicted ? null : tree);
+    return { state: stateOf(this.#dataDir, chosen, root), note };
+  }
+
+  /**
+   * Registers the observed ensemble under a new name, even if its servers are already known. It inherits the write
+   * protections of the known ensembles that share those servers.
+   */
+  async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleState> {
+    return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
+  }
+
+  /**
+   * Returns the latest fingerprint of an ensemble's tree (path, czxid and ctime of the top-level znodes) for the chroot
+   * `root`. Returns null if the tree was never read.
+   */
+  factsOf({ name, root }: Pick<EnsembleState, 'name' | 'root'>): TreeFacts | null {
+    return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
+  }
+
+  /**
+   * Stores the fingerprint of an ensemble's tree (path, czxid and ctime of its top-level znodes), so that the ensemble
+   * can be recognized later.
+   */
+  async saw(name: string, tree: TreeSight): Promise<void> {
+    await this.#saw(name, [], tree);
+  }
+
+  /** Formats an ensemble's name and hosts for use in a message. */
+  describe(name: string): string {
+    const hosts = this.#known.get(name)?.hosts ?? [];
+    if (name === EMBEDDED_NAME) return `${name}, which runs inside Vivarium`;
+    return hosts.length === 0 ? name : `${name} (${hosts.join(',')})`;
+  }
+
+  get names(): readonly string[] {
+    return [...this.#known.keys()];
+  }
+
+  async #saw(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
+    const known = this.#known.get(name);
+    if (known === undefined) return;
+    const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
+    await this.#keep({
+      name,
+      hosts: [...new Set([...addresses, ...known.hosts])].slice(0, HOSTS_MAX),
+      seenAtMs: this.#wallMs(),
+      trees:
+        tree === null
+          ? known.trees
+          : [facts as TreeFacts, ...known.trees.filter(({ root }) => root !== tree.root)],
+    });
+  }
+
+  async #create(
+    name: string,
+    hosts: readonly string[],
+    related: readonly string[],
+    isMine: (label: string) => boolean,
+  ): Promise<void> {
+    const dir = ensembleFolder(this.#dataDir, name);
+    await mkdir(dir, { recursive: true, mode: 0o700 });
+    const guards = await Promise.all(
+      related.map((each) => readGuard(join(ensembleFolder(this.#dataDir, each), 'guard.json'))),
+    );
+    const choices = [
+      ...guards.filter((guard) => guard !== null),
+      ...(await firstGuard(this.#dataDir, isMine)),
+    ];
+    // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble
+    // unprotected.
+    if (choices.length > 0) await writeGuard(join(dir, 'guard.json'), mergeChoices(choices));
+    await this.#keep({ name, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
+  }
+
+  async #keep(known: Known): Promise<void> {
+    this.#known.set(known.name, known);
+    const file = join(ensembleFolder(this.#dataDir, known.name), ENSEMBLE_FILE);
+    await replaceFile(file, `${JSON.stringify({ version: ENSEMBLE_VERSION, ...known }, null, 1)}\n`);
+  }
+
+  #freeName(): string {
+    let number = 1;
+    while (this.#known.has(`ensemble-${number}`)) number += 1;
+    return `ensemble-${number}`;
+  }
+}
+
+/**
+ * Reads the stored description of an ensemble. If the file is unreadable, returns an empty description. This keeps the
+ * name reserved, so that no other ensemble inherits the data stored under it.
+ */
+async function readKnown(dataDir: string, name: string): Promise<Known> {
+  const blank = { name, hosts: [], seenAtMs: 0, trees: [] };
+  try {
+    const value: unknown = JSON.parse(
+      await readFile(join(ensembleFolder(dataDir, name), ENSEMBLE_FILE), 'utf8'),
+    );
+    return fits(knownShape, value) ? { ...value, name } : blank;
+  } catch {
+    return blank;
+  }
+}
+
+function fitOf({ trees }: Known, tree: TreeSight | null): { fit: Fit; isSameSetUp: boolean } {
+  const earlier = trees.find(({ root }) => root === tree?.root) ?? trees[0];
+  if (tree === null || earlier === undefined) return { fit: 'unknown', isSameSetUp: false };
+  const isSameSetUp = earlier.servers.length > 0 && earlier.servers.join() === tree.servers.join();
+  return { fit: compareTrees(earlier, tree), isSameSetUp };
+}
+
+function noteOf(name: string, like: Known, fit: Fit): string {
+  const why =
+    fit === 'other'
+      ? `The servers of "${like.name}" now hold a different tree`
+      : `The tree is that of "${like.name}", but on other servers`;
+  return `${why}: this ensemble is kept as "${name}", with the same protections. If it is the same one, start with --name ${like.name}`;
+}
+
+/** Returns the servers of a connect string, normalising the different names of localhost to one. */
+export function hostsIn(connect: string): string[] {
+  return connect.split(',').map((each) => addressKey(each.trim()));
+}
+
+function addressKey(address: string): string {
+  return address.toLowerCase().replace(/^(?:localhost|\[::1\])(?=:\d+$)/, '127.0.0.1');
+}

@@ -1,0 +1,109 @@
+import { formatEndpoint, ZooKeeperError } from '@vivarium/client';
+import { StartError } from '@vivarium/host';
+import { ErrorCode } from '@vivarium/jute';
+import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
+import { EMBEDDED_NAME, type EnsembleState, NAME } from './ensemble-state.ts';
+import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
+import { KnownEnsembles } from './known-ensembles.ts';
+import { TreeCheck } from './tree-check.ts';
+import { readTreeFacts, type TreeSight } from './tree-facts.ts';
+
+/** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
+const LOOK_MS = 2_000;
+
+export interface OpenedState {
+  readonly state: EnsembleState;
+  readonly known: KnownEnsembles;
+  /** Checks for each new session that the servers still hold the same znode tree; null for the embedded ensemble. */
+  readonly check: TreeCheck | null;
+}
+
+export interface StateOptions {
+  readonly dataDir: string;
+  /** Prints lines for the operator. */
+  readonly log: (line: string) => void;
+}
+
+/** Opens Vivarium's stored state for the embedded ensemble. */
+export async function openEmbeddedState(options: StateOptions): Promise<OpenedState> {
+  const known = await openKnown(options);
+  const state = await known.embedded();
+  await moveFirstHistory(options.dataDir, state, 'embedded');
+  return { state, known, check: null };
+}
+
+/**
+ * Opens Vivarium's stored state for an external ensemble. Reads the top-level znodes first, to recognise an ensemble
+ * that Vivarium has seen before.
+ *
+ * @param name name given by the user
+ * @throws StartError for an invalid name
+ */
+export async function openConnectedState(
+  options: StateOptions,
+  clients: EnsembleClients,
+  name?: string,
+): Promise<OpenedState> {
+  if (name !== undefined && (name === EMBEDDED_NAME || !NAME.test(name)))
+    throw new StartError(
+      `--name ${name}: up to 63 of the characters a-z 0-9 . _ - are allowed, the first a letter or digit, and not "${EMBEDDED_NAME}"`,
+    );
+  const known = await openKnown(options);
+  const hosts = clients.servers.map(formatEndpoint);
+  const root = clients.chroot || '/';
+  const tree = await lookAt(clients, root);
+  const { state, note } = await known.recognise({
+    hosts,
+    root,
+    tree,
+    ...(name === undefined ? {} : { name }),
+  });
+  if (note !== null) options.log(note);
+  await moveFirstHistory(options.dataDir, state, [...hosts].sort().join(','));
+  return { state, known, check: checkOf(known, state) };
+}
+
+/** Creates empty stored state for an ensemble that has replaced another one at the same hosts. */
+export async function openSeparateState(
+  { known }: Pick<OpenedState, 'known'>,
+  hosts: readonly string[],
+  tree: TreeSight,
+): Promise<OpenedState> {
+  const state = await known.separate({ hosts, root: tree.root, tree });
+  return { state, known, check: checkOf(known, state) };
+}
+
+function checkOf(known: KnownEnsembles, state: EnsembleState): TreeCheck {
+  return new TreeCheck({
+    root: state.root,
+    known: known.factsOf(state),
+    keep: (sight) => known.saw(state.name, sight),
+  });
+}
+
+async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles> {
+  const known = await KnownEnsembles.open(dataDir, Date.now);
+  await moveFirstLayout(dataDir, known, log);
+  return known;
+}
+
+/** Connects and reads the facts that identify the znode tree (see `treeFacts`). Null if no server answers. */
+async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight | null> {
+  const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: LOOK_MS });
+  // Stop waiting once every server has failed, so that the page can show the reason.
+  const failed = new AbortController();
+  let failures = 0;
+  client.subscribe((state) => {
+    if (state.name === 'connecting' && state.cause !== null) failures += 1;
+    if (failures >= clients.servers.length) failed.abort(new ZooKeeperError(ErrorCode.connectionLoss));
+  });
+  try {
+    await client.connect({ deadlineMs: LOOK_MS, signal: failed.signal });
+    return await readTreeFacts(client, root);
+  } catch (error) {
+    if (error instanceof ZooKeeperError) return null;
+    throw error;
+  } finally {
+    await client.close({ deadlineMs: 500 });
+  }
+}

@@ -1,0 +1,178 @@
+import { type ClientState, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { TreeDoubt } from '@vivarium/contract';
+import { ErrorCode, type Stat } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
+
+/** Interval between checks for added or removed top-level znodes, ms. */
+const REFRESH_MS = 30_000;
+/** Delay before the tree's fingerprint is checked again after an error, ms. */
+const RETRY_MS = 1_000;
+
+export interface TreeCheckOptions {
+  /** The chroot of the dashboard's ZooKeeper sessions; `/` if there is no chroot. */
+  readonly root: string;
+  /** Fingerprint by which the tree is recognized, stored by an earlier check; null if there was no earlier check. */
+  readonly known: TreeFacts | null;
+  /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
+  readonly keep: (sight: TreeSight) => Promise<void>;
+}
+
+interface Doubt {
+  readonly view: TreeDoubt;
+  readonly sight: TreeSight;
+  /** Id of the session that found the znode tree to be different from the one recorded earlier. */
+  readonly session: string;
+}
+
+/**
+ * Blocks writes if the servers hold a different znode tree than before, for example because another ensemble took over
+ * their addresses. One check per session is enough, because only the same ensemble can resume a session.
+ */
+export class TreeCheck {
+  readonly #options: TreeCheckOptions;
+  #known: TreeFacts | null;
+  #top: Stat | null = null;
+  /** Id of the session that last confirmed that the servers hold the expected znode tree; null if none has. */
+  #session: string | null = null;
+  #isConnected = false;
+  #checking: Promise<void> | null = null;
+  #doubt: Doubt | null = null;
+  #refreshing: NodeJS.Timeout | undefined;
+  #retrying: NodeJS.Timeout | undefined;
+  #onChange: () => void = () => undefined;
+
+  constructor(options: TreeCheckOptions) {
+    this.#options = options;
+    this.#known = options.known;
+  }
+
+  /** Describes how the servers' current znode tree differs from the one recorded earlier; null if they match. */
+  get doubt(): TreeDoubt | null {
+    return this.#doubt?.view ?? null;
+  }
+
+  /** Called when a mismatch appears or is resolved. */
+  set onChange(listener: () => void) {
+    this.#onChange = listener;
+  }
+
+  /** Handles a connection state change of the dashboard's own session. */
+  take(state: ClientState, client: ZooKeeper): void {
+    clearInterval(this.#refreshing);
+    clearTimeout(this.#retrying);
+    this.#isConnected = state.name === 'connected' || state.name === 'read-only';
+    if (state.name !== 'connected' && state.name !== 'read-only') return;
+    const { sessionId } = state;
+    if (sessionId !== this.#session && sessionId !== this.#doubt?.session) {
+      this.#session = null;
+      this.#settle(null);
+      this.#startCheck(client, sessionId);
+    }
+    this.#refreshing = setInterval(() => void this.#refresh(client, sessionId), REFRESH_MS);
+    this.#refreshing.unref();
+  }
+
+  /** Resolves once the check of the current session's tree has finished. */
+  async ready(): Promise<void> {
+    while (this.#checking !== null) await this.#checking;
+  }
+
+  /**
+   * Checks whether writes may be sent now.
+   *
+   * @throws OTHER_TREE on a mismatch; CONNECTIONLOSS while disconnected, or until the session's tree has been checked
+   */
+  permit(): void {
+    if (this.#doubt !== null) throw refuse('OTHER_TREE');
+    if (!this.#isConnected || this.#session === null) throw new ZooKeeperError(ErrorCode.connectionLoss);
+  }
+
+  /**
+   * Accepts the unexpected tree as belonging to the same ensemble, for example after a backup was restored.
+   *
+   * @throws NOT_FOUND if there is no mismatch
+   */
+  async accept(): Promise<void> {
+    const { sight, session } = this.#doubted();
+    this.#session = session;
+    await this.#learn(sight);
+    this.#settle(null);
+  }
+
+  /**
+   * Returns the fingerprint of the znode tree that the servers hold now, which does not match the stored one. Used when
+   * the user confirms that the servers belong to another ensemble.
+   *
+   * @throws NOT_FOUND if there is no mismatch
+   */
+  found(): TreeSight {
+    return this.#doubted().sight;
+  }
+
+  #doubted(): Doubt {
+    if (this.#doubt === null) throw refuse('NOT_FOUND');
+    return this.#doubt;
+  }
+
+  #startCheck(client: ZooKeeper, session: string): void {
+    const checking = this.#check(client, session).finally(() => {
+      if (this.#checking === checking) this.#checking = null;
+    });
+    this.#checking = checking;
+  }
+
+  async #check(client: ZooKeeper, session: string): Promise<void> {
+    try {
+      const sight = await readTreeFacts(client, this.#options.root);
+      if (!isCurrent(client, session)) return;
+      const view = this.#known === null ? null : misfitOf(this.#known, sight);
+      if (view !== null) {
+        this.#settle({ view, sight, session });
+        return;
+      }
+      this.#session = session;
+      await this.#learn(sight);
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError)) throw error;
+      // Do not retry if the connection broke again: reconnecting starts another check.
+      if (!isCurrent(client, session)) return;
+      this.#retrying = setTimeout(() => this.#startCheck(client, session), RETRY_MS);
+      this.#retrying.unref();
+    }
+  }
+
+  /**
+   * Updates the stored fingerprint of the tree, so that the tree is still recognized after top-level znodes were
+   * created or deleted.
+   */
+  async #refresh(client: ZooKeeper, session: string): Promise<void> {
+    if (session !== this.#session) return;
+    try {
+      const top = await client.exists('/');
+      if (top?.pzxid === this.#top?.pzxid && top?.cversion === this.#top?.cversion) return;
+      const sight = await readTreeFacts(client, this.#options.root);
+      if (session !== this.#session || !isCurrent(client, session)) return;
+      this.#top = top;
+      await this.#learn(sight);
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError)) throw error;
+    }
+  }
+
+  async #learn(sight: TreeSight): Promise<void> {
+    this.#known = sight;
+    // If storing fails, the fingerprint stays in memory until this process ends.
+    await this.#options.keep(sight).catch(() => undefined);
+  }
+
+  #settle(doubt: Doubt | null): void {
+    if (this.#doubt === doubt) return;
+    this.#doubt = doubt;
+    this.#onChange();
+  }
+}
+
+function isCurrent({ state }: ZooKeeper, session: string): boolean {
+  return 'sessionId' in state && state.sessionId === session;
+}

@@ -1,0 +1,146 @@
+import type { Change, LinkCounts } from '@vivarium/contract';
+import { Pending } from './pending.ts';
+
+/** Fields that change constantly and are only displayed as numbers, so their updates can be throttled. */
+const FIGURES: ReadonlySet<string> = new Set([
+  'zxid',
+  'connections',
+  'sessions',
+  'outstanding',
+  'uptimeMs',
+  'answerMs',
+  'nodeCount',
+  'received',
+  'sent',
+  'latencyMs',
+  'polledAtMs',
+  'lagTxns',
+  'lastAckAtMs',
+]);
+
+/** Caches each change's JSON without the throttled fields (`FIGURES`), so that it is computed once for all pages. */
+const states = new WeakMap<Change, string>();
+
+function stateOf(change: Change): string {
+  const known = states.get(change);
+  if (known !== undefined) return known;
+  const state = JSON.stringify(change, (field, value) => (FIGURES.has(field) ? undefined : value));
+  states.set(change, state);
+  return state;
+}
+
+/**
+ * Throttles updates to a page. Changes of counters and timings (`FIGURES`) wait for the next interval. Any other change
+ * flushes all pending changes immediately. A hidden tab is updated only when the ensemble's health changes, because the
+ * tab's title and icon show it.
+ */
+export class Throttle {
+  #figuresMs = 0;
+  #isHidden = false;
+  #sentAtMs = 0;
+  #isUrgent = false;
+  /**
+   * Last known state of the ensemble, of each member and of other items, by key. It is used to detect changes that must
+   * not be throttled, that is, changes outside the counters and timings in `FIGURES`.
+   */
+  readonly #states = new Map<string, string>();
+
+  /** Whether every change is sent immediately. */
+  get isImmediate(): boolean {
+    return this.#figuresMs === 0 && !this.#isHidden;
+  }
+
+  /**
+   * Sets the throttle interval for `FIGURES` in ms, and whether the page is hidden. If the page is visible, the changes
+   * held back so far become due immediately.
+   */
+  set(figuresMs: number, isHidden: boolean): void {
+    this.#isUrgent = !isHidden;
+    this.#figuresMs = figuresMs;
+    this.#isHidden = isHidden;
+  }
+
+  /** Checks whether a change must be sent to the page without waiting. Call it once for each change for this page. */
+  note(change: Change): void {
+    this.#isUrgent = this.#hasNews(change) || this.#isUrgent;
+  }
+
+  isDue(nowMs: number): boolean {
+    return this.#isUrgent || (!this.#isHidden && nowMs - this.#sentAtMs >= this.#figuresMs);
+  }
+
+  sent(nowMs: number): void {
+    this.#sentAtMs = nowMs;
+    this.#isUrgent = false;
+  }
+
+  #hasNews(change: Change): boolean {
+    switch (change.kind) {
+      case 'stratum':
+      case 'txns':
+      case 'links':
+        return false;
+      case 'demo':
+      case 'plant':
+      case 'outline':
+        return this.#isNewState(change.kind, 'known') && !this.#isHidden;
+      case 'recipe':
+        return this.#isNewState(`recipe ${change.recipe.path}`, 'known') && !this.#isHidden;
+      case 'event':
+        return change.event.path === null && !this.#isHidden;
+      case 'member':
+        return this.#isNewState(`member ${change.member.id}`, stateOf(change)) && !this.#isHidden;
+      case 'standing':
+        return this.#isNewState('standing', stateOf(change));
+      default:
+        return !this.#isHidden;
+    }
+  }
+
+  #isNewState(key: string, state: string): boolean {
+    if (this.#states.get(key) === state) return false;
+    this.#states.set(key, state);
+    return true;
+  }
+}
+
+/**
+ * Merges the changes of several batches and drops superseded ones. The `links` changes, which count the messages
+ * between members, are summed into one change.
+ */
+export function merged(changes: readonly Change[]): readonly Change[] {
+  const pending = new Pending();
+  const links: LinkCounts[] = [];
+  for (const change of changes) {
+    if (change.kind === 'links') links.push(change.links);
+    else pending.add(change);
+  }
+  const sum = sumOf(links);
+  return sum === null ? pending.take() : [...pending.take(), { kind: 'links', links: sum }];
+}
+
+type Pair = LinkCounts['pairs'][number];
+
+function sumOf(all: readonly LinkCounts[]): LinkCounts | null {
+  const [first] = all;
+  const last = all.at(-1);
+  if (first === undefined || last === undefined) return null;
+  const pairs = new Map<string, Pair>();
+  for (const pair of all.flatMap((counts) => counts.pairs)) {
+    const key = `${pair.from} ${pair.to}`;
+    const known = pairs.get(key);
+    pairs.set(key, known === undefined ? pair : plus(known, pair));
+  }
+  return { atMs: last.atMs, spanMs: last.atMs - first.atMs + first.spanMs, pairs: [...pairs.values()] };
+}
+
+const plus = (one: Pair, other: Pair): Pair => ({
+  from: one.from,
+  to: one.to,
+  proposals: one.proposals + other.proposals,
+  acks: one.acks + other.acks,
+  commits: one.commits + other.commits,
+  informs: one.informs + other.informs,
+  pings: one.pings + other.pings,
+  votes: one.votes + other.votes,
+});

@@ -1,0 +1,98 @@
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
+import { Cached } from '../base/cached.ts';
+import { inParallel } from '../base/in-parallel.ts';
+import { below, nameOf } from '../base/paths.ts';
+import type { Replica, ReplicaSource } from './replica.ts';
+
+/** Maximum number of matches to collect from the replica before ranking them. */
+const HITS_MAX = 5_000;
+/** Maximum number of child lists to read in the breadth-first search that is used without a replica. */
+const READS_MAX = 5_000;
+const READS_IN_FLIGHT = 16;
+/** How long the znode names are cached for further searches, ms. */
+const KEPT_MS = 30_000;
+
+interface Listing {
+  readonly paths: readonly string[];
+  readonly isComplete: boolean;
+}
+
+export interface NameFinderParts {
+  readonly client: () => ZooKeeper;
+  readonly replica: ReplicaSource;
+  readonly wallMs: () => number;
+}
+
+/** Search-as-you-type for znode names. Results may be incomplete; the search job covers the whole tree. */
+export class NameFinder {
+  readonly #parts: NameFinderParts;
+  /** Cache of znode names fetched from the ensemble. Used when there is no local replica of the tree. */
+  readonly #listing: Cached<Listing>;
+
+  constructor(parts: NameFinderParts) {
+    this.#parts = parts;
+    const read = () => readNames(parts.client());
+    this.#listing = new Cached({ keptMs: KEPT_MS, nowMs: parts.wallMs, read });
+  }
+
+  /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */
+  async find(text: string): Promise<FoundNodes> {
+    const replica = this.#parts.replica();
+    const found = replica === null ? await this.#inListing(text) : await inReplica(replica, text);
+    const ranked = found.paths
+      .map((path) => ({ path, fit: fitOf(nameOf(path).toLowerCase(), text.toLowerCase()) }))
+      .sort((a, b) => a.fit - b.fit || a.path.length - b.path.length || (a.path < b.path ? -1 : 1));
+    return {
+      paths: ranked.slice(0, FOUND_NODES_MAX).map(({ path }) => path),
+      isComplete: found.isComplete && ranked.length <= FOUND_NODES_MAX,
+    };
+  }
+
+  async #inListing(text: string): Promise<Listing> {
+    const { paths, isComplete } = await this.#listing.get();
+    const wanted = text.toLowerCase();
+    return { paths: paths.filter((path) => nameOf(path).toLowerCase().includes(wanted)), isComplete };
+  }
+}
+
+async function inReplica(replica: Replica, text: string): Promise<Listing> {
+  const paths: string[] = [];
+  const wanted = { text, where: 'names', under: '/', isCaseSensitive: false, limit: HITS_MAX } as const;
+  const { isCutShort } = await replica.search(wanted, ({ path }) => paths.push(path));
+  return { paths, isComplete: !isCutShort };
+}
+
+async function readNames(client: ZooKeeper): Promise<Listing> {
+  const paths: string[] = [];
+  let level = ['/'];
+  let left = READS_MAX;
+  while (level.length > 0 && left > 0) {
+    const read = level.slice(0, left);
+    left -= read.length;
+    const lists = await inParallel(read, READS_IN_FLIGHT, (path) => childrenOf(client, path));
+    const isCut = read.length < level.length;
+    level = lists.flat();
+    for (const path of level) paths.push(path);
+    if (isCut) return { paths, isComplete: false };
+  }
+  return { paths, isComplete: level.length === 0 };
+}
+
+/** Returns the paths of a node's children; an empty list if the node is gone or its ACL denies reading. */
+async function childrenOf(client: ZooKeeper, path: string): Promise<string[]> {
+  try {
+    return (await client.getChildren(path)).children.map((name) => below(path, name));
+  } catch (error) {
+    if (error instanceof ZooKeeperError && ['NONODE', 'NOAUTH'].includes(error.codeName)) return [];
+    throw error;
+  }
+}
+
+/** Ranks a match: 0 if `text` is the whole name, 1 if it begins the name, 2 if it begins a word in it, else 3. */
+function fitOf(name: string, text: string): number {
+  if (name === text) return 0;
+  const at = name.indexOf(text);
+  if (at <= 0) return 1;
+  return /[\p{L}\p{N}]/u.test(name.charAt(at - 1)) ? 3 : 2;
+}

@@ -1,0 +1,55 @@
+import type { CreateKind } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { ReplicaSource } from './replica.ts';
+
+/** Longest time to wait for a replica that has not yet received the node's creation, ms. */
+const CATCH_UP_MS = 1_000;
+
+export interface NodeKind {
+  readonly kind: Extract<CreateKind, 'persistent' | 'ephemeral' | 'container' | 'ttl'>;
+  readonly ttlMs: number | null;
+  /** False if a persistent node cannot be distinguished from a container or a TTL node. */
+  readonly isKnown: boolean;
+  /**
+   * `ephemeralOwner` as the server stores it, with special values for containers and TTL nodes. If the stored value is
+   * unknown, this is the value that clients see.
+   */
+  readonly owner: bigint;
+}
+
+/** Fields of a stat that determine the kind. */
+export type KindStat = Pick<Stat, 'czxid' | 'ephemeralOwner'>;
+
+/** Returns the kind of a znode, such as ephemeral or container. The znode is identified by its path and czxid. */
+export type KindSource = (path: string, stat: KindStat) => Promise<NodeKind>;
+
+/**
+ * Derives a znode's kind from the `ephemeralOwner` that clients see. Containers and TTL nodes are reported as
+ * persistent, because the client protocol does not distinguish them from persistent nodes.
+ */
+export function nodeKind(owner: bigint): NodeKind {
+  const isOwned = owner !== 0n;
+  return { kind: isOwned ? 'ephemeral' : 'persistent', ttlMs: null, isKnown: isOwned, owner };
+}
+
+/** Whether an `ephemeralOwner` is a session id, and not the special value of a container or TTL node. */
+export function isSession(owner: bigint): boolean {
+  const id = BigInt.asUintN(64, owner);
+  return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
+}
+
+/**
+ * Returns a function that looks up a znode's kind in the local replica of the tree. If there is no replica, the
+ * function derives the kind from the znode's stat.
+ */
+export function kindsOf(replica: ReplicaSource): KindSource {
+  return async (path, { czxid, ephemeralOwner }) => {
+    const told = nodeKind(ephemeralOwner);
+    const source = replica();
+    if (told.isKnown || source === null) return told;
+    // The replica may not have received a new node yet.
+    if (source.zxid < czxid) await source.reaches(czxid, CATCH_UP_MS);
+    const found = source.kindOf(path, czxid);
+    return found === null ? told : { ...found, isKnown: true };
+  };
+}

@@ -1,0 +1,119 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { Right } from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
+import { FaultError, refuse } from '../../base/faults.ts';
+import type { MayHere } from '../../base/principal.ts';
+import type { AuditLog, WriteEntry } from '../../storage/audit/audit-log.ts';
+import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import type { SafeMode } from './safe-mode.ts';
+
+/** Description of a write for the permission checks and the audit record. */
+export type WriteIntent = Pick<WriteEntry, 'op' | 'path' | 'expectsVersion' | 'oldSha256' | 'newSha256'>;
+
+/** Right that a write needs: `edit` for znodes, `maintain` for quotas, `operate` for the ensemble itself. */
+export type WriteRight = Extract<Right, 'edit' | 'operate' | 'maintain'>;
+
+/**
+ * A write that has not been sent. `write` must send its request before its first await, so that a batch keeps
+ * its order.
+ */
+export interface PlannedWrite<T> {
+  readonly intent: WriteIntent;
+  /** Right that the author needs for this write. Default: `edit`. */
+  readonly right?: WriteRight;
+  /** Called with the audit record's sequence number before the write is sent. Its errors are ignored. */
+  readonly before?: (seq: number) => Promise<void>;
+  readonly write: () => Promise<T>;
+}
+
+/** Result of a write, and the sequence number of its audit record. */
+export type Written<T> = { readonly seq: number } & (
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly error: unknown }
+);
+
+/**
+ * Sends all writes to the ensemble, whether they come from the page, a job or the shell. For each write it checks the
+ * author's right and the connection's write protection (`SafeMode`). It then stores an audit record on disk, sends the
+ * write, and records the result.
+ *
+ * No other code in this server may call a client's `create`, `setData`, `delete`, `setACL` or `multi`. The two
+ * exceptions are the demo and the canary, a session that writes regularly to measure outages. The canary calls `permit`
+ * before each write.
+ */
+export class GuardedWrites {
+  readonly safeMode: SafeMode;
+  readonly #audit: AuditLog;
+  readonly #connection: string;
+  readonly #may: MayHere;
+
+  constructor(safeMode: SafeMode, audit: AuditLog, connection: string, may: MayHere) {
+    this.safeMode = safeMode;
+    this.#audit = audit;
+    this.#connection = connection;
+    this.#may = may;
+  }
+
+  /** Checks whether the author may write at and below a path. @throws NO_RIGHT, and the errors of `SafeMode.permit` */
+  permit(path: string, author: Author, right: WriteRight = 'edit'): void {
+    if (!this.#may(author, right, path)) throw refuse('NO_RIGHT', { about: right });
+    this.safeMode.permit(path, author.guard, author);
+  }
+
+  /**
+   * Sends one write.
+   *
+   * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, AUDIT_FAILED before it is sent, and the errors of the write
+   * itself
+   */
+  async run<T>(planned: PlannedWrite<T>, author: Author): Promise<{ value: T; seq: number }> {
+    const [written] = await this.batch([planned], author);
+    if (written === undefined) throw refuse('INTERNAL');
+    if (!written.ok) throw written.error;
+    return written;
+  }
+
+  /**
+   * Sends writes in order, without waiting for each reply. Their audit records share one fsync. No write is sent if one
+   * of them is not allowed or the audit records cannot be stored.
+   */
+  async batch<T>(planned: readonly PlannedWrite<T>[], author: Author): Promise<Written<T>[]> {
+    const { check } = this.safeMode;
+    await check?.ready();
+    for (const { intent, right } of planned) this.permit(intent.path, author, right);
+    const { who, from, guard = {}, job, undoes } = author;
+    const about = {
+      who,
+      from,
+      connection: this.#connection,
+      ...(guard.reason === undefined ? {} : { reason: guard.reason }),
+      ...(guard.ticket === undefined ? {} : { ticket: guard.ticket }),
+      ...(job === undefined ? {} : { job }),
+      ...(undoes === undefined ? {} : { undoes }),
+    };
+    const first = await this.#audit.begin(planned.map(({ intent }) => ({ ...intent, ...about })));
+    await Promise.all(planned.map(({ before }, at) => before?.(first + at).catch(() => undefined)));
+    const written = await Promise.all(planned.map(({ write }, at) => settle(write, first + at, check)));
+    // Ignore a failure to record the outcomes, because the writes have already been sent.
+    await this.#audit.end(written.map((each) => [each.seq, outcomeOf(each)])).catch(() => undefined);
+    return written;
+  }
+}
+
+async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck | null): Promise<Written<T>> {
+  try {
+    // Check again that this is still the expected ensemble's tree. The client may have opened a new session, possibly
+    // with another ensemble, while the audit record was written.
+    check?.permit();
+    return { ok: true, value: await write(), seq };
+  } catch (error) {
+    return { ok: false, error, seq };
+  }
+}
+
+function outcomeOf(written: Written<unknown>): string {
+  if (written.ok) return 'ok';
+  const { error } = written;
+  if (error instanceof ZooKeeperError) return error.outcomeUnknown ? 'UNKNOWN_OUTCOME' : error.codeName;
+  return error instanceof FaultError ? error.fault.code : 'refused';
+}

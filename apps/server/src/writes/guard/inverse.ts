@@ -1,0 +1,80 @@
+import { aclView, createKind, quotaLimits } from '@vivarium/contract';
+import { hex64, type Stat } from '@vivarium/jute';
+import Type, { type Static } from 'typebox';
+import { sha256 } from '../../storage/audit/audit-log.ts';
+
+const hex = Type.String();
+
+/** A write that undoes an earlier write. It applies only if the znode is still as the earlier write left it. */
+export const inverse = Type.Union([
+  Type.Object({
+    op: Type.Literal('create'),
+    path: Type.String(),
+    data: Type.Union([Type.String(), Type.Null()]),
+    acl: Type.Array(aclView),
+    kind: createKind,
+    ttlMs: Type.Union([Type.Integer(), Type.Null()]),
+  }),
+  Type.Object({
+    op: Type.Literal('setData'),
+    path: Type.String(),
+    data: Type.Union([Type.String(), Type.Null()]),
+    version: Type.Integer(),
+    czxid: hex,
+  }),
+  Type.Object({ op: Type.Literal('delete'), path: Type.String(), version: Type.Integer(), czxid: hex }),
+  /**
+   * Undoes a create whose reply was lost. The znode at `path` is deleted only if it was created after the zxid
+   * `madeAfter` and has the data that the create sent.
+   */
+  Type.Object({
+    op: Type.Literal('delete'),
+    path: Type.String(),
+    version: Type.Literal(0),
+    czxid: Type.Null(),
+    madeAfter: hex,
+    dataSha256: Type.String(),
+  }),
+  Type.Object({
+    op: Type.Literal('setACL'),
+    path: Type.String(),
+    acl: Type.Array(aclView),
+    /** The `aversion` that the node must have. */
+    version: Type.Integer(),
+    czxid: hex,
+  }),
+  Type.Object({
+    op: Type.Literal('setQuota'),
+    path: Type.String(),
+    limits: Type.Union([quotaLimits, Type.Null()]),
+    /**
+     * The quota limits that the original write set. The undo is refused if the limits have changed since that write.
+     */
+    left: Type.Union([quotaLimits, Type.Null()]),
+  }),
+]);
+export type Inverse = Static<typeof inverse>;
+/** The undo step for a create whose reply has not arrived. Without the reply, the znode's czxid is unknown. */
+export type UnheardCreate = Extract<Inverse, { czxid: null }>;
+/** Undo steps that write a single znode. Excludes `setQuota`, which needs several writes. */
+export type NodeInverse = Exclude<Inverse, { op: 'setQuota' }>;
+
+/**
+ * Returns the undo step for a create whose outcome is not known yet. The step deletes the znode only if it matches what
+ * the create would have made.
+ */
+export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: number): UnheardCreate {
+  const madeAfter = hex64(lastZxid);
+  return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };
+}
+
+/** Returns whether a znode matches what a create request would have made. Used when the request's reply was lost. */
+export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: Stat): boolean {
+  const { czxid, version, ephemeralOwner } = stat;
+  return (
+    BigInt(czxid) > BigInt(step.madeAfter) &&
+    version === 0 &&
+    ephemeralOwner === 0n &&
+    sha256(data ?? '') === step.dataSha256
+  );
+}

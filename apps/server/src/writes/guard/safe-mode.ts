@@ -1,0 +1,213 @@
+import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } from '@vivarium/contract';
+import type { EnsembleRules } from '../../auth/access/rules.ts';
+import { refuse } from '../../base/faults.ts';
+import { type GuardChoice, readGuard, strictest, writeGuard } from '../../storage/state/guard-file.ts';
+import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import { type Asker, Unlocks } from './unlocks.ts';
+
+/** Path of ZooKeeper's own nodes: quotas and configuration. */
+export const ALWAYS_PROTECTED = '/zookeeper';
+
+export interface SafeModeOptions {
+  /** File that stores the safe mode and the protected paths that users chose for this ensemble. */
+  readonly file: string;
+  /** Label of the connection. Users type it to unlock. */
+  readonly connection: string;
+  /** Chroot of the connection; `/` if there is no chroot. Paths stored in `file` include the chroot. */
+  readonly root: string;
+  /** Default mode, used until somebody chooses one. Ignored if `least` is set. */
+  readonly otherwise: Mode;
+  /** Minimum safe mode, given when the server starts. Users may choose a stricter mode, but not a looser one. */
+  readonly least?: Mode | undefined;
+  /** Paths that are always protected, in addition to `/zookeeper`. */
+  readonly prefixes: readonly string[];
+  /**
+   * Blocks writes if the servers hold a different znode tree than before, for example because another ensemble took
+   * over their addresses. By default, this is not checked.
+   */
+  readonly check?: TreeCheck | null;
+  /** Returns the current restrictions from a team's configuration file. Missing in single-user mode. */
+  readonly rules?: () => EnsembleRules;
+  readonly wallMs: () => number;
+  readonly onChange: (view: GuardView) => void;
+}
+
+/**
+ * Safe mode of one ensemble connection: whether writes are allowed, and which paths need a confirmation. These settings
+ * survive a restart, but a temporary unlock does not.
+ */
+export class SafeMode {
+  readonly check: TreeCheck | null;
+  readonly #options: SafeModeOptions;
+  readonly #unlocks: Unlocks;
+  #choice: GuardChoice;
+  #saving: Promise<void> = Promise.resolve();
+
+  private constructor(options: SafeModeOptions, choice: GuardChoice) {
+    this.#options = options;
+    this.#choice = choice;
+    this.check = options.check ?? null;
+    this.#unlocks = new Unlocks({
+      isPersonal: () => options.rules?.().isPersonal === true,
+      wallMs: options.wallMs,
+      onEnd: () => options.onChange(this.view),
+    });
+    if (this.check !== null) this.check.onChange = () => options.onChange(this.view);
+  }
+
+  /**
+   * Loads the stored safe mode and protected paths. If the file's content is invalid, the mode is `locked`.
+   * @throws the file system's error if the file exists but cannot be read
+   */
+  static async open(options: SafeModeOptions): Promise<SafeMode> {
+    return new SafeMode(options, (await readGuard(options.file)) ?? { mode: null, prefixes: [] });
+  }
+
+  get #least(): Mode | null {
+    const { least = null, rules } = this.#options;
+    return strictest([least, rules?.().least ?? null]);
+  }
+
+  get #mode(): Mode {
+    const { otherwise } = this.#options;
+    const least = this.#least;
+    return strictest([this.#choice.mode ?? least ?? otherwise, least]) ?? otherwise;
+  }
+
+  get #prefixes(): readonly string[] {
+    const { root, prefixes } = this.#options;
+    return normal([...this.#choice.prefixes.flatMap((prefix) => seenFrom(root, prefix)), ...prefixes]);
+  }
+
+  get view(): GuardView {
+    return this.viewFor(undefined);
+  }
+
+  /** Returns the state as `asker` sees it, because an unlock may apply to one person only. */
+  viewFor(asker: Asker): GuardView {
+    const doubt = this.check?.doubt ?? null;
+    const unlock = this.#unlocks.of(asker);
+    const rules = this.#options.rules?.();
+    return {
+      connection: this.#options.connection,
+      mode: this.#mode,
+      unlockedUntilMs: unlock?.untilMs ?? null,
+      prefixes: [...this.#prefixes],
+      ...(doubt === null ? {} : { doubt }),
+      ...(rules === undefined || rules.tag === null ? {} : { tag: rules.tag }),
+      ...(rules?.isPersonal === true
+        ? { unlock: { reason: unlock?.reason ?? '', ticket: unlock?.ticket ?? '' } }
+        : {}),
+      ...(rules?.isReasonRequired === true ? { needsReason: true } : {}),
+      ...(rules?.needsApproval === true ? { needsApproval: true } : {}),
+    };
+  }
+
+  /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
+  accept(asker?: Asker): void {
+    if ((this.check?.doubt ?? null) !== null) throw refuse('OTHER_TREE');
+    if (this.#isLocked(asker)) throw refuse('LOCKED');
+  }
+
+  /**
+   * Checks whether a write is allowed.
+   *
+   * @param path null for a change that is not about a path
+   * @throws OTHER_TREE, LOCKED, REVIEW_NEEDED, REASON_NEEDED, PROTECTED
+   */
+  permit(path: string | null, guard: WriteGuard = {}, asker?: Asker): void {
+    this.accept(asker);
+    if (this.#mode !== 'open' && guard.reviewed !== true) throw refuse('REVIEW_NEEDED');
+    const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
+    if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw refuse('REASON_NEEDED');
+    if (path === null) return;
+    const prefix = this.protecting(path);
+    if (prefix !== null && guard.confirm !== prefix) throw refuse('PROTECTED', { about: prefix });
+  }
+
+  /** Returns the protected prefix that contains the path; null if there is none. */
+  protecting(path: string): string | null {
+    return this.#prefixes.find((prefix) => isWithin(path, prefix)) ?? null;
+  }
+
+  /**
+   * Sets the mode.
+   *
+   * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `asker`
+   * @throws SET_AT_START if `mode` is looser than the minimum given at startup
+   */
+  async choose(mode: Mode, asker?: Asker): Promise<void> {
+    if (mode !== 'locked' && this.#isLocked(asker)) throw refuse('LOCKED');
+    const least = this.#least;
+    if (strictest([mode, least]) !== mode) throw refuse('SET_AT_START', { about: `--safe-mode ${least}` });
+    this.#choice = { ...this.#choice, mode };
+    this.#unlocks.endAll();
+    await this.#changed();
+  }
+
+  /**
+   * Unlocks the connection for 15 minutes.
+   *
+   * @throws WRONG_NAME if `name` is not the connection's label
+   * @throws REASON_SHORT if a reason is required and `reason` is too short
+   */
+  async unlock(name: string, asker?: Asker, { reason = '', ticket = '' }: WriteGuard = {}): Promise<void> {
+    const { connection, rules } = this.#options;
+    if (name !== connection) throw refuse('WRONG_NAME', { about: connection });
+    if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw refuse('REASON_SHORT');
+    this.#unlocks.begin(asker, reason.trim(), ticket.trim());
+    await this.#changed();
+  }
+
+  async lock(asker?: Asker): Promise<void> {
+    this.#unlocks.end(asker);
+    await this.#changed();
+  }
+
+  /** Replaces the protected paths. @throws LOCKED, and BAD_REQUEST for an invalid path */
+  async protect(prefixes: readonly string[], asker?: Asker): Promise<void> {
+    if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw refuse('BAD_REQUEST');
+    if (this.#isLocked(asker)) throw refuse('LOCKED');
+    const { root } = this.#options;
+    const elsewhere = this.#choice.prefixes.filter((prefix) => seenFrom(root, prefix).length === 0);
+    const here = prefixes.map((prefix) => (root === '/' ? prefix : prefix === '/' ? root : root + prefix));
+    this.#choice = { ...this.#choice, prefixes: [...elsewhere, ...here] };
+    await this.#changed();
+  }
+
+  async close(): Promise<void> {
+    this.#unlocks.endAll();
+    await this.#saving;
+  }
+
+  #isLocked(asker: Asker): boolean {
+    return this.#mode === 'locked' && this.#unlocks.of(asker) === null;
+  }
+
+  #changed(): Promise<void> {
+    const { file, onChange } = this.#options;
+    onChange(this.view);
+    const choice = this.#choice;
+    this.#saving = this.#saving.catch(() => undefined).then(() => writeGuard(file, choice));
+    return this.#saving;
+  }
+}
+
+/** Whether `path` is `top` or below it; `/test2` is not below `/test`. */
+export function isWithin(path: string, top: string): boolean {
+  return path === top || top === '/' || path.startsWith(`${top}/`);
+}
+
+/**
+ * Converts the protected path `prefix` to a path relative to the chroot `root`. Returns a list with that one path, or
+ * an empty list if the protected subtree lies entirely outside the chroot.
+ */
+export function seenFrom(root: string, prefix: string): string[] {
+  if (root === '/') return [prefix];
+  if (isWithin(root, prefix)) return ['/'];
+  return isWithin(prefix, root) ? [prefix.slice(root.length)] : [];
+}
+
+function normal(prefixes: readonly string[]): string[] {
+  return [ALWAYS_PROTECTED, ...new Set(prefixes.filter((prefix) => prefix !== ALWAYS_PROTECTED))];
+}

@@ -1,0 +1,37 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { Author } from '../../base/author.ts';
+import type { GuardedWrites, PlannedWrite } from './guarded-writes.ts';
+import type { Inverse } from './inverse.ts';
+import type { UndoStore } from './undo-store.ts';
+
+/**
+ * Sends one write after storing its inverse `back`, so that the write can be undone even if the server is killed.
+ * `back` is null if the write cannot be undone, or if the inverse depends on the reply. If the write is refused, the
+ * stored inverse is deleted.
+ */
+export async function undoableWrite<T>(
+  writes: GuardedWrites,
+  undo: UndoStore,
+  planned: PlannedWrite<T>,
+  back: Inverse | null,
+  author: Author,
+): Promise<{ value: T; seq: number }> {
+  if (back === null) return writes.run(planned, author);
+  let id: string | null = null;
+  const before = async (seq: number): Promise<void> => {
+    id = undoId(seq);
+    await undo.keep(id, [back]);
+  };
+  try {
+    return await writes.run({ ...planned, before }, author);
+  } catch (error) {
+    const isUnheard = error instanceof ZooKeeperError && error.outcomeUnknown;
+    if (id !== null && !isUnheard) await undo.forget(id).catch(() => undefined);
+    throw error;
+  }
+}
+
+/** Returns the id under which the inverse of a single write is stored. */
+export function undoId(seq: number): string {
+  return `w${seq}`;
+}

@@ -1,0 +1,272 @@
+import { randomBytes } from 'node:crypto';
+import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import {
+  JOB_ITEMS_PAGE,
+  JOBS_KEPT,
+  type JobItems,
+  type JobKind,
+  type JobView,
+  type UndoOffer,
+} from '@vivarium/contract';
+import { type FaultError, refuse } from '../../base/faults.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { diskFault } from '../../storage/files/disk-fault.ts';
+import { makeFolder } from '../../storage/files/make-folder.ts';
+import { Job, type JobSpec, RESUMABLE } from './job.ts';
+import { readItems, readStoredJob, type StoredJob, writeStoredJob } from './stored-job.ts';
+
+const RUNNING_MAX = 8;
+/** Maximum number of jobs waiting for approval. */
+const HELD_MAX = 50;
+/** Interval at which pages receive the progress of a running job, ms. */
+const TELL_MS = 200;
+/** Interval at which the progress of a running job is stored, ms. A crash loses the progress of one interval. */
+const KEEP_MS = 2_000;
+const ID = /^[a-z0-9-]{1,40}$/;
+
+/** Carries out one kind of job. Resolves when the job is done; rejects with the reason why it stopped. */
+export type Work = (job: Job) => Promise<void>;
+export type Works = { readonly [K in JobKind]: Work };
+
+export interface JobRunnerOptions {
+  /** Folder that contains one folder per job. */
+  readonly dir: string;
+  readonly audit: AuditLog;
+  readonly connection: string;
+  /** Creates the error for an unknown id. Default: NOT_FOUND. */
+  readonly missing?: (id: string) => FaultError;
+  /** Describes the undo that is available for a job; null if nothing can be undone. */
+  readonly undoOf: (id: string) => Promise<UndoOffer | null>;
+  /** Resolves once a job may start. Default: at once. */
+  readonly permit?: (job: Job) => Promise<void>;
+  readonly wallMs: () => number;
+  readonly onChange: (view: JobView) => void;
+  readonly log: (text: string) => void;
+}
+
+/** Starts, lists, cancels and resumes long jobs. They can be found again after a reload or a restart. */
+export class JobRunner {
+  readonly #options: JobRunnerOptions;
+  readonly #past: Map<string, StoredJob>;
+  readonly #jobs = new Map<string, Job>();
+  readonly #running = new Map<string, Promise<void>>();
+  readonly #untold = new Map<string, ReturnType<typeof setTimeout>>();
+  readonly #keptAtMs = new Map<string, number>();
+  #keeping: Promise<void> = Promise.resolve();
+  #works: Works | null = null;
+  #isClosing = false;
+
+  private constructor(options: JobRunnerOptions, past: Map<string, StoredJob>) {
+    this.#options = options;
+    this.#past = past;
+  }
+
+  /** Reads the jobs of earlier runs. Those that had not ended become interrupted. */
+  static async open(options: JobRunnerOptions): Promise<JobRunner> {
+    await mkdir(options.dir, { recursive: true, mode: 0o700 });
+    const found: StoredJob[] = [];
+    for (const id of await readdir(options.dir)) {
+      if (!ID.test(id)) continue;
+      const kept = await readStoredJob(join(options.dir, id));
+      if (kept === null) continue;
+      const { view } = kept;
+      if (view.endedAtMs === null) {
+        const canResume = kept.spec !== null && RESUMABLE.includes(view.kind);
+        kept.view = {
+          ...view,
+          undo: view.undo ?? (await options.undoOf(id)),
+          state: 'interrupted',
+          endedAtMs: options.wallMs(),
+          perSecond: 0,
+          leftMs: null,
+          canResume,
+        };
+      }
+      found.push(kept);
+    }
+    found.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
+    return new JobRunner(options, new Map(found.map((each) => [each.view.id, each])));
+  }
+
+  /** Sets the implementation of each kind. Must be called before the first job starts. */
+  equip(works: Works): void {
+    this.#works = works;
+  }
+
+  /** Returns all stored jobs, oldest first. */
+  list(): JobView[] {
+    return [
+      ...[...this.#past.values()].map(({ view }) => view),
+      ...[...this.#jobs.values()].map(({ view }) => view),
+    ];
+  }
+
+  /** @throws NOT_FOUND, OTHER_ENSEMBLE */
+  view(id: string): JobView {
+    const found = this.#jobs.get(id)?.view ?? this.#past.get(id)?.view;
+    if (found === undefined) throw this.#options.missing?.(id) ?? refuse('NOT_FOUND');
+    return found;
+  }
+
+  /** Returns the body of the request that started a job. @throws NOT_FOUND */
+  body(id: string): unknown {
+    const spec = this.#jobs.get(id)?.spec ?? this.#past.get(id)?.spec;
+    if (spec === undefined || spec === null) throw refuse('NOT_FOUND');
+    return spec.body;
+  }
+
+  /** Returns the folder for the files of a job. */
+  folder(id: string): string {
+    return join(this.#options.dir, id);
+  }
+
+  /** @throws TOO_MANY_JOBS */
+  async start(spec: JobSpec): Promise<JobView> {
+    return this.#begin(newId(this.#options.wallMs()), spec);
+  }
+
+  /** @throws NOT_FOUND, JOB_ENDED */
+  cancel(id: string): JobView {
+    const view = this.view(id);
+    const job = this.#jobs.get(id);
+    if (job === undefined || job.isOver) throw refuse('JOB_ENDED');
+    job.cancel();
+    return view;
+  }
+
+  /** Starts a cancelled, failed or interrupted job again. @throws NOT_FOUND, JOB_ENDED, TOO_MANY_JOBS */
+  async resume(id: string, author: JobSpec['author']): Promise<JobView> {
+    const view = this.view(id);
+    const spec = this.#jobs.get(id)?.spec ?? this.#past.get(id)?.spec;
+    if (!view.canResume || spec === undefined || spec === null) throw refuse('JOB_ENDED');
+    return this.#begin(id, { ...spec, author: { ...author, guard: author.guard ?? spec.author.guard } });
+  }
+
+  /** Returns a page of a job's results. @throws NOT_FOUND */
+  async items(id: string, from: number): Promise<JobItems> {
+    this.view(id);
+    const all = this.#jobs.get(id)?.items ?? (await readItems(this.folder(id)));
+    const items = all.slice(from, from + JOB_ITEMS_PAGE);
+    return { from, items, more: from + items.length < all.length };
+  }
+
+  /** Resolves when a job has ended. */
+  async ended(id: string): Promise<void> {
+    await this.#running.get(id);
+  }
+
+  /** Interrupts running jobs, and resolves when their state is stored. */
+  async close(): Promise<void> {
+    this.#isClosing = true;
+    for (const job of this.#jobs.values()) if (!job.isOver) job.interrupt();
+    await Promise.all(this.#running.values());
+    for (const timer of this.#untold.values()) clearTimeout(timer);
+    await this.#keeping;
+  }
+
+  async #begin(id: string, spec: JobSpec): Promise<JobView> {
+    const work = this.#works?.[spec.kind];
+    if (work === undefined || this.#isClosing) throw refuse('INTERNAL');
+    const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
+    if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
+    const job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
+    // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
+    const kept = this.#keep(job);
+    this.#running.set(id, this.#run(job, work, kept));
+    this.#past.delete(id);
+    this.#jobs.set(id, job);
+    this.#soon(job);
+    // Return the job only once it is stored, so that it can be found after a crash. Ignore a storage error here: `#run`
+    // fails the job with that error.
+    await kept.catch(() => undefined);
+    return job.view;
+  }
+
+  /** @param kept resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
+  async #run(job: Job, work: Work, kept: Promise<void>): Promise<void> {
+    let record: number | null = null;
+    try {
+      record = await this.#record(job);
+      await kept.catch((error: unknown) => {
+        throw diskFault(error) ?? error;
+      });
+      await this.#options.permit?.(job);
+      await work(job);
+      job.end(null);
+    } catch (error) {
+      job.end(error);
+      if (job.view.fault?.code === 'INTERNAL') {
+        this.#options.log(`job ${job.id} failed: ${error instanceof Error ? error.stack : String(error)}`);
+      }
+    }
+    if (record !== null) {
+      const { state, fault } = job.view;
+      const outcome = state === 'done' ? 'ok' : (fault?.code ?? state);
+      await this.#options.audit.end([[record, outcome]]).catch(() => undefined);
+    }
+    this.#running.delete(job.id);
+    await this.#keep(job).catch((error: unknown) => this.#options.log(`job ${job.id}: ${String(error)}`));
+    this.#tell(job);
+    if (!this.#isClosing) await this.#makeRoom();
+  }
+
+  /** Stores the audit record before the job reads or writes anything. */
+  async #record({ id, spec }: Job): Promise<number> {
+    const { audit, connection } = this.#options;
+    const { kind: op, path, target, query, author } = spec;
+    const { who, from, guard = {} } = author;
+    const { reason, ticket } = guard;
+    const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
+    const entry = { who, from, connection, ...why, op, path, job: id, about: target ?? query };
+    return audit.beginJob(entry);
+  }
+
+  /** Stores jobs one at a time, because two calls at once could write the same file. */
+  #keep(job: Job): Promise<void> {
+    this.#keptAtMs.set(job.id, this.#options.wallMs());
+    const mine = this.#keeping.then(async () => {
+      const dir = this.folder(job.id);
+      await makeFolder(dir);
+      if (job.isOver) {
+        const text = job.items.map((item) => `${JSON.stringify(item)}\n`).join('');
+        await writeFile(join(dir, 'items.jsonl'), text, { mode: 0o600 });
+      }
+      await writeStoredJob(dir, job);
+    });
+    this.#keeping = mine.catch(() => undefined);
+    return mine;
+  }
+
+  async #makeRoom(): Promise<void> {
+    const over = this.list().filter(({ endedAtMs }) => endedAtMs !== null);
+    for (const { id } of over.slice(0, Math.max(0, over.length - JOBS_KEPT))) {
+      this.#jobs.delete(id);
+      this.#past.delete(id);
+      this.#keptAtMs.delete(id);
+      await rm(this.folder(id), { recursive: true, force: true });
+    }
+  }
+
+  #soon(job: Job): void {
+    if (this.#untold.has(job.id)) return;
+    this.#untold.set(
+      job.id,
+      setTimeout(() => this.#tell(job), TELL_MS),
+    );
+  }
+
+  #tell(job: Job): void {
+    clearTimeout(this.#untold.get(job.id));
+    this.#untold.delete(job.id);
+    this.#options.onChange(job.view);
+    const keptAtMs = this.#keptAtMs.get(job.id) ?? 0;
+    if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;
+    this.#keep(job).catch((error: unknown) => this.#options.log(`job ${job.id}: ${String(error)}`));
+  }
+}
+
+/** Returns an id that sorts by time and cannot be guessed. */
+export function newId(wallMs: number): string {
+  return `${Math.floor(wallMs).toString(36)}-${randomBytes(6).toString('hex')}`;
+}

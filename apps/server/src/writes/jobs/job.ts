@@ -1,0 +1,261 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import {
+  type Fault,
+  JOB_ITEMS_MAX,
+  type JobItem,
+  type JobKind,
+  type JobState,
+  type JobView,
+  type UndoOffer,
+} from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
+import { asFaultError, isPassing } from '../../base/faults.ts';
+import { WriteRate } from './write-rate.ts';
+
+/** Pause before a job repeats a request to an ensemble that does not answer, ms. */
+const WAIT_MS = 500;
+
+/** Everything that is needed to start a job again. */
+export interface JobSpec {
+  readonly kind: JobKind;
+  readonly path: string;
+  readonly target: string | null;
+  readonly query: string | null;
+  /** Body of the HTTP request that started the job. */
+  readonly body: unknown;
+  readonly author: Author;
+}
+
+/** Job kinds that can be resumed: they either continue where they stopped, or are read-only and start over. */
+export const RESUMABLE: readonly JobKind[] = [
+  'copy',
+  'move',
+  'undo',
+  'acl',
+  'export',
+  'importPlan',
+  'import',
+  'restore',
+  'search',
+  'sizes',
+];
+
+/** A running or ended job. */
+export class Job {
+  readonly id: string;
+  readonly spec: JobSpec;
+  readonly items: JobItem[] = [];
+  readonly #pace: WriteRate;
+  readonly #wallMs: () => number;
+  readonly #onChange: (job: Job) => void;
+  readonly #cancel = new AbortController();
+  readonly #counts = new Map<string, number>();
+  readonly #startedAtMs: number;
+  #state: JobState = 'running';
+  #endedAtMs: number | null = null;
+  #done = 0;
+  #total: number | null = null;
+  #itemsFound = 0;
+  #fault: Fault | null = null;
+  #digest: string | null = null;
+  #fileBytes: number | null = null;
+  #undo: UndoOffer | null = null;
+  #isHeld = false;
+
+  constructor(id: string, spec: JobSpec, wallMs: () => number, onChange: (job: Job) => void) {
+    this.id = id;
+    this.spec = spec;
+    this.#wallMs = wallMs;
+    this.#onChange = onChange;
+    this.#startedAtMs = wallMs();
+    this.#pace = new WriteRate(wallMs());
+  }
+
+  get view(): JobView {
+    const { kind, path, target, query, author } = this.spec;
+    const isOver = this.#endedAtMs !== null;
+    const perSecond = isOver ? 0 : this.#pace.perSecond(this.#wallMs());
+    return {
+      id: this.id,
+      kind,
+      state: this.#state,
+      who: author.who,
+      path,
+      target,
+      query,
+      startedAtMs: this.#startedAtMs,
+      endedAtMs: this.#endedAtMs,
+      done: this.#done,
+      total: this.#total,
+      perSecond,
+      leftMs: isOver || this.#total === null ? null : this.#pace.leftMs(this.#total - this.#done, perSecond),
+      counts: [...this.#counts],
+      items: this.items.length,
+      itemsFound: this.#itemsFound,
+      digest: this.#digest,
+      fault: this.#fault,
+      fileBytes: this.#fileBytes,
+      canResume: isOver && this.#state !== 'done' && RESUMABLE.includes(kind),
+      undo: this.#undo,
+    };
+  }
+
+  /** Aborted when the job must stop. Changes made until then remain. */
+  get signal(): AbortSignal {
+    return this.#cancel.signal;
+  }
+
+  /** Whether the job is waiting for approval. */
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
+  get isOver(): boolean {
+    return this.#endedAtMs !== null;
+  }
+
+  /** The author of the job's writes. */
+  get author(): Author {
+    const { kind, query, author } = this.spec;
+    return { ...author, job: this.id, ...(kind === 'undo' && query !== null ? { undoes: query } : {}) };
+  }
+
+  /** Declares the job's progress counters, in display order. */
+  names(...names: readonly string[]): void {
+    for (const name of names) this.#counts.set(name, 0);
+  }
+
+  add(name: string, by = 1): void {
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + by);
+  }
+
+  counted(name: string): number {
+    return this.#counts.get(name) ?? 0;
+  }
+
+  expect(total: number): void {
+    this.#total = total;
+    this.#onChange(this);
+  }
+
+  advance(by: number): void {
+    this.#done += by;
+    this.#pace.add(by, this.#wallMs());
+    this.#onChange(this);
+  }
+
+  /** Resets the progress for another pass over the same nodes. */
+  restart(total: number): void {
+    this.#done = 0;
+    this.expect(total);
+  }
+
+  item(what: string, path: string, facts: Partial<Pick<JobItem, 'detail' | 'bytes' | 'nodes'>> = {}): void {
+    this.#itemsFound += 1;
+    if (this.items.length >= JOB_ITEMS_MAX) return;
+    this.items.push({ what, path, detail: null, bytes: null, nodes: null, ...facts });
+  }
+
+  digest(digest: string): void {
+    this.#digest = digest;
+  }
+
+  file(bytes: number): void {
+    this.#fileBytes = bytes;
+  }
+
+  offer(undo: UndoOffer | null): void {
+    this.#undo = undo;
+  }
+
+  cancel(): void {
+    this.#cancel.abort(new Cancelled());
+  }
+
+  /** Ends the job. `error` is null if the job succeeded. */
+  end(error: unknown): void {
+    this.#endedAtMs = this.#wallMs();
+    if (error === null) {
+      this.#state = 'done';
+      this.#fault = null;
+    } else if (this.signal.aborted) {
+      this.#state = this.signal.reason instanceof Interrupted ? 'interrupted' : 'cancelled';
+      this.#fault = null;
+    } else {
+      this.#state = 'failed';
+      this.#fault = asFaultError(error).fault;
+    }
+    this.#onChange(this);
+  }
+
+  /** Interrupts the job. Called when the dashboard server shuts down. */
+  interrupt(): void {
+    this.#cancel.abort(new Interrupted());
+  }
+
+  /**
+   * Retries `read` after a lost connection or quorum until it succeeds or the job is cancelled. Meanwhile the job
+   * reports why it waits.
+   */
+  async patiently<T>(read: () => Promise<T>): Promise<T> {
+    for (;;) {
+      this.signal.throwIfAborted();
+      try {
+        const result = await read();
+        this.#moveOn();
+        return result;
+      } catch (error) {
+        if (!isPassing(error)) throw error;
+        await this.hold(error);
+      }
+    }
+  }
+
+  /**
+   * Marks the job as waiting because of `cause`, then sleeps for `WAIT_MS`.
+   * @throws the abort reason if the job is cancelled
+   */
+  async hold(cause: unknown): Promise<void> {
+    this.#state = 'waiting';
+    this.#fault = asFaultError(cause).fault;
+    this.#onChange(this);
+    await delay(WAIT_MS, undefined, { signal: this.signal });
+  }
+
+  /** Pauses the job until it is approved. Rejects if `decision` rejects or if the job is cancelled. */
+  async waitFor(fault: Fault, decision: Promise<void>): Promise<void> {
+    this.#state = 'waiting';
+    this.#fault = fault;
+    this.#isHeld = true;
+    this.#onChange(this);
+    const { signal } = this;
+    let stop = (): void => undefined;
+    const ended = new Promise<never>((_, reject) => {
+      stop = () => reject(signal.reason);
+      signal.addEventListener('abort', stop);
+    });
+    try {
+      signal.throwIfAborted();
+      await Promise.race([decision, ended]);
+    } finally {
+      signal.removeEventListener('abort', stop);
+      this.#isHeld = false;
+    }
+    this.#moveOn();
+  }
+
+  #moveOn(): void {
+    if (this.#state !== 'waiting') return;
+    this.#state = 'running';
+    this.#fault = null;
+    this.#onChange(this);
+  }
+}
+
+class Cancelled extends Error {
+  override readonly name = 'Cancelled';
+}
+
+class Interrupted extends Error {
+  override readonly name = 'Interrupted';
+}

@@ -1,0 +1,153 @@
+import { existsSync } from 'node:fs';
+import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
+import { type FaultError, refuse } from '../../base/faults.ts';
+import { diskFault } from '../../storage/files/disk-fault.ts';
+import { makeFolder } from '../../storage/files/make-folder.ts';
+import { readOn } from '../../storage/files/whole-lines.ts';
+import {
+  convertUpload,
+  headOf,
+  type UploadHead,
+  type UploadLine,
+  uploadLineOf,
+} from '../transfer/upload-file.ts';
+import { newId } from './job-runner.ts';
+
+const UPLOADS_KEPT = 20;
+/** Maximum number of problems reported in the upload response; the import plan lists all of them. */
+const FINDINGS_TOLD = 20;
+const ID = /^[a-z0-9-]{1,40}$/;
+
+/** Uploaded files for imports. They are kept, so that an import can be planned, carried out and resumed. */
+export class Uploads {
+  readonly #dir: string;
+  readonly #wallMs: () => number;
+  readonly #missing: (id: string) => FaultError;
+
+  private constructor(dir: string, wallMs: () => number, missing: (id: string) => FaultError) {
+    this.#dir = dir;
+    this.#wallMs = wallMs;
+    this.#missing = missing;
+  }
+
+  /** @param missing creates the error for an unknown id */
+  static async open(
+    dir: string,
+    wallMs: () => number,
+    missing = (_id: string): FaultError => refuse('BAD_UPLOAD'),
+  ): Promise<Uploads> {
+    await mkdir(dir, { recursive: true, mode: 0o700 });
+    // Remove partial files that were left because the server was killed while receiving or converting an upload.
+    const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl'));
+    await Promise.all(names.map((name) => rm(join(dir, name), { force: true })));
+    return new Uploads(dir, wallMs, missing);
+  }
+
+  /**
+   * Receives, converts and stores a file. On any error, nothing is stored.
+   *
+   * @throws TOO_LARGE, TOO_MANY_NODES, BAD_UPLOAD, and disk errors such as DISK_FULL
+   */
+  async save(body: Readable): Promise<UploadResult> {
+    const id = newId(this.#wallMs());
+    const received = `${this.#path(id)}.received`;
+    try {
+      await makeFolder(this.#dir);
+      const bytes = await this.#receive(body, received);
+      const { source, root, nodes, whole, unreadable, notes } = await this.#convert(id, received);
+      const failures = await this.#failures(id);
+      await this.#makeRoom();
+      const findings = [...notes, ...failures].slice(0, FINDINGS_TOLD);
+      return { upload: id, bytes, nodes, root, whole, format: source, unreadable, findings };
+    } catch (error) {
+      throw diskFault(error) ?? error;
+    } finally {
+      await rm(received, { force: true });
+    }
+  }
+
+  /**
+   * Returns the header line of an uploaded file.
+   *
+   * @throws OTHER_ENSEMBLE if the upload belongs to another ensemble; BAD_UPLOAD if it is missing or invalid
+   */
+  async head(id: string): Promise<UploadHead> {
+    if (!ID.test(id)) throw refuse('BAD_UPLOAD');
+    const path = this.#path(id);
+    if (!existsSync(path)) throw this.#missing(id);
+    for await (const { bytes } of readOn(path)) {
+      const head = headOf(bytes.toString('utf8', 0, bytes.indexOf('\n') + 1));
+      // Convert a file that has no header line: the first release stored uploads unconverted.
+      return head ?? (await this.#convert(id, path));
+    }
+    throw refuse('BAD_UPLOAD');
+  }
+
+  /** Returns the nodes of an upload in chunks, parents first, and the entries that could not be read. */
+  async *nodes(id: string, chunk: number): AsyncGenerator<UploadLine[]> {
+    let found: UploadLine[] = [];
+    let isHead = true;
+    for await (const { bytes } of readOn(this.#path(id))) {
+      for (const line of bytes.toString('utf8').split('\n')) {
+        if (line === '' || isHead) {
+          isHead = false;
+          continue;
+        }
+        found.push(uploadLineOf(line));
+        if (found.length < chunk) continue;
+        yield found;
+        found = [];
+      }
+    }
+    if (found.length > 0) yield found;
+  }
+
+  async #receive(body: Readable, path: string): Promise<number> {
+    const file = await open(path, 'wx', 0o600);
+    let bytes = 0;
+    try {
+      for await (const chunk of body as AsyncIterable<Buffer>) {
+        bytes += chunk.length;
+        if (bytes > UPLOAD_BYTES_MAX) throw refuse('TOO_LARGE');
+        await file.appendFile(chunk);
+      }
+    } finally {
+      await file.close();
+    }
+    return bytes;
+  }
+
+  /** Converts the received file `from` to the stored upload format. The result is written atomically. */
+  async #convert(id: string, from: string): Promise<UploadHead> {
+    const draft = `${this.#path(id)}.draft`;
+    try {
+      const head = await convertUpload(from, draft);
+      await rename(draft, this.#path(id));
+      return head;
+    } finally {
+      await rm(draft, { force: true });
+    }
+  }
+
+  async #failures(id: string) {
+    for await (const lines of this.nodes(id, FINDINGS_TOLD))
+      return lines.flatMap((line) => ('failure' in line ? [line.failure] : []));
+    return [];
+  }
+
+  #path(id: string): string {
+    return join(this.#dir, `${id}.jsonl`);
+  }
+
+  async #makeRoom(): Promise<void> {
+    const names = (await readdir(this.#dir)).filter((name) => name.endsWith('.jsonl'));
+    const dated = await Promise.all(
+      names.map(async (name) => ({ name, atMs: (await stat(join(this.#dir, name))).mtimeMs })),
+    );
+    dated.sort((a, b) => b.atMs - a.atMs);
+    for (const { name } of dated.slice(UPLOADS_KEPT)) await rm(join(this.#dir, name), { force: true });
+  }
+}

@@ -1,0 +1,169 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { AclView } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import { inParallel } from '../../base/in-parallel.ts';
+import { below } from '../../base/paths.ts';
+import { type NodeKind, nodeKind } from '../../tree/node-kind.ts';
+import type { Replica, ReplicaNode } from '../../tree/replica.ts';
+import type { Job } from './job.ts';
+import { withoutMark } from './unfinished-mark.ts';
+import type { Tools } from './works/tools.ts';
+
+const CHUNK = 128;
+const IN_FLIGHT = 32;
+/**
+ * Longest wait for the local replica to catch up, ms. After that the job reads from the ensemble, which is far slower
+ * for many znodes.
+ */
+const CATCH_UP_MS = 10_000;
+/** Largest number of znodes in one job, because each path is kept in memory. */
+export const NODES_MAX = 2_000_000;
+
+export interface Walked {
+  readonly path: string;
+  readonly stat: Stat;
+  readonly made: NodeKind;
+  /** The node's data; undefined if the caller did not request it or it could not be read. */
+  readonly data: Uint8Array | null | undefined;
+  /** The node's ACL. Omits the entry that a job adds temporarily while it creates children (see `UnfinishedMark`). */
+  readonly acl: readonly AclView[] | undefined;
+  /** Error code if part of the node, such as its data or ACL, could not be read. */
+  readonly fault: string | null;
+}
+
+export interface WalkWants {
+  readonly data: boolean;
+  readonly acl: boolean;
+  /** Paths that are left out with everything below them. */
+  readonly except?: readonly string[];
+  /**
+   * Allows reading the nodes from the local copy of the tree, if that copy catches up with the ensemble in time. Set
+   * this only if no write depends on the result.
+   */
+  readonly isOnlyLook?: boolean;
+}
+
+export type Sources = Pick<Tools, 'client' | 'replica' | 'kindOf'>;
+
+/**
+ * Returns a subtree in chunks, parents before children and siblings by name. Nodes that are deleted meanwhile are left
+ * out; unreadable ones have a `fault`.
+ *
+ * @throws NONODE if `top` does not exist
+ */
+export async function* walk(
+  job: Job,
+  sources: Sources,
+  top: string,
+  wants: WalkWants,
+): AsyncGenerator<Walked[]> {
+  const replica = wants.isOnlyLook === true ? await upToDate(job, sources, top) : null;
+  if (replica !== null) {
+    for await (const chunk of replica.walk(top, wants.data, job.signal))
+      yield chunk.map(fromReplica(replica));
+    return;
+  }
+  await catchUp(job, sources);
+  const queue: string[] = [top];
+  for (let at = 0; at < queue.length; ) {
+    const paths = queue.slice(at, at + CHUNK);
+    at += paths.length;
+    // Remove processed paths from the queue in large blocks, to free their memory.
+    if (at > 65_536) {
+      queue.splice(0, at);
+      at = 0;
+    }
+    const read = await inParallel(paths, IN_FLIGHT, (path) =>
+      job.patiently(() => readNode(sources, path, wants)),
+    );
+    const found: Walked[] = [];
+    for (const each of read) {
+      if (each === null) continue;
+      found.push(each.node);
+      for (const name of each.children) {
+        const path = below(each.node.path, name);
+        if (wants.except?.includes(path) !== true) queue.push(path);
+      }
+    }
+    if (paths[0] === top && found.length === 0) throw refuse('NONODE');
+    if (queue.length > NODES_MAX) throw refuse('TOO_MANY_NODES');
+    yield found;
+  }
+}
+
+/**
+ * Calls `sync`, because the connected member may be behind. Afterwards, reads see every write that was acknowledged to
+ * any client before the job started. If there is no quorum, the job waits and reports that it is waiting.
+ */
+export function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
+  return job.patiently(() => client().sync('/'));
+}
+
+/**
+ * Waits until the local replica has the last committed transaction, and returns the replica. Returns null if there is
+ * no replica or the wait times out.
+ */
+export async function upToDate(job: Job, { client, replica }: Sources, top: string): Promise<Replica | null> {
+  if (replica() === null) return null;
+  const newest = await job.patiently(async () => {
+    const session = client();
+    await session.sync('/');
+    const stat = await session.exists(top);
+    return stat === null ? null : Math.max(stat.mzxid, stat.pzxid, session.lastZxid);
+  });
+  if (newest === null) throw refuse('NONODE');
+  const source = replica();
+  return source !== null && (await source.reaches(newest, CATCH_UP_MS)) ? source : null;
+}
+
+function fromReplica(replica: Replica): (node: ReplicaNode) => Walked {
+  return ({ path, stat, isReadable, data }) => {
+    const found = replica.kindOf(path, stat.czxid);
+    const made = found === null ? nodeKind(stat.ephemeralOwner) : { ...found, isKnown: true };
+    return { path, stat, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
+  };
+}
+
+/** Returns the current znode and the names of its children; null if it does not exist. */
+export async function readNode(
+  { client: connected, kindOf }: Sources,
+  path: string,
+  wants: WalkWants,
+): Promise<{ node: Walked; children: string[] } | null> {
+  const client = connected();
+  const [stat, listed, read, acl] = await Promise.all([
+    client.exists(path),
+    orCode(client.getChildren(path)),
+    wants.data ? orCode(client.getData(path)) : undefined,
+    wants.acl ? orCode(client.getACL(path)) : undefined,
+  ]);
+  if (stat === null || listed === 'NONODE' || read === 'NONODE' || acl === 'NONODE') return null;
+  const codes = [listed, read, acl].filter((each) => typeof each === 'string');
+  const isRead = typeof read === 'object';
+  const made = await kindOf(path, stat);
+  return {
+    node: {
+      path,
+      // Return the stat that was read together with the data, so that a later conditional write expects the version of
+      // exactly this data.
+      stat: isRead ? read.stat : stat,
+      made,
+      data: isRead ? read.data : undefined,
+      acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,
+      fault: codes[0] ?? null,
+    },
+    children: typeof listed === 'object' ? listed.children.sort() : [],
+  };
+}
+
+/** Returns the result of a read, or the code NONODE or NOAUTH. Other errors may be temporary and are thrown. */
+async function orCode<T extends object>(reading: Promise<T>): Promise<T | string> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (error instanceof ZooKeeperError && ['NONODE', 'NOAUTH'].includes(error.codeName))
+      return error.codeName;
+    throw error;
+  }
+}

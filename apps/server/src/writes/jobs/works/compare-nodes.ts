@@ -1,0 +1,122 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { AclView } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { NodeKind } from '../../../tree/node-kind.ts';
+import type { UploadNode } from '../../transfer/upload-file.ts';
+import { isMasked } from '../../znodes/znode-writer.ts';
+import type { Job } from '../job.ts';
+import { hasMark, withoutMark } from '../unfinished-mark.ts';
+import type { Tools } from './tools.ts';
+
+/** The effect that importing or restoring a node would have on the current tree. */
+export type Difference = 'create' | 'change' | 'same' | 'conflict' | 'skipped';
+
+/** An existing node. */
+export interface Found {
+  readonly data: Uint8Array | null;
+  readonly stat: Stat;
+  readonly made: NodeKind;
+  /** The node's ACL; null if the dashboard may not read it. */
+  readonly acl: readonly AclView[] | null;
+  /** Whether an earlier import created the node and stopped before all of its children existed. */
+  readonly isUnfinished: boolean;
+}
+
+/** A node to import or restore, compared with the node that is currently at its path. */
+export interface Compared {
+  readonly path: string;
+  readonly node: UploadNode;
+  readonly now: Found | null;
+  readonly difference: Difference;
+  readonly isDataSame: boolean;
+  readonly isAclSame: boolean;
+}
+
+/** Reads the existing node and compares it with the wanted one. */
+export async function compareWithNow(
+  job: Job,
+  tools: Tools,
+  path: string,
+  node: UploadNode,
+  isExact: boolean,
+): Promise<Compared> {
+  const now = await job.patiently(() => find(tools, path));
+  return compare(path, node, now, isExact);
+}
+
+/**
+ * Whether to report the node in the job's results. An ancestor that the imported file implies but does not list is
+ * reported only if it does not exist yet.
+ */
+export function isNews({ node, difference }: Compared): boolean {
+  return !node.isImplied || difference !== 'same';
+}
+
+async function find({ client: connected, kindOf }: Tools, path: string): Promise<Found | null> {
+  const client = connected();
+  try {
+    const [{ data, stat }, acl] = await Promise.all([
+      client.getData(path),
+      client.getACL(path).catch((error: unknown) => {
+        if (error instanceof ZooKeeperError && error.codeName === 'NOAUTH') return null;
+        throw error;
+      }),
+    ]);
+    const made = await kindOf(path, stat);
+    return {
+      data,
+      stat,
+      made,
+      acl: acl === null ? null : withoutMark(acl.acl),
+      isUnfinished: acl !== null && hasMark(acl.acl),
+    };
+  } catch (error) {
+    if (error instanceof ZooKeeperError && ['NONODE', 'BADARGUMENTS'].includes(error.codeName)) return null;
+    throw error;
+  }
+}
+
+/**
+ * Compares the wanted `node` with the existing one, `now`. If `isExact`, null data and empty data count as different.
+ */
+export function compare(path: string, node: UploadNode, now: Found | null, isExact: boolean): Compared {
+  const isData = now !== null && isDataSame(node, now, isExact);
+  const isAcl = now !== null && isAclSame(node, now);
+  const difference = (): Difference => {
+    if (node.kind === 'ephemeral') return 'skipped';
+    if (now === null || now.isUnfinished) return 'create';
+    if (now.made.kind === 'ephemeral' || !isKindSame(node, now)) return 'conflict';
+    return isData && isAcl ? 'same' : 'change';
+  };
+  return { path, node, now, difference: difference(), isDataSame: isData, isAclSame: isAcl };
+}
+
+/** Whether both nodes have the same kind and TTL, which no write can change. An unknown kind counts as the same. */
+function isKindSame({ kind, kindKnown, ttlMs }: UploadNode, { made }: Found): boolean {
+  if (!kindKnown || !made.isKnown) return true;
+  return kind === made.kind && ttlMs === made.ttlMs;
+}
+
+/**
+ * Whether both nodes have the same data. If `isExact`, null data and empty data count as different. Only Vivarium's own
+ * export format distinguishes the two.
+ */
+function isDataSame(node: UploadNode, now: Found, isExact: boolean): boolean {
+  if (node.isImplied) return true;
+  const isSame = Buffer.from(now.data ?? []).equals(Buffer.from(node.data ?? []));
+  return isSame && (!isExact || (now.data === null) === (node.data === null));
+}
+
+function isAclSame({ acl, isImplied }: UploadNode, now: Found): boolean {
+  if (acl === null || isImplied) return true;
+  if (now.acl === null) return false;
+  // Servers hide the hash in digest ids from clients without the admin permission. Then compare only the user names.
+  const shown = isMasked(now.acl) ? masked(acl) : acl;
+  return JSON.stringify(now.acl) === JSON.stringify(shown);
+}
+
+function masked(acl: readonly AclView[]): AclView[] {
+  return acl.map((entry) =>
+    entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*$/, ':x') } : entry,
+  );
+}

@@ -1,0 +1,113 @@
+import { open } from 'node:fs/promises';
+import { join } from 'node:path';
+import type {
+  ExportBody,
+  ExportedNode,
+  ExportHead,
+  ExportTail,
+  TextExportedNode,
+  TextExportHead,
+} from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
+import type { NodeKind } from '../../../tree/node-kind.ts';
+import { statViewOf } from '../../../tree/stat-view.ts';
+import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
+import { aclText, dataField } from '../../transfer/node-line.ts';
+import type { Job } from '../job.ts';
+import { type Walked, walk } from '../walk.ts';
+import { base64 } from './delete-tree.ts';
+import type { Tools } from './tools.ts';
+
+/** The name of the file that an export leaves in its job's folder. */
+export const EXPORT_FILE = 'export.jsonl';
+const MISSED_MAX = 10_000;
+
+type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode | ExportTail;
+
+/**
+ * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
+ * line.
+ */
+export async function exportTree(job: Job, tools: Tools): Promise<void> {
+  const { path: root, body } = job.spec;
+  const version = (body as ExportBody).version ?? 2;
+  job.names('nodes', 'bytes', 'missed');
+  const file = await open(join(tools.jobs.folder(job.id), EXPORT_FILE), 'w', 0o600);
+  let written = 0;
+  const write = async (lines: readonly ExportLine[]): Promise<void> => {
+    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+    await file.appendFile(text);
+    written += Buffer.byteLength(text);
+    job.file(written);
+  };
+  const missed: [string, string][] = [];
+  const miss = (path: string, code: string): void => {
+    job.add('missed');
+    job.item('missed', path, { detail: code });
+    if (missed.length < MISSED_MAX) missed.push([path, code]);
+  };
+  try {
+    const { connection } = tools;
+    await write([{ format: 'vivarium-znodes', version, root, connection, atMs: tools.wallMs() }]);
+    // When exporting `/`, skip `/zookeeper`: ZooKeeper's own nodes are of no use in another ensemble.
+    const except = root === '/' ? [ALWAYS_PROTECTED] : [];
+    for (const path of except) miss(path, 'PROTECTED');
+    for await (const chunk of walk(job, tools, root, { data: true, acl: true, except })) {
+      const nodes: ExportLine[] = [];
+      for (const node of chunk) {
+        const isHidden = tools.hides(job.author, node.path);
+        const line = isHidden ? null : version === 1 ? lineOf(node, tools) : textLineOf(node, tools);
+        if (line === null) miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
+        else nodes.push(line);
+      }
+      await write(nodes);
+      job.add('nodes', nodes.length);
+      job.add(
+        'bytes',
+        chunk.reduce((sum, { stat }) => sum + stat.dataLength, 0),
+      );
+      job.advance(chunk.length);
+    }
+    job.expect(job.counted('nodes'));
+    await write([{ end: true, nodes: job.counted('nodes'), missed }]);
+  } finally {
+    await file.close();
+  }
+}
+
+function textLineOf({ path, data, acl, stat, made }: Walked, tools: Tools): TextExportedNode | null {
+  if (data === undefined || acl === undefined) return null;
+  const { kind, ttlMs, isKnown } = made;
+  const owner = ownerOf(stat, kind, tools);
+  return {
+    path,
+    ...dataField(data),
+    acl: acl.map(aclText),
+    ...(isKnown ? { kind } : {}),
+    ...(ttlMs === null ? {} : { ttlMs }),
+    ...owner,
+    stat: { ...statViewOf(stat), ...owner },
+  };
+}
+
+/** Converts a node to a line of the export format, version 1; null if the node could not be read. */
+function lineOf({ path, data, acl, stat, made }: Walked, tools: Tools): ExportedNode | null {
+  if (data === undefined || acl === undefined) return null;
+  const { kind, ttlMs, isKnown } = made;
+  const owner = ownerOf(stat, kind, tools);
+  return {
+    path,
+    data: base64(data),
+    acl: [...acl],
+    kind,
+    kindKnown: isKnown,
+    ttlMs,
+    ephemeralOwner: owner.ephemeralOwner ?? null,
+    stat: { ...statViewOf(stat), ...owner },
+  };
+}
+
+/** Returns an ephemeral node's owner as an alias, not the session id, because anybody may read the export later. */
+function ownerOf(stat: Stat, kind: NodeKind['kind'], { aliasOf }: Tools): { ephemeralOwner?: string } {
+  return kind === 'ephemeral' ? { ephemeralOwner: aliasOf(stat.ephemeralOwner) } : {};
+}

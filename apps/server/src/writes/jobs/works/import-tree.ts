@@ -1,0 +1,104 @@
+import { type ImportBody, type ImportPlanBody, importPlanBody } from '@vivarium/contract';
+import { refuse } from '../../../base/faults.ts';
+import { fits } from '../../../base/fits.ts';
+import { inParallel } from '../../../base/in-parallel.ts';
+import { moved, parentOf } from '../../../base/paths.ts';
+import type { UploadNode } from '../../transfer/upload-file.ts';
+import type { Job } from '../job.ts';
+import { WRITES_AT_ONCE } from '../job-writes.ts';
+import { TreeMaker } from '../tree-maker.ts';
+import { catchUp } from '../walk.ts';
+import { type Compared, compareWithNow, isNews } from './compare-nodes.ts';
+import type { Tools } from './tools.ts';
+import { createMissing, writeOver } from './write-compared.ts';
+
+const IN_FLIGHT = 32;
+
+/** Lists what an import would do, node by node, without changing anything. */
+export async function importPlan(job: Job, tools: Tools): Promise<void> {
+  job.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
+  for await (const compared of compareAll(job, tools, job.spec.body as ImportPlanBody, job.spec.target)) {
+    for (const { difference, path, node } of compared) {
+      job.add(difference);
+      const detail = node.isImplied ? 'PARENT' : node.kind === 'ephemeral' ? node.kind : null;
+      if (difference !== 'same') job.item(difference, path, { detail });
+    }
+  }
+  job.expect(job.view.done);
+}
+
+/** Imports the nodes. If the job is resumed, the nodes that it wrote earlier are counted as `same` (unchanged). */
+export async function importTree(job: Job, tools: Tools): Promise<void> {
+  const body = job.spec.body as ImportBody;
+  job.names('created', 'changed', 'same', 'kept', 'skipped', 'failed');
+  const planned = tools.jobs.body(body.plan);
+  if (!fits(importPlanBody, planned)) throw refuse('PLAN_NOT_READY');
+  const plan = tools.jobs.view(body.plan);
+  job.expect(plan.done);
+  const ledger = await tools.undo.begin(job.id);
+  const maker = new TreeMaker(job, tools, ledger);
+  try {
+    for await (const compared of compareAll(job, tools, planned, plan.target)) {
+      await createMissing(job, compared, maker, ledger);
+      await writeOver(job, tools, compared, body.overwrite, maker, ledger);
+      for (const { difference } of compared) {
+        if (difference === 'same' || difference === 'skipped') job.add(difference);
+      }
+    }
+    await maker.finish();
+  } finally {
+    maker.close();
+    job.offer(await ledger.close());
+  }
+}
+
+async function* compareAll(
+  job: Job,
+  tools: Tools,
+  { upload }: ImportPlanBody,
+  wanted: string | null,
+): AsyncGenerator<Compared[]> {
+  const { root, source } = await tools.uploads.head(upload);
+  await catchUp(job, tools);
+  const target = wanted ?? root;
+  // Only Vivarium's own export format distinguishes null data from empty data. The last argument enables that check.
+  const compareTo = (node: UploadNode, path: string): Promise<Compared> =>
+    compareWithNow(job, tools, path, node, source === 'vivarium');
+  yield (await inParallel(ancestorsOf(target), IN_FLIGHT, (node) => compareTo(node, node.path))).filter(
+    isNews,
+  );
+  for await (const lines of tools.uploads.nodes(upload, WRITES_AT_ONCE)) {
+    const nodes: UploadNode[] = [];
+    for (const line of lines) {
+      if ('node' in line) nodes.push(line.node);
+      else {
+        const { code, line: number, about } = line.failure;
+        job.add('failed');
+        const isPath = about?.startsWith('/') === true;
+        const detail = ['BAD_UPLOAD', number, code, ...(isPath ? [] : [about ?? ''])].join(' ').trimEnd();
+        job.item('failed', isPath ? about : '/', { detail });
+      }
+    }
+    const compared = await inParallel(nodes, IN_FLIGHT, (node) =>
+      compareTo(node, moved(node.path, root, target)),
+    );
+    yield compared.filter(isNews);
+    job.advance(lines.length);
+  }
+}
+
+/** Returns the ancestors of `target`, top-level node first. The root is not included. */
+function ancestorsOf(target: string): UploadNode[] {
+  const paths: string[] = [];
+  for (let up = parentOf(target); up !== null && up !== '/'; up = parentOf(up)) paths.unshift(up);
+  return paths.map((path) => ({
+    path,
+    data: null,
+    acl: null,
+    kind: 'persistent',
+    kindKnown: false,
+    ttlMs: null,
+    isImplied: true,
+    hasChildren: true,
+  }));
+}

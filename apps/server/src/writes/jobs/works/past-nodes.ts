@@ -1,0 +1,65 @@
+import type { PastTree, ReplicaReader } from '@vivarium/observe';
+import { parentOf } from '../../../base/paths.ts';
+import { nodeKind } from '../../../tree/node-kind.ts';
+import type { Replica, ReplicaNode } from '../../../tree/replica.ts';
+import type { UploadNode } from '../../transfer/upload-file.ts';
+import { withoutMark } from '../unfinished-mark.ts';
+
+/** A znode as it was at an earlier time. If the dashboard may not read the znode, its data and ACL are null. */
+export interface PastNode extends UploadNode {
+  readonly isHidden: boolean;
+}
+
+/**
+ * Returns the znodes that a restore writes, parents first: the ancestors of `path` (created only if missing), the znode
+ * itself and, if `isWhole`, all its descendants.
+ *
+ * @throws NONODE
+ */
+export async function* pastNodes(
+  { reader }: PastTree,
+  path: string,
+  isWhole: boolean,
+  signal?: AbortSignal,
+): AsyncGenerator<PastNode[]> {
+  const above: PastNode[] = [];
+  for (let up = parentOf(path); up !== null && up !== '/'; up = parentOf(up))
+    above.unshift({
+      ...nodeOf(reader, reader.node(up)),
+      isImplied: true,
+      kindKnown: false,
+      hasChildren: true,
+    });
+  if (above.length > 0) yield above;
+  if (!isWhole) {
+    yield [{ ...nodeOf(reader, reader.node(path)), hasChildren: false }];
+    return;
+  }
+  for await (const chunk of reader.walk(path, true, signal)) yield chunk.map((node) => nodeOf(reader, node));
+}
+
+function nodeOf(reader: ReplicaReader, { path, stat, data, isReadable }: ReplicaNode): PastNode {
+  const { kind, ttlMs } = kindIn(reader, path, stat);
+  const acl = reader.acl(path);
+  return {
+    path,
+    data: data ?? null,
+    acl: acl === null ? null : withoutMark(acl),
+    kind,
+    ttlMs,
+    kindKnown: true,
+    isImplied: false,
+    hasChildren: stat.numChildren > 0,
+    isHidden: !isReadable,
+  };
+}
+
+/** Returns the kind of a node of a replica. */
+export function kindIn(
+  replica: Pick<Replica, 'kindOf'>,
+  path: string,
+  { czxid, ephemeralOwner }: ReplicaNode['stat'],
+) {
+  const found = replica.kindOf(path, czxid);
+  return found === null ? nodeKind(ephemeralOwner) : { ...found, isKnown: true };
+}

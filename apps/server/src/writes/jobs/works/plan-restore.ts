@@ -1,0 +1,64 @@
+import { createHash } from 'node:crypto';
+import { ZooKeeperError } from '@vivarium/client';
+import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { PastTree } from '@vivarium/observe';
+import type { Replica } from '../../../tree/replica.ts';
+import { compare, type Found } from './compare-nodes.ts';
+import { kindIn, type PastNode, pastNodes } from './past-nodes.ts';
+
+/**
+ * Compares a past znode (with `isWhole`, its whole subtree) with the current tree in the replica, and lists what a
+ * restore would write.
+ *
+ * @throws NONODE if the znode did not exist at that past moment
+ */
+export async function planRestore(
+  past: PastTree,
+  now: Replica,
+  path: string,
+  isWhole: boolean,
+): Promise<RestorePlan> {
+  const counts = { create: 0, change: 0, same: 0, kept: 0, ephemeral: 0, hidden: 0 };
+  const list: RestorePlan['list'] = [];
+  const digest = createHash('sha256');
+  let bytes = 0;
+  for await (const chunk of pastNodes(past, path, isWhole)) {
+    for (const node of chunk) {
+      const found = find(now, node.path);
+      const step = stepOf(node, found);
+      // Ancestors of `path` (`isImplied`) are restored only if they no longer exist.
+      if (node.isImplied && step !== 'create') continue;
+      const { czxid, mzxid, aversion } = found?.stat ?? { czxid: 0, mzxid: 0, aversion: 0 };
+      digest.update(`${node.path}\0${czxid}\0${mzxid}\0${aversion}\0`);
+      counts[step] += 1;
+      if (step === 'create' || step === 'change') bytes += node.data?.length ?? 0;
+      if (step !== 'same' && list.length < RESTORE_LISTED) list.push({ path: node.path, step });
+    }
+  }
+  return { at: hex64(past.zxid), ...counts, bytes, digest: digest.digest('hex'), list };
+}
+
+function stepOf(node: PastNode, now: Found | null): RestoreStep {
+  if (node.isHidden) return 'hidden';
+  const { difference } = compare(node.path, node, now, true);
+  if (difference === 'conflict') return 'kept';
+  return difference === 'skipped' ? 'ephemeral' : difference;
+}
+
+function find(now: Replica, path: string): Found | null {
+  try {
+    const node = now.node(path);
+    const acl = now.acl(path);
+    return {
+      data: node.data ?? null,
+      stat: node.stat,
+      made: kindIn(now, path, node.stat),
+      acl: acl === null ? null : acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })),
+      isUnfinished: false,
+    };
+  } catch (error) {
+    if (error instanceof ZooKeeperError && error.codeName === 'NONODE') return null;
+    throw error;
+  }
+}

@@ -1,0 +1,36 @@
+import type { ZooKeeper } from '@vivarium/client';
+import type { PastTrees } from '@vivarium/observe';
+import type { Author } from '../../../base/author.ts';
+import type { AuditLog } from '../../../storage/audit/audit-log.ts';
+import type { KindSource } from '../../../tree/node-kind.ts';
+import type { ReplicaSource } from '../../../tree/replica.ts';
+import type { GuardedWrites } from '../../guard/guarded-writes.ts';
+import type { UndoStore } from '../../guard/undo-store.ts';
+import type { JobRunner } from '../job-runner.ts';
+import type { UnfinishedMark } from '../unfinished-mark.ts';
+import type { Uploads } from '../uploads.ts';
+
+/** Dependencies of the jobs. */
+export interface Tools {
+  readonly client: () => ZooKeeper;
+  /** Returns the local replica of the tree. If it returns null, jobs read through `client` instead. */
+  readonly replica: ReplicaSource;
+  readonly kindOf: KindSource;
+  readonly writes: GuardedWrites;
+  readonly undo: UndoStore;
+  readonly audit: AuditLog;
+  readonly jobs: JobRunner;
+  readonly uploads: Uploads;
+  /** Earlier states of the tree. */
+  readonly past: PastTrees;
+  /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */
+  readonly unfinished: UnfinishedMark;
+  readonly connection: string;
+  readonly wallMs: () => number;
+  /** Whether the value at a path is hidden from the author of a job. */
+  readonly hides: (author: Author, path: string) => boolean;
+  /** Returns the alias that the page shows in place of a session id. */
+  readonly aliasOf: (session: bigint) => string;
+  /** Returns the number of watches on these paths; null if no member reports them. */
+  readonly watchesOn: (paths: readonly string[]) => Promise<number | null>;
+}

@@ -1,0 +1,52 @@
+import type { ControlBody, ControlResult, FailoverView, MembersBody, MembersView } from '@vivarium/contract';
+import type { EmbeddedEnsemble } from '@vivarium/host';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { GuardedWrites } from '../guard/guarded-writes.ts';
+import { MemberChanges } from './change-members.ts';
+import { EnsembleControls } from './controls.ts';
+import { Leadership } from './leadership.ts';
+
+/** The actions on members of an ensemble, and their results. */
+export interface MemberActions {
+  /** Returns all details of an election; null if no record of that election is stored. */
+  failover(id: number): FailoverView | null;
+  /**
+   * Runs an action on members.
+   *
+   * @throws NOT_EMBEDDED if the action would have to control the process of an external member
+   */
+  control(body: ControlBody, author: Author): Promise<ControlResult>;
+  members(): Promise<MembersView>;
+  changeMembers(body: MembersBody, author: Author): Promise<MembersView>;
+}
+
+interface Parts {
+  /** The embedded ensemble; undefined for an external ensemble. */
+  readonly ensemble: EmbeddedEnsemble | undefined;
+  readonly watch: EnsembleWatch;
+  readonly writes: GuardedWrites;
+  readonly audit: AuditLog;
+  readonly connection: string;
+}
+
+export function memberActions({ ensemble, watch, writes, audit, connection }: Parts): MemberActions {
+  const { client, serverIds, viewModel } = watch;
+  const controls =
+    ensemble === undefined ? null : new EnsembleControls(ensemble, viewModel, audit, connection, client);
+  const changes = new MemberChanges({ client, serverIds, writes, observed: watch.members });
+  const serverOf = (member: number) => changes.serverOf(member);
+  const leadership = new Leadership({ client, writes, viewModel, serverOf });
+  return {
+    failover: watch.failover,
+    async control(body, author) {
+      if (controls !== null) return controls.act(body, author);
+      if (body.action !== 'handOver') throw refuse('NOT_EMBEDDED');
+      return leadership.handOver(body, author);
+    },
+    members: () => changes.view(),
+    changeMembers: (body, author) => changes.make(body, author),
+  };
+}

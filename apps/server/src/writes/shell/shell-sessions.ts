@@ -1,0 +1,225 @@
+import { randomBytes } from 'node:crypto';
+import {
+  SHELL_READ_MS,
+  SHELL_WRITE_MS,
+  type ShellBody,
+  type ShellCompletions,
+  type ShellLine,
+  type ShellResult,
+} from '@vivarium/contract';
+import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
+import { recordLook } from '../../auth/access/record-look.ts';
+import type { EnsembleRules } from '../../auth/access/rules.ts';
+import type { Author } from '../../base/author.ts';
+import { FaultError, refuse } from '../../base/faults.ts';
+import { idOf, type MayHere } from '../../base/principal.ts';
+import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
+import { type AuditLog, sha256, type WriteEntry } from '../../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
+import { hideIdInLine } from '../../tree/hide-ids.ts';
+import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
+import { isWithin } from '../guard/safe-mode.ts';
+import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
+
+/** Maximum number of open shells; each has its own ZooKeeper client. */
+const SESSIONS_MAX = 16;
+const LIMITS: ShellLimits = { readMs: SHELL_READ_MS, writeMs: SHELL_WRITE_MS };
+/** An unused session ends after this time, ms. */
+const IDLE_MS = 15 * 60_000;
+
+export interface ShellSessionsOptions {
+  readonly clients: EnsembleClients;
+  /** Checks and records every write of a shell. */
+  readonly writes: GuardedWrites;
+  readonly may: MayHere;
+  /** Returns the restrictions that the configuration file currently puts on this ensemble, such as masked values. */
+  readonly rules: () => EnsembleRules;
+  readonly audit: AuditLog;
+  readonly connection: string;
+  readonly aliases: SessionAliases;
+  readonly limits?: ShellLimits;
+}
+
+/** The shell sessions of all pages, each under an id that only its page knows. */
+export class ShellSessions {
+  readonly #options: ShellSessionsOptions;
+  /** Shell sessions by id, ordered by last use. */
+  readonly #sessions = new Map<string, ShellSession>();
+  readonly #idle = new Map<string, NodeJS.Timeout>();
+
+  constructor(options: ShellSessionsOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Runs a shell command line. A write is checked by `GuardedWrites` and recorded in the audit log before it is sent.
+   * @throws NO_RIGHT, LOCKED, REVIEW_NEEDED, PROTECTED, LOCKS_EVERYBODY, LOCKS_DASHBOARD, AUDIT_FAILED, TOO_MANY;
+   * ZooKeeperError if there is no connection
+   */
+  async run({ session, line, timeZone }: ShellBody, author: Author): Promise<ShellResult> {
+    const [id, shell] = this.#session(session, author, timeZone);
+    const plan = shell.plan(line);
+    if (plan?.command === 'get') await this.#look(plan.words[1] ?? '/', author);
+    const { outcome: _outcome, ...answer } =
+      plan === null || plan.right === 'view'
+        ? await shell.run(line, plan)
+        : await this.#write(shell, line, plan, author);
+    return { session: id, ...answer, lines: this.#shown(answer.lines, author) };
+  }
+
+  async complete(session: string | null, text: string, author: Author): Promise<ShellCompletions> {
+    const [id, shell] = this.#session(session, author, undefined);
+    const { start, words, total } = await shell.complete(text);
+    return { session: id, start, words: [...words], total, common: commonStart(words) };
+  }
+
+  /** Long-polls for a shell's watch events; returns an empty list on timeout. */
+  async events(session: string, author: Author): Promise<ShellLine[]> {
+    const shell = this.#sessions.get(session);
+    if (shell === undefined || shell.owner !== idOf(author)) throw refuse('NOT_FOUND');
+    return this.#shown(await shell.events(), author);
+  }
+
+  #shown(lines: readonly ShellLine[], author: Author): ShellLine[] {
+    const { may, aliases } = this.#options;
+    if (may(author, 'operate')) return [...lines];
+    return lines.map(({ stream, parts }) => ({
+      stream,
+      parts: parts.map((part) => (typeof part === 'string' ? hideIdInLine(part, aliases) : part)),
+    }));
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#sessions.keys()].map((id) => this.#end(id)));
+  }
+
+  /** Checks whether the user may see a znode's data. @throws NO_RIGHT if the data is masked for this user */
+  async #look(path: string, author: Author): Promise<void> {
+    const { may, rules } = this.#options;
+    if (!rules().hides(path)) return;
+    if (!may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
+    await recordLook(this.#options, path, author);
+  }
+
+  async #write(shell: ShellSession, line: string, plan: Plan, author: Author): Promise<Answer> {
+    const { writes } = this.#options;
+    const intent = intentOf(plan);
+    const right = rightOf(plan);
+    // A recursive command also changes protected paths inside its subtree, so check those too.
+    const below = reachesBelow(plan)
+      ? writes.safeMode.view.prefixes.find((prefix) => isWithin(prefix, intent.path))
+      : undefined;
+    if (below !== undefined) writes.permit(below, author, right);
+    if (reachesBelow(plan) && this.#options.rules().needsApproval) throw refuse('SUBTREE_BY_JOB');
+    if (plan.command === 'setAcl' && author.guard?.lockOut !== true) {
+      writes.permit(intent.path, author, right);
+      const acl = parseAcl(plan.words[2] ?? '', () => undefined);
+      const lockOut = acl.length === 0 ? null : await shell.lockOutOf(acl);
+      if (lockOut !== null) throw refuse(lockOut);
+    }
+    let answer: Answer | null = null;
+    const write = async (): Promise<Answer> => {
+      answer = await shell.run(line, plan);
+      // If the command failed, throw its error code, so that the audit log records the code as the outcome.
+      if (answer.code !== null) throw new FaultError({ code: answer.code, meaning: '', next: '' });
+      if (answer.cut === 'time') throw refuse('UNKNOWN_OUTCOME');
+      return answer;
+    };
+    try {
+      return (await writes.run({ intent, right, write }, author)).value;
+    } catch (error) {
+      if (answer !== null) return answer;
+      throw error;
+    }
+  }
+
+  /**
+   * Returns the user's shell session with this id, or a new session if that one has ended. Earlier output is not lost,
+   * because the page stores it.
+   */
+  #session(id: string | null, author: Author, timeZone: string | undefined): readonly [string, ShellSession] {
+    const owner = idOf(author);
+    const known = id === null ? undefined : this.#sessions.get(id);
+    if (id !== null && known !== undefined && known.owner === owner) {
+      this.#idle.get(id)?.refresh();
+      this.#sessions.delete(id);
+      this.#sessions.set(id, known);
+      return [id, known];
+    }
+    if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
+    const fresh = randomBytes(16).toString('hex');
+    const { clients, writes, may, limits = LIMITS } = this.#options;
+    // The shell calls this before each write, because a command can run for two minutes and the user's right to edit
+    // may be revoked meanwhile.
+    const permit = (): void => {
+      if (!may(author, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
+      writes.safeMode.accept(author);
+    };
+    const shell = new ShellSession(owner, clients, knownZone(timeZone), limits, permit);
+    this.#sessions.set(fresh, shell);
+    const timer = setTimeout(() => void this.#end(fresh), IDLE_MS);
+    timer.unref();
+    this.#idle.set(fresh, timer);
+    return [fresh, shell];
+  }
+
+  /** Closes the least recently used shell that is idle. @throws TOO_MANY if all shells are busy */
+  #makeRoom(): void {
+    const [oldest] = [...this.#sessions].filter(([, shell]) => !shell.isBusy);
+    if (oldest === undefined) throw refuse('TOO_MANY');
+    void this.#end(oldest[0]);
+  }
+
+  async #end(id: string): Promise<void> {
+    const shell = this.#sessions.get(id);
+    this.#sessions.delete(id);
+    clearTimeout(this.#idle.get(id));
+    this.#idle.delete(id);
+    await shell?.close();
+  }
+}
+
+const OPS: Readonly<Record<string, WriteEntry['op']>> = {
+  create: 'create',
+  set: 'setData',
+  delete: 'delete',
+  deleteall: 'delete',
+  setAcl: 'setACL',
+  setquota: 'setQuota',
+  delquota: 'setQuota',
+  reconfig: 'setData',
+  handover: 'setData',
+};
+
+/** Describes a shell command for the audit log: ZooKeeper operation, path, and a hash of the written data. */
+function intentOf({ command, words, options }: Plan) {
+  const isOfEnsemble = command === 'reconfig' || command === 'handover';
+  const path = isOfEnsemble ? '/zookeeper/config' : (words[1] ?? '/');
+  const version = options.get('v');
+  const written = command === 'reconfig' ? [...options.values()].join(' ') : words[2];
+  return {
+    op: OPS[command] ?? 'multi',
+    path,
+    expectsVersion: version === undefined || !/^-?\d{1,10}$/.test(version) ? null : Number(version),
+    oldSha256: null,
+    newSha256: written === undefined ? null : sha256(written),
+  };
+}
+
+const reachesBelow = ({ command, options }: Plan): boolean =>
+  command === 'deleteall' || (command === 'setAcl' && options.has('R'));
+
+/** Returns the time zone if this machine knows it, else UTC. */
+function knownZone(timeZone: string | undefined): string {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone: timeZone ?? 'UTC' }).resolvedOptions().timeZone;
+  } catch {
+    return 'UTC';
+  }
+}
+
+/** Returns the right that a user needs to run this write command. */
+function rightOf({ command, right }: Plan): WriteRight {
+  if (command === 'setquota' || command === 'delquota') return 'maintain';
+  return right === 'operate' ? 'operate' : 'edit';
+}

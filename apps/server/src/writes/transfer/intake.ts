@@ -1,0 +1,154 @@
+import type { FileHandle } from 'node:fs/promises';
+import { IMPORT_NOTES, type ImportFinding, type ImportFormat, JOB_ITEMS_MAX } from '@vivarium/contract';
+import { checkPath } from '@vivarium/shell';
+import { refuse } from '../../base/faults.ts';
+import { parentOf } from '../../base/paths.ts';
+import { ALWAYS_PROTECTED, isWithin } from '../guard/safe-mode.ts';
+import { NODES_MAX } from '../jobs/walk.ts';
+import type { FindingCode, Findings, FoundNode } from './found-node.ts';
+import { aclText, dataField } from './node-line.ts';
+
+const NOTES: readonly string[] = IMPORT_NOTES;
+/** Errors that make the import skip a node, and therefore also the nodes below it. */
+const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set(['FIELD', 'BASE64', 'ACL', 'HIDDEN_VALUE']);
+/**
+ * File formats that list only the nodes that have data. The root of such an import is the closest common ancestor of
+ * the listed nodes, never a listed node.
+ */
+const LEAVES: ReadonlySet<ImportFormat> = new Set(['zkui', 'json', 'yaml']);
+
+/** Location of an imported node in the temporary (scratch) file, which stores one node per line. */
+export interface Slice {
+  readonly path: string;
+  /** Line number in the uploaded file. */
+  readonly line: number;
+  readonly at: number;
+  readonly length: number;
+}
+
+/**
+ * Receives the nodes that are parsed from an uploaded file. Checks each node, writes it to a scratch file, and
+ * remembers its offset in that file.
+ */
+export class Intake implements Findings {
+  format: ImportFormat = 'vivarium';
+  root: string | null = null;
+  isWhole = true;
+  /** Nodes by path, in the order of the file. */
+  readonly slices = new Map<string, Slice>();
+  readonly folders = new Set<string>();
+  /**
+   * Errors for entries that cannot be imported. At most `JOB_ITEMS_MAX` are stored; `unreadable` counts all of them.
+   */
+  readonly failures: ImportFinding[] = [];
+  unreadable = 0;
+  readonly #notes = new Map<string, ImportFinding>();
+  /** Paths of the znodes whose entries in the uploaded file could not be read. */
+  readonly #unknown = new Set<string>();
+  readonly #scratch: FileHandle;
+  #pending: string[] = [];
+  #at = 0;
+
+  constructor(scratch: FileHandle) {
+    this.#scratch = scratch;
+  }
+
+  get notes(): ImportFinding[] {
+    return [...this.#notes.values()];
+  }
+
+  node(node: FoundNode, line: number): void {
+    const { path, data, acl, kind, kindKnown, ttlMs } = node;
+    if (!this.#accepts(path, line)) return;
+    if (this.slices.has(path)) {
+      this.found('REPEATED', line, path);
+      return;
+    }
+    const fields = {
+      path,
+      ...dataField(data),
+      ...(acl === null ? {} : { acl: acl.map(aclText) }),
+      ...(kindKnown || kind !== 'persistent' ? { kind } : {}),
+      ...(ttlMs === null ? {} : { ttlMs }),
+    };
+    const text = JSON.stringify(fields);
+    const length = Buffer.byteLength(text);
+    this.slices.set(path, { path, line, at: this.#at, length });
+    if (this.slices.size > NODES_MAX) throw refuse('TOO_MANY_NODES');
+    this.#pending.push(text);
+    this.#at += length;
+  }
+
+  folder(path: string, line: number): void {
+    if (path !== '/' && this.#accepts(path, line)) this.folders.add(path);
+  }
+
+  found(code: FindingCode, line: number, about: string | null = null, node = about): void {
+    if (!NOTES.includes(code)) {
+      this.unreadable += 1;
+      if (node !== null && UNKNOWN_NODE.has(code)) this.#unknown.add(node);
+      if (this.failures.length < JOB_ITEMS_MAX) this.failures.push({ code, line, about, times: 1 });
+      return;
+    }
+    const key = code === 'UNKNOWN_FIELD' ? `${code} ${about}` : code;
+    const before = this.#notes.get(key);
+    this.#notes.set(
+      key,
+      before === undefined ? { code, line, about, times: 1 } : { ...before, times: before.times + 1 },
+    );
+  }
+
+  /** Appends the buffered nodes to the scratch file. */
+  async flush(): Promise<void> {
+    if (this.#pending.length === 0) return;
+    const text = this.#pending.join('');
+    this.#pending = [];
+    await this.#scratch.appendFile(text);
+  }
+
+  /**
+   * Drops the descendants of nodes that could not be parsed. Otherwise the import would create those nodes as parents,
+   * without their data and ACL.
+   */
+  settle(): void {
+    if (this.#unknown.size === 0) return;
+    for (const { path, line } of this.slices.values()) {
+      for (let up = parentOf(path); up !== null; up = parentOf(up)) {
+        if (!this.#unknown.has(up)) continue;
+        this.slices.delete(path);
+        this.found('PARENT', line, path);
+        break;
+      }
+    }
+  }
+
+  /** Returns the common root of all nodes in the file. An import may map this root to another path. */
+  top(): string {
+    if (this.root !== null) return this.root;
+    let top: string | null = null;
+    for (const path of [...this.slices.keys(), ...this.folders]) {
+      const own: string = LEAVES.has(this.format) ? (parentOf(path) ?? '/') : path;
+      top ??= own;
+      while (!isWithin(own, top)) top = parentOf(top) ?? '/';
+    }
+    return top ?? '/';
+  }
+
+  #accepts(path: string, line: number): boolean {
+    const isSystems = isWithin(path, ALWAYS_PROTECTED) && !isWithin(this.root ?? '/', ALWAYS_PROTECTED);
+    if (!isPath(path)) this.found('PATH', line, path);
+    else if (!isWithin(path, this.root ?? '/')) this.found('OUTSIDE_ROOT', line, path);
+    else if (isSystems) this.found('SYSTEM_NODES', line, path);
+    else return true;
+    return false;
+  }
+}
+
+function isPath(path: string): boolean {
+  try {
+    checkPath(path);
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,139 @@
+import { Tokenizer, TokenType } from '@streamparser/json';
+import { FaultError, refuse } from '../../base/faults.ts';
+import type { FormatReader } from './found-node.ts';
+import type { Entry, Value } from './plain-tree.ts';
+
+const LF = 0x0a;
+const DEPTH_MAX = 500;
+
+export interface Token {
+  readonly kind: TokenType;
+  readonly text: string;
+  readonly line: number;
+}
+
+/** A parser that receives one token for each `yield`, so that files of any size can be read piece by piece. */
+export type Grammar<T = void> = Generator<undefined, T, Token>;
+
+/** Keeps numbers as text, because 64-bit integers would lose digits as JavaScript numbers. */
+class TextTokenizer extends Tokenizer {
+  protected override parseNumber(text: string): number {
+    return text as unknown as number;
+  }
+}
+
+/** Tokenizes JSON and feeds the tokens to a `Grammar`. @throws BAD_UPLOAD with `SYNTAX` and the line number */
+export class JsonReader implements FormatReader {
+  readonly #tokenizer = new TextTokenizer();
+  readonly #grammar: Grammar;
+  #isOver = false;
+  #line = 1;
+  #piece: Buffer = Buffer.alloc(0);
+  /** `#pieceAt` is the chunk's offset in the text. Its first `#countedTo` bytes have been scanned for line breaks. */
+  #pieceAt = 0;
+  #countedTo = 0;
+
+  constructor(grammar: Grammar) {
+    this.#grammar = grammar;
+    grammar.next();
+    this.#tokenizer.onToken = ({ token: kind, value, offset }) => {
+      this.#countTo(offset - this.#pieceAt);
+      if (this.#isOver) throw syntaxFault(this.#line);
+      this.#isOver = grammar.next({ kind, text: String(value), line: this.#line }).done === true;
+    };
+    this.#tokenizer.onError = (error) => {
+      throw error;
+    };
+  }
+
+  write(piece: Buffer): void {
+    this.#piece = piece;
+    this.#countedTo = 0;
+    this.#run(() => this.#tokenizer.write(piece));
+    this.#countTo(piece.length);
+    this.#pieceAt += piece.length;
+  }
+
+  end(): void {
+    this.#run(() => this.#tokenizer.end());
+    this.#grammar.return();
+    if (!this.#isOver) throw syntaxFault(this.#line);
+  }
+
+  #run(act: () => void): void {
+    try {
+      act();
+    } catch (error) {
+      throw error instanceof FaultError ? error : syntaxFault(this.#line);
+    }
+  }
+
+  #countTo(end: number): void {
+    for (let at = this.#countedTo; at < end; at += 1) if (this.#piece[at] === LF) this.#line += 1;
+    this.#countedTo = Math.max(this.#countedTo, end);
+  }
+}
+
+export function syntaxFault(line: number): FaultError {
+  return refuse('BAD_UPLOAD', { about: `SYNTAX ${line}` });
+}
+
+/** Parses the members of an object after its `{`. */
+export function* entries(each: (key: string, value: Token) => Grammar): Grammar {
+  let token = yield;
+  if (token.kind === TokenType.RIGHT_BRACE) return;
+  for (;;) {
+    const key = expect(token, TokenType.STRING).text;
+    expect(yield, TokenType.COLON);
+    yield* each(key, yield);
+    token = yield;
+    if (token.kind === TokenType.RIGHT_BRACE) return;
+    expect(token, TokenType.COMMA);
+    token = yield;
+    // Accept a comma at the end, which is common in files edited by hand.
+    if (token.kind === TokenType.RIGHT_BRACE) return;
+  }
+}
+
+/** Parses the items of an array after its `[`. */
+export function* items(each: (item: Token) => Grammar): Grammar {
+  let token = yield;
+  if (token.kind === TokenType.RIGHT_BRACKET) return;
+  for (;;) {
+    yield* each(token);
+    token = yield;
+    if (token.kind === TokenType.RIGHT_BRACKET) return;
+    expect(token, TokenType.COMMA);
+    token = yield;
+    if (token.kind === TokenType.RIGHT_BRACKET) return;
+  }
+}
+
+/** Parses the value that starts with this token. */
+export function* value(first: Token, depth = 0): Grammar<Value> {
+  const { kind, text, line } = first;
+  if (depth > DEPTH_MAX) throw syntaxFault(line);
+  if (kind === TokenType.LEFT_BRACE) {
+    const found: Entry[] = [];
+    yield* entries(function* (key, start) {
+      found.push({ key, value: yield* value(start, depth + 1) });
+    });
+    return { kind: 'map', entries: found, line };
+  }
+  if (kind === TokenType.LEFT_BRACKET) {
+    const found: Value[] = [];
+    yield* items(function* (start) {
+      found.push(yield* value(start, depth + 1));
+    });
+    return { kind: 'list', items: found, line };
+  }
+  if (kind === TokenType.NULL) return { kind: 'null', line };
+  if (kind === TokenType.STRING) return { kind: 'text', text, line };
+  if ([TokenType.NUMBER, TokenType.TRUE, TokenType.FALSE].includes(kind)) return { kind: 'bare', text, line };
+  throw syntaxFault(line);
+}
+
+function expect(token: Token, kind: TokenType): Token {
+  if (token.kind !== kind) throw syntaxFault(token.line);
+  return token;
+}

@@ -1,0 +1,133 @@
+import { TokenType } from '@streamparser/json';
+import type { AclView } from '@vivarium/contract';
+import { Perms } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import { type Findings, type FormatReader, plainNode } from './found-node.ts';
+import { entries, type Grammar, items, JsonReader, syntaxFault, type Token, value } from './json-tokens.ts';
+import { aclEntry, bytesOf } from './node-line.ts';
+import { childPath, plainValue, plantTree, type Value } from './plain-tree.ts';
+import { vivariumFields } from './vivarium-lines.ts';
+
+type Fields = ReadonlyMap<string, Value>;
+
+/**
+ * Reads the JSON exports of other tools:
+ * - ZooNavigator writes a list of nodes, each `{"h": node, "t": children}`.
+ * - zk-shell (`cp` and `mirror` to `json://`) and zoocreeper write one object whose keys are paths.
+ * - Any other object is read as nested znodes; see `plantTree`.
+ */
+export function jsonTrees(into: Findings): FormatReader {
+  return new JsonReader(document(into));
+}
+
+function* document(into: Findings): Grammar {
+  const first = yield;
+  if (first.kind === TokenType.LEFT_BRACKET) {
+    into.format = 'zoonavigator';
+    yield* items((item) => listItem(item, into));
+  } else if (first.kind === TokenType.LEFT_BRACE) {
+    into.format = 'json';
+    yield* entries(function* (key, start) {
+      if (key.startsWith('/')) pathEntry(childPath('/', key), yield* value(start), into);
+      else {
+        // A key without a leading slash is imported below the target path, so the root path of the file is `/`.
+        into.root = '/';
+        yield* branch(childPath('/', key), start, into);
+      }
+    });
+  } else throw syntaxFault(first.line);
+}
+
+/** Reads nested JSON objects as a znode tree, holding only one leaf value in memory at a time. */
+function* branch(path: string, start: Token, into: Findings): Grammar {
+  if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* value(start), into);
+  else {
+    into.folder(path, start.line);
+    yield* entries((key, child) => branch(childPath(path, key), child, into));
+  }
+}
+
+/**
+ * Reads one item of a JSON array. The item is either a node exported by ZooNavigator, or a line of Vivarium's own
+ * export that another tool has wrapped in the array.
+ */
+function* listItem(start: Token, into: Findings): Grammar {
+  if (start.kind !== TokenType.LEFT_BRACE) throw refuse('BAD_UPLOAD', { about: `LIST ${start.line}` });
+  const fields: [string, unknown][] = [];
+  yield* entries(function* (key, first) {
+    if (key === 't' && first.kind === TokenType.LEFT_BRACKET) yield* items((item) => listItem(item, into));
+    else if (key !== 'h') fields.push([key, plainValue(yield* value(first))]);
+    else {
+      const found = yield* value(first);
+      const node = fieldsOf(found);
+      const acl = listOf(node.get('acl')).map((entry) => {
+        const given = fieldsOf(entry);
+        const names = listOf(given.get('permissions')).map((each) => textOf(each) ?? '');
+        return aclEntry(textOf(given.get('scheme')), textOf(given.get('id')), permissionsOf(names));
+      });
+      encodedNode(textOf(node.get('path')), node.get('data'), acl, found.line, into);
+    }
+  });
+  if (fields.length > 0) vivariumFields(Object.fromEntries(fields), start.line, into);
+}
+
+function pathEntry(path: string, found: Value, into: Findings): void {
+  const fields = fieldsOf(found);
+  const acls = fields.get('acls');
+  const isShell = fields.has('content');
+  const data = fields.get(isShell ? 'content' : 'data');
+  if (acls?.kind !== 'list' || data === undefined) {
+    plantTree(path, found, into);
+    return;
+  }
+  into.format = isShell ? 'zk-shell' : 'zoocreeper';
+  const acl = acls.items.map((entry) => {
+    const given = fieldsOf(entry);
+    const id = isShell ? fieldsOf(given.get('id')) : given;
+    const perms = Number(textOf(given.get('perms')) ?? Number.NaN);
+    return aclEntry(textOf(id.get('scheme')), textOf(id.get('id')), perms);
+  });
+  const isEphemeral = (textOf(fields.get('ephemeralOwner')) ?? '0') !== '0';
+  encodedNode(path, data, acl, found.line, into, isEphemeral);
+}
+
+/**
+ * Adds a node with base64 data; the JSON exports of other tools all use that encoding. An empty ACL counts as missing.
+ */
+function encodedNode(
+  path: string | null,
+  data: Value | undefined,
+  acl: readonly (AclView | null)[],
+  line: number,
+  into: Findings,
+  isEphemeral = false,
+): void {
+  const text = textOf(data);
+  const bytes = text === null ? null : bytesOf(text);
+  const entriesOfAcl = acl.filter((entry) => entry !== null);
+  if (path === null) into.found('FIELD', line, 'path');
+  else if (text !== null && bytes === null) into.found('BASE64', line, path);
+  else if (entriesOfAcl.length < acl.length) into.found('ACL', line, path);
+  else {
+    const kind = isEphemeral ? 'ephemeral' : 'persistent';
+    into.node({ ...plainNode(path, bytes), acl: acl.length === 0 ? null : entriesOfAcl, kind }, line);
+  }
+}
+
+function permissionsOf(names: readonly string[]): number {
+  const known: Readonly<Record<string, number>> = Perms;
+  if (names.some((name) => !Object.hasOwn(known, name))) return Number.NaN;
+  return names.reduce((sum, name) => sum | (known[name] as number), 0);
+}
+
+function fieldsOf(found: Value | undefined): Fields {
+  return new Map(found?.kind === 'map' ? found.entries.map(({ key, value: field }) => [key, field]) : []);
+}
+
+function listOf(found: Value | undefined): readonly Value[] {
+  return found?.kind === 'list' ? found.items : [];
+}
+
+function textOf(found: Value | undefined): string | null {
+  return found?.kind === 'text' || found?.kind === 'bare' ? found.text : null;
+}

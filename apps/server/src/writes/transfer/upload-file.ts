@@ -1,0 +1,190 @@
+import { type FileHandle, open, rm } from 'node:fs/promises';
+import {
+  type AclView,
+  type ImportFinding,
+  importFinding,
+  importFormat,
+  type TextExportedNode,
+} from '@vivarium/contract';
+import Type, { type Static } from 'typebox';
+import { refuse } from '../../base/faults.ts';
+import { fits } from '../../base/fits.ts';
+import { cleanText } from './clean-text.ts';
+import type { FormatReader, FoundNode } from './found-node.ts';
+import { inOrder } from './in-order.ts';
+import { Intake, type Slice } from './intake.ts';
+import { aclOf } from './node-line.ts';
+import { readerFor, START_BYTES } from './recognise.ts';
+
+const WINDOW_BYTES = 1_048_576;
+const PIECE_BYTES = 262_144;
+
+/** First line of a converted upload. Imports read only this format, whatever the format of the original file. */
+export const uploadHead = Type.Object({
+  format: Type.Literal('vivarium-upload'),
+  version: Type.Literal(1),
+  source: importFormat,
+  root: Type.String(),
+  nodes: Type.Integer(),
+  whole: Type.Boolean(),
+  unreadable: Type.Integer(),
+  notes: Type.Array(importFinding),
+});
+export type UploadHead = Static<typeof uploadHead>;
+
+/** A node to import. Parents precede their children. */
+export interface UploadNode extends Omit<FoundNode, 'kindKnown'> {
+  readonly kindKnown: boolean;
+  /** True if the file only implies this node, for example as a parent. If the node exists, it is left unchanged. */
+  readonly isImplied: boolean;
+  readonly hasChildren: boolean;
+}
+
+/** Any line of a converted upload after the header line. */
+export type UploadLine = { readonly node: UploadNode } | { readonly failure: ImportFinding };
+
+type NodeLine = Partial<TextExportedNode> & {
+  readonly path: string;
+  readonly implied?: true;
+  readonly parent?: true;
+};
+
+/**
+ * Converts an uploaded file of any supported format to `vivarium-upload`, the only format that import jobs read. Uses
+ * `<to>.scratch` as a temporary file.
+ *
+ * @throws BAD_UPLOAD, TOO_LARGE, TOO_MANY_NODES
+ */
+export async function convertUpload(from: string, to: string): Promise<UploadHead> {
+  const scratchPath = `${to}.scratch`;
+  const scratch = await open(scratchPath, 'w+', 0o600);
+  try {
+    const intake = new Intake(scratch);
+    await readAll(from, intake);
+    intake.settle();
+    const isEmpty = intake.slices.size + intake.folders.size === 0;
+    const [first] = intake.failures;
+    if (isEmpty && (intake.format !== 'vivarium' || intake.root === null))
+      throw refuse('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
+    return await writeAll(intake, scratch, to);
+  } finally {
+    await scratch.close();
+    await rm(scratchPath, { force: true });
+  }
+}
+
+async function readAll(from: string, intake: Intake): Promise<void> {
+  let reader: FormatReader | null = null;
+  let start: Buffer[] = [];
+  const begin = async (): Promise<FormatReader> => {
+    const text = Buffer.concat(start);
+    start = [];
+    const chosen = readerFor(text.toString('utf8'), intake);
+    chosen.write(text);
+    await intake.flush();
+    return chosen;
+  };
+  for await (const piece of cleanText(from)) {
+    if (reader === null) {
+      start.push(piece);
+      if (start.reduce((sum, { length }) => sum + length, 0) >= START_BYTES) reader = await begin();
+    } else {
+      reader.write(piece);
+      await intake.flush();
+    }
+  }
+  (reader ?? (await begin())).end();
+  await intake.flush();
+}
+
+async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promise<UploadHead> {
+  const { format: source, isWhole: whole, unreadable, notes, slices } = intake;
+  const root = intake.top();
+  const head: UploadHead = {
+    format: 'vivarium-upload',
+    version: 1,
+    source,
+    root,
+    nodes: slices.size,
+    whole,
+    unreadable,
+    notes,
+  };
+  const file = await open(to, 'w', 0o600);
+  try {
+    let text = [head, ...intake.failures.map((failure) => ({ failure }))].map(lineOf).join('');
+    const slicesOf = new SliceReader(scratch);
+    for (const { path, slice, hasChildren } of inOrder(slices, intake.folders, root)) {
+      const fields = slice === null ? lineOf({ path, implied: true }).trimEnd() : await slicesOf.read(slice);
+      text += `${hasChildren ? `${fields.slice(0, -1)},"parent":true}` : fields}\n`;
+      if (text.length < PIECE_BYTES) continue;
+      await file.appendFile(text);
+      text = '';
+    }
+    await file.appendFile(text);
+  } finally {
+    await file.close();
+  }
+  return head;
+}
+
+/** Reads byte ranges of the temporary file. It reads ahead into a buffer, because most ranges are adjacent. */
+class SliceReader {
+  readonly #file: FileHandle;
+  #window: Buffer = Buffer.alloc(0);
+  #at = 0;
+
+  constructor(file: FileHandle) {
+    this.#file = file;
+  }
+
+  async read({ at, length }: Slice): Promise<string> {
+    if (at < this.#at || at + length > this.#at + this.#window.length) {
+      const buffer = Buffer.allocUnsafe(Math.max(WINDOW_BYTES, length));
+      const { bytesRead } = await this.#file.read(buffer, 0, buffer.length, at);
+      this.#window = buffer.subarray(0, bytesRead);
+      this.#at = at;
+    }
+    return this.#window.toString('utf8', at - this.#at, at - this.#at + length);
+  }
+}
+
+function lineOf(value: object): string {
+  return `${JSON.stringify(value)}\n`;
+}
+
+/** Parses the first line of a converted upload; null for any other line. */
+export function headOf(line: string): UploadHead | null {
+  const value = parse(line);
+  return fits(uploadHead, value) ? value : null;
+}
+
+/** Parses a line after the header of a converted upload, which `convertUpload` has already checked. */
+export function uploadLineOf(line: string): UploadLine {
+  const value = parse(line) as NodeLine | { readonly failure: ImportFinding };
+  if ('failure' in value) return value;
+  const { path, text, base64, acl, kind, ttlMs = null, implied = false, parent = false } = value;
+  const data =
+    text !== undefined ? Buffer.from(text) : base64 !== undefined ? Buffer.from(base64, 'base64') : null;
+  const entries: AclView[] | null = acl?.map(aclOf).filter((entry) => entry !== null) ?? null;
+  return {
+    node: {
+      path,
+      data,
+      acl: entries,
+      kind: (kind ?? 'persistent') as FoundNode['kind'],
+      kindKnown: kind !== undefined,
+      ttlMs,
+      isImplied: implied,
+      hasChildren: parent,
+    },
+  };
+}
+
+function parse(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,30 @@
+import type { CreateModeName, CreateOptions } from '@vivarium/client';
+import type { AclView, CreateKind } from '@vivarium/contract';
+import { refuse } from '../../base/faults.ts';
+
+const MODES: Record<CreateKind, CreateModeName> = {
+  persistent: 'persistent',
+  ephemeral: 'ephemeral',
+  'persistent-sequential': 'persistentSequential',
+  'ephemeral-sequential': 'ephemeralSequential',
+  container: 'container',
+  ttl: 'persistentWithTTL',
+  'ttl-sequential': 'persistentSequentialWithTTL',
+};
+
+/**
+ * Returns the options for `create`.
+ * @throws BAD_REQUEST if `ttlMs` is missing for a TTL kind, or given for any other kind
+ */
+export function createOptions(
+  kind: CreateKind,
+  ttlMs: number | null,
+  acl: readonly AclView[] | undefined,
+): CreateOptions {
+  if ((ttlMs !== null) !== kind.startsWith('ttl')) throw refuse('BAD_REQUEST');
+  return {
+    mode: MODES[kind],
+    ...(acl === undefined ? {} : { acl }),
+    ...(ttlMs === null ? {} : { ttlMs }),
+  };
+}

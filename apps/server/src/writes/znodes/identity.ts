@@ -1,0 +1,81 @@
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { AclView, AuthBody, IdentityView } from '@vivarium/contract';
+import { digestIdOf } from '@vivarium/jute';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { type LockOut, lockOutOf } from '../guard/lock-out.ts';
+
+const TRY_MS = 8_000;
+
+export interface IdentityOptions {
+  readonly client: () => ZooKeeper;
+  readonly clients: EnsembleClients;
+  readonly audit: AuditLog;
+  readonly connection: string;
+}
+
+/**
+ * Adds credentials (`addAuth`) to the dashboard's own ZooKeeper session. Remembers the hashes of `digest` credentials,
+ * so that it can recognise them in an ACL.
+ */
+export class Identity {
+  readonly #options: IdentityOptions;
+  readonly #digestIds: string[] = [];
+
+  constructor(options: IdentityOptions) {
+    this.#options = options;
+  }
+
+  async read(): Promise<IdentityView> {
+    return { identities: await identitiesOf(this.#options.client()) };
+  }
+
+  /**
+   * Checks whether the dashboard could still change a node's ACL after setting it to `acl`. Returns null if it could,
+   * and otherwise the error code LOCKS_DASHBOARD or LOCKS_EVERYBODY.
+   */
+  async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
+    const { clients } = this.#options;
+    return lockOutOf(acl, { ...(await this.read()), digestIds: [...clients.digestIds, ...this.#digestIds] });
+  }
+
+  /** @throws AUTHFAILED if the members refuse the credentials; the session continues without them */
+  async add({ scheme, auth }: AuthBody, { who, from }: Author): Promise<IdentityView> {
+    const { client, clients, audit, connection } = this.#options;
+    const own = client();
+    // ZooKeeper ends a session whose credentials it refuses, so try them on a separate session first.
+    const trial = clients.open({ requestDeadlineMs: TRY_MS, sessionTimeoutMs: TRY_MS });
+    try {
+      await trial.connect();
+      await trial.addAuth(scheme, auth);
+      // Some servers reply to `addAuth` before they end the session, so read a znode to check that the session is
+      // alive.
+      await trial.exists('/');
+    } catch (error) {
+      if (error instanceof ZooKeeperError && error.codeName === 'SESSIONEXPIRED') throw refuse('AUTHFAILED');
+      throw error;
+    } finally {
+      void trial.close({ deadlineMs: 500 });
+    }
+    const entry = { who, from, connection, op: 'addAuth', about: scheme };
+    const record = await audit.beginGuard(entry);
+    await own.addAuth(scheme, auth);
+    if (scheme === 'digest') this.#digestIds.push(digestIdOf(auth));
+    await audit.end([[record, 'ok']]).catch(() => undefined);
+    return this.read();
+  }
+}
+
+/** Returns the identities that the server has for a session; null if the server is older than ZooKeeper 3.7. */
+export async function identitiesOf(client: ZooKeeper): Promise<IdentityView['identities']> {
+  try {
+    return (await client.whoAmI()).map(({ scheme, user }) => ({ scheme, id: user }));
+  } catch (error) {
+    const isOld =
+      error instanceof ZooKeeperError && ['UNIMPLEMENTED', 'MARSHALLINGERROR'].includes(error.codeName);
+    if (isOld) return null;
+    throw error;
+  }
+}

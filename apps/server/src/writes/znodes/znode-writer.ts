@@ -1,0 +1,267 @@
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type {
+  AclBody,
+  AclView,
+  CreateBody,
+  DeleteBody,
+  SetBody,
+  StatView,
+  UndoOffer,
+} from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import { parentOf } from '../../base/paths.ts';
+import { sha256 } from '../../storage/audit/audit-log.ts';
+import { statViewOf } from '../../tree/stat-view.ts';
+import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
+import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
+import { type Inverse, isUnheard, type NodeInverse, unheardCreate } from '../guard/inverse.ts';
+import type { UndoStore } from '../guard/undo-store.ts';
+import { undoableWrite, undoId } from '../guard/undoable-write.ts';
+import { createOptions } from './create-options.ts';
+
+const DATA_BYTES_MAX = 1_048_576;
+/** Number of parents created in one batch. The limit keeps the last create of a batch from timing out. */
+const PARENTS_AT_ONCE = 64;
+
+export interface ZnodeWriterOptions {
+  /** Returns the ZooKeeper client; throws CONNECTIONLOSS while disconnected. */
+  readonly client: () => ZooKeeper;
+  readonly reader: ZnodeReader;
+  readonly writes: GuardedWrites;
+  readonly undo: UndoStore;
+}
+
+/** Result of a write, and the offer to undo it. */
+export interface Done<T> {
+  readonly value: T;
+  readonly undo?: UndoOffer;
+}
+
+/**
+ * Writes znodes on behalf of dashboard users. A write fails if the znode has changed since the user saw it. Each write
+ * is checked and audited by `GuardedWrites`, and stores an undo record.
+ */
+export class ZnodeWriter {
+  readonly #options: ZnodeWriterOptions;
+
+  constructor(options: ZnodeWriterOptions) {
+    this.#options = options;
+  }
+
+  /** Creates a znode and returns its path. */
+  async create(body: CreateBody, author: Author): Promise<Done<string>> {
+    const data = bytesOf(body.data);
+    const options = createOptions(body.kind, body.ttlMs ?? null, body.acl);
+    const client = this.#options.client();
+    if (body.parents === true) await this.#makeParents(body.path, body.acl, author);
+    const planned = {
+      intent: {
+        op: 'create',
+        path: body.path,
+        expectsVersion: null,
+        oldSha256: null,
+        newSha256: sha256(data),
+      },
+      write: () => client.create(body.path, data, options),
+    } as const;
+    // Prepare the undo in advance, in case the reply is lost. Skip sequential nodes, whose name is not known yet, and
+    // ephemeral nodes, which are deleted with our session.
+    const isPlain = !body.kind.includes('sequential') && body.kind !== 'ephemeral';
+    const back = isPlain ? unheardCreate(body.path, data, client.lastZxid) : null;
+    const { writes, undo } = this.#options;
+    const { value: made, seq } = await undoableWrite(writes, undo, planned, back, author);
+    const czxid = statViewOf(made.stat).czxid;
+    return this.#kept(made.path, seq, { op: 'delete', path: made.path, version: 0, czxid });
+  }
+
+  /** Sets a znode's data and returns the new stat. A BADVERSION or RECREATED error includes the current node. */
+  async set(body: SetBody, author: Author): Promise<Done<StatView>> {
+    const data = bytesOf(body.data);
+    const { view: before } = await this.#expect(body);
+    const client = this.#options.client();
+    const { path, czxid } = body;
+    const back = (version: number): Inverse => ({ op: 'setData', path, data: before.data, version, czxid });
+    const { value: stat, seq } = await this.#atVersion(body.path, author, back(body.version + 1), {
+      intent: {
+        op: 'setData',
+        path: body.path,
+        expectsVersion: body.version,
+        oldSha256: sha256(Buffer.from(before.data, 'base64')),
+        newSha256: sha256(data),
+      },
+      write: () => client.setData(body.path, data, { version: body.version }),
+    });
+    const view = statViewOf(stat);
+    return this.#kept(view, seq, back(view.version));
+  }
+
+  async delete(body: DeleteBody, author: Author): Promise<Done<null>> {
+    const { view: before, made } = await this.#expect(body);
+    const client = this.#options.client();
+    const { kind, ttlMs } = made;
+    // Offer no undo for an ephemeral node, which belongs to its session. Also offer none if we cannot read the full
+    // ACL, because the undo could not restore it.
+    const isHidden = before.aclFault !== null || isMasked(before.acl);
+    const { path, data, acl } = before;
+    const back: Inverse | null =
+      kind === 'ephemeral' || isHidden ? null : { op: 'create', path, data, acl, kind, ttlMs };
+    const { seq } = await this.#atVersion(body.path, author, back, {
+      intent: {
+        op: 'delete',
+        path: body.path,
+        expectsVersion: body.version,
+        oldSha256: sha256(Buffer.from(before.data, 'base64')),
+        newSha256: null,
+      },
+      write: () => client.delete(body.path, { version: body.version }),
+    });
+    return back === null ? { value: null } : this.#kept(null, seq, back);
+  }
+
+  /** Sets a znode's ACL and returns the new stat. Fails with BADVERSION if the ACL changed since the user saw it. */
+  async setAcl(body: AclBody, author: Author): Promise<Done<StatView>> {
+    const { view: before } = await this.#options.reader.read(body.path);
+    if (before.stat.czxid !== body.czxid) throw refuse('RECREATED', { current: before });
+    if (before.stat.aversion !== body.aversion) throw refuse('BADVERSION', { current: before });
+    const client = this.#options.client();
+    const isHidden = before.aclFault !== null || isMasked(before.acl);
+    const { path, acl } = before;
+    const { czxid } = body;
+    const back = (version: number): Inverse | null =>
+      isHidden ? null : { op: 'setACL', path, acl, version, czxid };
+    const { value: stat, seq } = await this.#atVersion(body.path, author, back(body.aversion + 1), {
+      intent: {
+        op: 'setACL',
+        path: body.path,
+        expectsVersion: body.aversion,
+        oldSha256: before.aclFault === null ? sha256(JSON.stringify(before.acl)) : null,
+        newSha256: sha256(JSON.stringify(body.acl)),
+      },
+      write: () => client.setACL(body.path, body.acl, { version: body.aversion }),
+    });
+    const view = statViewOf(stat);
+    const inverse = back(view.aversion);
+    return inverse === null ? { value: view } : this.#kept(view, seq, inverse);
+  }
+
+  /**
+   * Undoes a write by applying its stored inverse. Returns an offer to undo this undo.
+   * @throws NOT_UNDOABLE
+   */
+  async undo(step: NodeInverse, author: Author): Promise<UndoOffer | undefined> {
+    const { path } = step;
+    if (step.op === 'create') {
+      const { data, kind, acl, ttlMs } = step;
+      const body = { path, data: data ?? '', kind, acl, ...(ttlMs === null ? {} : { ttlMs }) };
+      return (await this.create(body, author)).undo;
+    }
+    if (step.op === 'setData') return (await this.set({ ...step, data: step.data ?? '' }, author)).undo;
+    if (step.op === 'setACL') return (await this.setAcl({ ...step, aversion: step.version }, author)).undo;
+    return (await this.delete({ path, version: step.version, czxid: await this.#czxidOf(step) }, author))
+      .undo;
+  }
+
+  /**
+   * Returns the czxid of the node that the undo must delete. If the reply to the create was lost, the czxid was not
+   * stored. In that case, reads the node and checks by its data and stat that this create made it.
+   * @throws NOT_UNDOABLE
+   */
+  async #czxidOf(step: Extract<NodeInverse, { op: 'delete' }>): Promise<string> {
+    if (step.czxid !== null) return step.czxid;
+    const { data, stat } = await this.#options.client().getData(step.path);
+    if (!isUnheard(step, data, stat)) throw refuse('NOT_UNDOABLE');
+    return hex64(stat.czxid);
+  }
+
+  /** Creates the missing parents in batches, because a path may have thousands. */
+  async #makeParents(path: string, acl: readonly AclView[] | undefined, author: Author): Promise<void> {
+    const client = this.#options.client();
+    const missing = await missingParents(client, path);
+    for (let from = 0; from < missing.length; from += PARENTS_AT_ONCE) {
+      const planned = missing.slice(from, from + PARENTS_AT_ONCE).map((parent) => ({
+        intent: {
+          op: 'create' as const,
+          path: parent,
+          expectsVersion: null,
+          oldSha256: null,
+          newSha256: sha256(''),
+        },
+        write: () => client.create(parent, '', acl === undefined ? {} : { acl }),
+      }));
+      for (const written of await this.#options.writes.batch(planned, author)) {
+        if (written.ok) continue;
+        const { error } = written;
+        // Ignore NODEEXISTS: another client has created this parent in the meantime.
+        if (!(error instanceof ZooKeeperError) || error.codeName !== 'NODEEXISTS') throw error;
+      }
+    }
+  }
+
+  async #kept<T>(value: T, seq: number, inverse: Inverse): Promise<Done<T>> {
+    // The write succeeded; a failure to store its undo record must not fail the request.
+    const undo = await this.#options.undo.keep(undoId(seq), [inverse]).catch(() => null);
+    return undo === null ? { value } : { value, undo };
+  }
+
+  /**
+   * Reads the node and checks that it is the one that the author saw. ZooKeeper compares only versions, which start at
+   * 0 again when a node is recreated, so the czxid is compared here. One race remains undetected: the node is recreated
+   * with the same version between this check and the write.
+   */
+  async #expect(body: { path: string; version: number; czxid: string }): Promise<NodeRead> {
+    const now = await this.#options.reader.read(body.path);
+    const { view } = now;
+    if (view.stat.czxid !== body.czxid) throw refuse('RECREATED', { current: view });
+    if (view.stat.version !== body.version) throw refuse('BADVERSION', { current: view });
+    return now;
+  }
+
+  async #atVersion<T>(
+    path: string,
+    author: Author,
+    back: Inverse | null,
+    planned: PlannedWrite<T>,
+  ): Promise<{ value: T; seq: number }> {
+    const { writes, undo } = this.#options;
+    try {
+      return await undoableWrite(writes, undo, planned, back, author);
+    } catch (error) {
+      if (!(error instanceof ZooKeeperError) || error.codeName !== 'BADVERSION') throw error;
+      const { view: current } = await this.#options.reader.read(path);
+      throw refuse('BADVERSION', { current });
+    }
+  }
+}
+
+/**
+ * Returns the ancestors of `path` that do not exist, from the top down. If a node exists, so do all its ancestors, so a
+ * binary search can find the first missing one.
+ */
+async function missingParents(client: ZooKeeper, path: string): Promise<string[]> {
+  const parents: string[] = [];
+  for (let at = parentOf(path); at !== null && at !== '/'; at = parentOf(at)) parents.push(at);
+  parents.reverse();
+  let first = 0;
+  for (let end = parents.length; first < end; ) {
+    const middle = (first + end) >> 1;
+    if ((await client.exists(parents[middle] as string)) === null) end = middle;
+    else first = middle + 1;
+  }
+  return parents.slice(first);
+}
+
+/**
+ * Whether ZooKeeper has masked the digests in an ACL. A client without the admin permission reads them as `user:x`, so
+ * writing the ACL back would change it.
+ */
+export function isMasked(acl: readonly AclView[]): boolean {
+  return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
+}
+
+function bytesOf(base64: string): Uint8Array {
+  const data = Buffer.from(base64, 'base64');
+  if (data.length > DATA_BYTES_MAX) throw refuse('TOO_LARGE');
+  return data;
+}

@@ -1,0 +1,215 @@
+import { once } from 'node:events';
+import type {
+  AuditPage,
+  Fault,
+  GuardView,
+  JobView,
+  NodeView,
+  ServerMessage,
+  ShellResult,
+} from '@vivarium/contract';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { WebSocket } from 'ws';
+import type { Asker } from '../../asker.ts';
+import { declared, line, signedIn, TestSettings } from './team.ts';
+import { startTeamPage, type TeamPage } from './team-page.ts';
+
+const WRITES = { mode: null, protect: [], isReasonRequired: false, approval: 'none' } as const;
+const LINES = [
+  line('admin', ['local:ada'], ['*']),
+  line('operator', ['local:olga', 'local:otto'], ['*']),
+  line('editor', ['local:eve'], ['*'], ['/eve']),
+];
+const team = new TestSettings(
+  [
+    declared('pay', { tag: 'PROD' }),
+    declared('strict', { writes: { ...WRITES, isReasonRequired: true, approval: 'subtree' } }),
+    declared('hidden', { mask: ['/secrets'] }),
+  ],
+  LINES,
+);
+let page: TeamPage;
+let ada: Asker;
+let olga: Asker;
+let otto: Asker;
+let eve: Asker;
+
+beforeAll(async () => {
+  page = await startTeamPage(team);
+  [ada, olga, otto, eve] = ['ada', 'olga', 'otto', 'eve'].map((name) =>
+    page.as(signedIn(`local:${name}`)),
+  ) as [Asker, Asker, Asker, Asker];
+});
+afterAll(() => page.close());
+
+const create = (who: Asker, ensemble: string, path: string, guard: object = {}) =>
+  who.post(`/api/c/${ensemble}/tree/create`, {
+    path,
+    data: Buffer.from('a secret').toString('base64'),
+    kind: 'persistent',
+    guard: { reviewed: true, ...guard },
+  });
+const codeOf = (sent: { text: string }) => (JSON.parse(sent.text) as Partial<Fault>).code ?? 'ok';
+const WHY = { reason: 'Move the payout limit', ticket: 'OPS-1' };
+
+it('an ensemble tagged PROD is locked, and unlocks for one person who says why', async () => {
+  expect(codeOf(await create(olga, 'pay', '/limits'))).toBe('LOCKED');
+  const unlock = (who: Asker, reason: string) =>
+    who.post('/api/c/pay/guard', { action: 'unlock', name: 'pay', reason });
+  expect(codeOf(await unlock(eve, WHY.reason))).toBe('NO_RIGHT');
+  expect(codeOf(await unlock(olga, 'because'))).toBe('REASON_SHORT');
+  const guard = (await unlock(olga, WHY.reason)).json<GuardView>();
+  expect([guard.tag, guard.unlock?.reason, guard.unlockedUntilMs !== null]).toEqual([
+    'PROD',
+    WHY.reason,
+    true,
+  ]);
+  expect(codeOf(await create(olga, 'pay', '/limits'))).toBe('ok');
+  expect(codeOf(await create(otto, 'pay', '/others'))).toBe('LOCKED');
+  await olga.post('/api/c/pay/guard', { action: 'lock' });
+  expect(codeOf(await create(olga, 'pay', '/more'))).toBe('LOCKED');
+  const { records } = (await ada.get('/api/c/pay/audit?op=unlock')).json<AuditPage>();
+  expect(records.filter(({ outcome }) => outcome === 'ok').map(({ who, reason }) => [who, reason])).toEqual([
+    ['olga', WHY.reason],
+  ]);
+});
+
+it('writes stay below the paths of the line', async () => {
+  expect(codeOf(await create(eve, 'hidden', '/eve'))).toBe('ok');
+  expect(codeOf(await create(eve, 'hidden', '/eve/own'))).toBe('ok');
+  expect(codeOf(await create(eve, 'hidden', '/evening'))).toBe('NO_RIGHT');
+  const shell = { session: null, line: 'deleteall /', guard: { reviewed: true, confirm: '/zookeeper' } };
+  expect(codeOf(await eve.post('/api/c/hidden/shell', shell))).toBe('NO_RIGHT');
+});
+
+it('each write needs a reason and a ticket where the file demands them', async () => {
+  expect(codeOf(await create(olga, 'strict', '/apps', { reason: 'only a reason' }))).toBe('REASON_NEEDED');
+  expect(codeOf(await create(olga, 'strict', '/apps', WHY))).toBe('ok');
+  expect(codeOf(await create(olga, 'strict', '/apps/a', WHY))).toBe('ok');
+});
+
+async function planned(who: Asker): Promise<JobView> {
+  const { id } = await who.start('/api/c/strict/bulk/delete-plan', { path: '/apps' });
+  const plan = await until(who, id, isOver);
+  return who.start('/api/c/strict/bulk/delete', {
+    plan: plan.id,
+    digest: plan.digest,
+    guard: { reviewed: true, ...WHY },
+  });
+}
+const jobOf = (who: Asker, id: string) => who.get(`/api/c/strict/jobs/one?id=${id}`);
+async function until(who: Asker, id: string, isSo: (job: JobView) => boolean): Promise<JobView> {
+  for (;;) {
+    const { job } = (await jobOf(who, id)).json<{ job: JobView }>();
+    if (isSo(job)) return job;
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  }
+}
+const isWaiting = ({ fault }: JobView) => fault?.code === 'APPROVAL_NEEDED';
+const isOver = ({ endedAtMs }: JobView) => endedAtMs !== null;
+
+it('a write to a subtree waits for approval, which is void once the subtree changes', async () => {
+  const approve = (who: Asker, id: string, more: object = {}) =>
+    who.post('/api/c/strict/jobs/approve', { id, ...more });
+  const { id } = await planned(olga);
+  expect((await until(olga, id, isWaiting)).state).toBe('waiting');
+  expect(codeOf(await approve(olga, id))).toBe('OWN_PLAN');
+  expect(codeOf(await approve(eve, id))).toBe('NO_RIGHT');
+  expect(codeOf(await approve(olga, id, { alone: 'the site is down' }))).toBe('NO_RIGHT');
+  expect(codeOf(await create(otto, 'strict', '/apps/b', WHY))).toBe('ok');
+  expect(codeOf(await approve(otto, id))).toBe('ok');
+  expect((await until(olga, id, isOver)).fault?.code).toBe('SUBTREE_CHANGED');
+
+  const alone = await planned(ada);
+  await until(ada, alone.id, isWaiting);
+  expect(codeOf(await approve(ada, alone.id, { alone: 'the site is down' }))).toBe('ok');
+  expect((await until(ada, alone.id, isOver)).state).toBe('done');
+  const { messages } = (await ada.get('/api/c/strict/alerts')).json<{
+    messages: { alert: { rule: string; about: string } }[];
+  }>();
+  expect(messages[0]?.alert).toMatchObject({ rule: 'no-approval' });
+  expect(messages[0]?.alert.about).toContain('the site is down');
+
+  const shell = { session: null, line: 'deleteall /apps', guard: { reviewed: true, ...WHY } };
+  expect(codeOf(await ada.post('/api/c/strict/shell', shell))).toBe('SUBTREE_BY_JOB');
+});
+
+it('masked values are hidden, and each reveal is recorded', async () => {
+  await create(ada, 'hidden', '/secrets');
+  await create(ada, 'hidden', '/secrets/key');
+  const at = '/api/c/hidden/tree/node?path=/secrets/key';
+  for (const who of [olga, ada]) {
+    const node = (await who.get(at)).json<NodeView>();
+    expect([node.data, node.isMasked]).toEqual(['', true]);
+  }
+  expect(codeOf(await olga.get(`${at}&reveal=true`))).toBe('NO_RIGHT');
+  const shown = (await ada.get(`${at}&reveal=true`)).json<NodeView>();
+  expect(Buffer.from(shown.data, 'base64').toString()).toBe('a secret');
+  const all = await olga.post('/api/c/hidden/tree/data', { paths: ['/secrets/key', '/eve'] });
+  expect(all.json<{ data: (string | null)[] }>().data.map((each) => each === null)).toEqual([true, false]);
+  const conflict = { path: '/secrets/key', data: '', version: 7, guard: { reviewed: true } };
+  expect((await olga.post('/api/c/hidden/tree/set', conflict)).text).not.toContain(shown.data);
+
+  const get = { session: null, line: 'get /secrets/key' };
+  expect(codeOf(await olga.post('/api/c/hidden/shell', get))).toBe('NO_RIGHT');
+  const printed = (await ada.post('/api/c/hidden/shell', get)).json<ShellResult>();
+  expect(JSON.stringify(printed.lines)).toContain('a secret');
+
+  const query = { under: '/', query: 'secret', in: ['data'], as: 'text', matchCase: true };
+  const found = async (who: Asker) => {
+    const { job } = (await who.post('/api/c/hidden/bulk/search', query)).json<{ job: JobView }>();
+    for (;;) {
+      const now = (await who.get(`/api/c/hidden/jobs/one?id=${job.id}`)).json<{ job: JobView }>().job;
+      if (now.endedAtMs !== null) return now.itemsFound;
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }
+  };
+  const [forAda, forOlga] = [await found(ada), await found(olga)];
+  expect(forAda - forOlga).toBe(2);
+  const copy = { kind: 'copy', path: '/secrets', target: '/open', guard: { reviewed: true } };
+  expect(codeOf(await olga.post('/api/c/hidden/bulk/copy', copy))).toBe('NO_RIGHT');
+
+  const { records } = (await ada.get('/api/c/hidden/audit?op=reveal')).json<AuditPage>();
+  expect(records.map(({ who, path }) => [who, path])).toEqual([
+    ['ada', '/'],
+    ['ada', '/secrets/key'],
+    ['ada', '/secrets/key'],
+  ]);
+});
+
+it('everybody reads their own audit records, and only those of the ensemble', async () => {
+  const { records } = (await olga.get('/api/c/hidden/audit')).json<AuditPage>();
+  expect(records.length).toBeGreaterThan(0);
+  expect(records.filter(({ who, connection }) => who !== 'olga' || connection !== 'hidden')).toEqual([]);
+  expect(codeOf(await olga.get('/api/c/hidden/audit?who=ada'))).toBe('NO_RIGHT');
+});
+
+it('users can add a login to their own shell, but not to the shared connection', async () => {
+  const body = { scheme: 'digest', auth: 'ada:secret' };
+  expect(codeOf(await ada.post('/api/c/hidden/identity', body))).toBe('IDENTITY_SHARED');
+  const shell = { session: null, line: 'addauth digest ada:secret' };
+  expect(codeOf(await ada.post('/api/c/hidden/shell', shell))).toBe('ok');
+});
+
+it('a lost role closes open pages and stops running jobs', async () => {
+  const socket = new WebSocket(`${page.base.replace('http', 'ws')}/api/c/strict/stream`, {
+    headers: otto.headers,
+  });
+  const messages: ServerMessage[] = [];
+  socket.on('message', (data) => messages.push(JSON.parse(String(data))));
+  await once(socket, 'open');
+  const { ticket } = (await otto.post('/api/ticket', {})).json<{ ticket: string }>();
+  socket.send(JSON.stringify({ type: 'hello', ticket }));
+  await create(ada, 'strict', '/many', WHY);
+  await create(ada, 'strict', '/many/one', WHY);
+  const copy = { kind: 'copy', path: '/many', target: '/copied', guard: { reviewed: true, ...WHY } };
+  const job = await otto.start('/api/c/strict/bulk/copy', copy);
+  await until(otto, job.id, isWaiting);
+  team.grant(LINES.slice(0, 1));
+  await once(socket, 'close');
+  expect(messages.at(-1)).toMatchObject({ type: 'refused', fault: { code: 'NO_RIGHT' } });
+  expect(codeOf(await otto.get('/api/c/strict/guard'))).toBe('NO_RIGHT');
+  await ada.post('/api/c/strict/jobs/approve', { id: job.id });
+  expect((await until(ada, job.id, isOver)).fault?.code).toBe('NO_RIGHT');
+  team.grant(LINES);
+});

@@ -1,0 +1,83 @@
+import { readFileSync } from 'node:fs';
+import type { ApplicationView } from '@vivarium/contract';
+import { findApplications } from '../../../src/features/applications/application-registry.ts';
+import type { SampledNode, TreeSample, Unread } from '../../../src/tree/tree-sample.ts';
+
+/** Data as text or base64, and the owner of an ephemeral node. */
+interface RecordedNode {
+  readonly text?: string;
+  readonly base64?: string;
+  readonly session?: string;
+}
+
+/** A tree from a file that maps paths to nodes. Ancestors that the file omits exist without data. */
+export class RecordedTree implements TreeSample {
+  readonly #nodes = new Map<string, RecordedNode>();
+  readonly #children = new Map<string, Set<string>>();
+  readonly #secret = new Set<string>();
+
+  constructor(nodes: Readonly<Record<string, RecordedNode>>, above = '') {
+    for (const [path, node] of Object.entries(nodes)) this.#add(`${above}${path}`, node);
+  }
+
+  /** Reads `trees/NAME.json`, and prefixes every path in it with `above`. */
+  static read(name: string, above = ''): RecordedTree {
+    const text = readFileSync(new URL(`trees/${name}.json`, import.meta.url), 'utf8');
+    return new RecordedTree(JSON.parse(text) as Record<string, RecordedNode>, above);
+  }
+
+  /** Removes a node and everything below. */
+  delete(path: string): this {
+    for (const each of [...this.#nodes.keys()])
+      if (each === path || each.startsWith(`${path}/`)) this.#nodes.delete(each);
+    const slash = path.lastIndexOf('/');
+    this.#children.get(path.slice(0, slash) || '/')?.delete(path.slice(slash + 1));
+    return this;
+  }
+
+  /** Moves a node and everything below it. */
+  move(from: string, to: string): this {
+    const moved = [...this.#nodes].filter(([path]) => path === from || path.startsWith(`${from}/`));
+    this.delete(from);
+    for (const [path, node] of moved) this.#add(`${to}${path.slice(from.length)}`, node);
+    return this;
+  }
+
+  /** Makes a node unreadable: later requests for its data and its children are refused. */
+  hide(path: string): this {
+    this.#secret.add(path);
+    return this;
+  }
+
+  async node(path: string): Promise<SampledNode | Unread> {
+    const node = this.#nodes.get(path);
+    if (node === undefined) return 'absent';
+    const { text = '', base64, session } = node;
+    const data = base64 === undefined ? Buffer.from(text) : Buffer.from(base64, 'base64');
+    return {
+      data: this.#secret.has(path) ? null : data,
+      session: session === undefined ? null : BigInt(session),
+      childCount: this.#children.get(path)?.size ?? 0,
+    };
+  }
+
+  async names(path: string): Promise<readonly string[] | Unread> {
+    if (!this.#nodes.has(path)) return 'absent';
+    return this.#secret.has(path) ? 'unknown' : [...(this.#children.get(path) ?? [])].sort();
+  }
+
+  #add(path: string, node: RecordedNode): void {
+    this.#nodes.set(path, node);
+    if (path === '/') return;
+    const slash = path.lastIndexOf('/');
+    const parent = path.slice(0, slash) || '/';
+    if (!this.#nodes.has(parent)) this.#add(parent, {});
+    const siblings = this.#children.get(parent) ?? new Set();
+    this.#children.set(parent, siblings.add(path.slice(slash + 1)));
+  }
+}
+
+/** Returns the applications in a tree. Session aliases have the form `s-<session id in hex>`. */
+export async function applicationsIn(tree: TreeSample): Promise<readonly ApplicationView[]> {
+  return (await findApplications(tree, (session) => `s-${session.toString(16)}`)).applications;
+}

@@ -1,0 +1,64 @@
+import { ZooKeeper } from '@vivarium/client';
+import type { Change, OutlineView } from '@vivarium/contract';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { PageClient } from '../../page-client.ts';
+
+let dashboard: TestDashboard;
+let page: PageClient;
+let other: ZooKeeper;
+
+beforeAll(async () => {
+  dashboard = await startTestDashboard();
+  page = await PageClient.enter(dashboard.serving);
+  other = new ZooKeeper(dashboard.member);
+  await other.connect();
+  page.socket.send(JSON.stringify({ type: 'look', open: [], focus: null, outline: true }));
+});
+
+afterAll(async () => {
+  page.socket.close();
+  await other.close();
+  await dashboard.close();
+});
+
+/** Waits until the stream sends an outline of the tree for which `isWanted` returns true. */
+async function outline(isWanted: (outline: OutlineView) => boolean): Promise<OutlineView> {
+  const fits = (change: Change) => change.kind === 'outline' && isWanted(change.outline);
+  const change = await page.change(fits);
+  if (change.kind !== 'outline') throw new Error('not an outline');
+  return change.outline;
+}
+
+describe('the outline of a real tree without a replica', () => {
+  it('is empty while only ZooKeeper’s own znodes exist', async () => {
+    expect(await outline(() => true)).toMatchObject({ root: '/', znodes: 0, applications: [], nodes: [] });
+  });
+
+  it('has every znode of a small tree, with sizes and writes', async () => {
+    await other.create('/app', 'abc');
+    await other.create('/app/queue');
+    await other.create('/app/queue/item', '12345');
+    await other.create('/garden');
+    const { applications, nodes, znodes } = await outline((each) => each.znodes === 4);
+    expect(znodes).toBe(4);
+    expect(applications).toMatchObject([
+      { path: '/app', znodes: 3, bytes: 8, ephemerals: 0, writes: 3 },
+      { path: '/garden', znodes: 1, writes: 1 },
+    ]);
+    expect(nodes?.map(({ path }) => path)).toEqual(['/app', '/garden', '/app/queue', '/app/queue/item']);
+  });
+
+  it('has only the parts of a larger tree, whose znodes the server counts', async () => {
+    const paths = Array.from({ length: 400 }, (_, at) => `/app/queue/n${at}`);
+    await Promise.all(paths.map((path) => other.create(path)));
+    const { applications, nodes } = await outline(
+      (each) => each.nodes === null && (each.applications[0]?.znodes ?? 0) > 400,
+    );
+    expect(nodes).toBeNull();
+    expect(applications).toMatchObject([
+      { path: '/app', znodes: 403, bytes: null, parts: [{ path: '/app/queue', children: 401 }] },
+      { path: '/garden', znodes: 1, parts: [] },
+    ]);
+  });
+});

@@ -1,0 +1,146 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { holdersOf, inLine, waitsFor } from '../../../src/features/recipes/line-facts.ts';
+import { accessOf, lineName } from '../../../src/features/recipes/line-name.ts';
+import { recognise, type Shape } from '../../../src/features/recipes/shape.ts';
+
+const UUID = '0b5f3a52-6f1c-4d7e-9f0a-111111111111';
+const number = (at: number) => String(at).padStart(10, '0');
+
+function shape(path: string, names: readonly string[], ephemeral: boolean | null, more: Partial<Shape> = {}) {
+  const known = new Map(names.map((name) => [name, ephemeral ?? false]));
+  // `cversion` counts child creates plus deletes. This value means 100 creates, of which only `names` remain.
+  const counted = { cversion: 200 - names.length, numChildren: names.length };
+  return { path, names, ephemeral: known, counted, dataLength: 0, version: 0, isEphemeral: false, ...more };
+}
+
+describe('name of a sequential node', () => {
+  it.each([
+    [`_c_${UUID}-lock-${number(3)}`, 'lock-', 3, true],
+    [`_c_${UUID}-__READ__${number(12)}`, '__READ__', 12, true],
+    ['master-0000000007', 'master-', 7, false],
+    [`${'a'.repeat(32)}__lock__${number(1)}`, '__lock__', 1, false],
+    ['qn-0000000000', 'qn-', 0, false],
+    ['0000000009', '', 9, false],
+    ['lock-1700000000', 'lock-', 1_700_000_000, false],
+    ['lock--2147483648', 'lock-', -2_147_483_648, false],
+    ['lock--1000000000', 'lock-', -1_000_000_000, false],
+    ['n_-000000001', 'n_', -1, false],
+    ['-999999999', '', -999_999_999, false],
+  ])('is parsed: %s', (name, prefix, at, isProtected) => {
+    expect(lineName(name)).toEqual({ name, prefix, number: at, isProtected });
+  });
+
+  it('is not parsed without a number from a server', () => {
+    for (const name of [
+      'lock',
+      'lock-1',
+      'a-000000001',
+      '',
+      'host,16020,1700000000123',
+      'dubbo%3A%2F%2F10.0.0.1%3Ftimestamp%3D1700000000123',
+      'v20000000001',
+      'x-9999999999',
+      'x--2147483649',
+    ])
+      expect([name, lineName(name)]).toEqual([name, null]);
+  });
+});
+
+describe('recipe recognition', () => {
+  it.each([
+    ['lock', 'certain', '/x', [`_c_${UUID}-lock-${number(0)}`], true],
+    ['lock', 'certain', '/x', [`_c_${UUID}-__WRIT__${number(0)}`], true],
+    ['lock', 'likely', '/x', [`lock-${number(0)}`], true],
+    ['lock', 'likely', '/locks/a', [`x-${number(0)}`, `x-${number(1)}`], true],
+    ['group', 'possible', '/x', [`x-${number(0)}`], true],
+    ['group', 'likely', '/workers', [`x-${number(0)}`], true],
+    ['election', 'certain', '/x', [`_c_${UUID}-latch-${number(0)}`], true],
+    ['election', 'likely', '/x', [`master-${number(0)}`], true],
+    ['election', 'likely', '/app/leader', [`x${number(0)}`], true],
+    ['queue', 'certain', '/x', [`qn-${number(0)}`, `qn-${number(1)}`], false],
+    ['queue', 'likely', '/x', [`queue-${number(0)}`], false],
+    ['queue', 'likely', '/jobs', [`job-${number(0)}`, `job-${number(1)}`], false],
+    ['group', 'likely', '/brokers/ids', ['1', '2'], true],
+    ['group', 'possible', '/x', ['a', 'b'], true],
+  ] as const)(
+    'recognizes a %s (%s) at %s with the children %j',
+    (kind, confidence, path, names, ephemeral) => {
+      const found = recognise(shape(path, names, ephemeral));
+      expect(found).toMatchObject({ kind, confidence });
+      expect(found?.evidence.length).toBeGreaterThan(0);
+    },
+  );
+
+  it.each([
+    [
+      'Dubbo providers',
+      '/dubbo/com.example.OrderService/providers',
+      [
+        'dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.example.OrderService%3Fside%3Dprovider%26timestamp%3D1700000000123',
+        'dubbo%3A%2F%2F10.0.0.2%3A20880%2Fcom.example.OrderService%3Fside%3Dprovider%26timestamp%3D1700000000456',
+      ],
+    ],
+    ['HBase region servers', '/hbase/rs', ['rs-1,16020,1700000000123', 'rs-2,16020,1700000000456']],
+    ['names that end in seconds', '/app/workers', ['a-1700000000', 'b-1700000001']],
+  ])('recognizes %s as a group, not as a lock or an election', (_what, path, names) => {
+    expect(recognise(shape(path, names, true))).toMatchObject({ kind: 'group', confidence: 'likely' });
+  });
+
+  it('recognizes a queue only by a typical name and by numbers from its own server', () => {
+    expect(recognise(shape('/x', [`x-${number(0)}`, `x-${number(1)}`], false))).toBeNull();
+    expect(recognise(shape('/jobs', ['job-1700000000', 'job-1700000001'], false))).toBeNull();
+    // The prefix `qn-` is enough to identify a queue, even if the sequence number exceeds the parent's counter. That
+    // happens when nodes were copied from another parent.
+    expect(recognise(shape('/x', [`qn-${number(5_000)}`], false))).toMatchObject({ kind: 'queue' });
+  });
+
+  it('recognizes a node without children as a configuration by its name or its changes', () => {
+    const leaf = (path: string, more: Partial<Shape>) => recognise(shape(path, [], null, more));
+    expect(leaf('/config/app', { dataLength: 3 })).toMatchObject({
+      kind: 'configuration',
+      confidence: 'likely',
+    });
+    expect(leaf('/x', { dataLength: 3, version: 2 })).toMatchObject({ confidence: 'possible' });
+    expect(leaf('/x', { dataLength: 3 })).toBeNull();
+    expect(leaf('/config', {})).toBeNull();
+    expect(leaf('/config/x', { dataLength: 3, isEphemeral: true })).toBeNull();
+  });
+
+  it('recognizes no recipe in folders, claims beside a queue, or mixed children', () => {
+    expect(recognise(shape('/app', ['a', 'b'], false))).toBeNull();
+    expect(recognise(shape('/queue-claims', [`qn-${number(0)}`], true))).toBeNull();
+    const mixed = shape('/x', ['a', `b-${number(0)}`, 'c'], false);
+    expect(recognise({ ...mixed, ephemeral: new Map([['a', true]]) })).toBeNull();
+  });
+});
+
+describe('line of a lock', () => {
+  const names = fc.array(fc.constantFrom('__READ__', '__WRIT__'), { minLength: 1, maxLength: 12 });
+
+  it('is held by several readers or one writer, and each waiting client waits for one ahead', () => {
+    fc.assert(
+      fc.property(names, (prefixes) => {
+        const line = inLine(prefixes.map((prefix, at) => `_c_${UUID}-${prefix}${number(at)}`));
+        const held = holdersOf(line);
+        expect(held).toBeGreaterThan(0);
+        const holders = line.slice(0, held).map(accessOf);
+        expect(holders.length === 1 || holders.every((access) => access === 'read')).toBe(true);
+        // Each waiting client must wait for a client that is ahead of it in the queue.
+        for (let at = held; at < line.length; at += 1) {
+          const ahead = waitsFor(line, at);
+          expect(ahead?.number ?? at).toBeLessThan(at);
+          if (line[at]?.access === 'read') expect(ahead?.access).toBe('write');
+        }
+      }),
+    );
+  });
+
+  it('has one holder for a plain lock, and each client waits for the one ahead', () => {
+    const line = inLine([2, 0, 1].map((at) => `lock-${number(at)}`));
+    expect(line.map(({ number: at }) => at)).toEqual([0, 1, 2]);
+    expect(holdersOf(line)).toBe(1);
+    expect([1, 2].map((at) => waitsFor(line, at)?.number)).toEqual([0, 1]);
+    expect(holdersOf([])).toBe(0);
+  });
+});

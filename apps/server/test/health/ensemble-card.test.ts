@@ -1,0 +1,108 @@
+import type { AlertView, MemberView, StandingView, Stratum } from '@vivarium/contract';
+import { describe, expect, it } from 'vitest';
+import { type CardFacts, cardState } from '../../src/health/ensemble-card.ts';
+
+const NOW = 1_000_000_000;
+const MIN = 60_000;
+const member = (name: string, part: Partial<MemberView> = {}): MemberView =>
+  ({
+    name,
+    state: 'up',
+    mode: 'follower',
+    role: 'voter',
+    lagTxns: 0,
+    connections: 10,
+    polledAtMs: NOW - 1_000,
+    uptimeMs: 60 * MIN,
+    ...part,
+  }) as MemberView;
+const three = [member('a', { mode: 'leader' }), member('b'), member('c')];
+const led: StandingView['verdict'] = {
+  kind: 'led',
+  leader: 1,
+  leaderName: 'a',
+  inStep: 3,
+  voters: 3,
+  needed: 2,
+  silent: [],
+};
+const alert = (rule: AlertView['rule'], sinceMs: number): AlertView => ({
+  rule,
+  about: 'b',
+  value: 5,
+  sinceMs,
+  endedMs: null,
+});
+
+function cardOf(
+  verdict: StandingView['verdict'],
+  members: MemberView[],
+  rest: Partial<CardFacts> & { readonly gapSinceMs?: number } = {},
+) {
+  const standing = { verdict, gapSinceMs: rest.gapSinceMs ?? null } as StandingView;
+  return cardState({
+    nowMs: NOW,
+    ensemble: { members, standing, failovers: [] },
+    txnBuckets: [],
+    alerts: [],
+    ...rest,
+  });
+}
+
+describe('the state of an ensemble in the list of all', () => {
+  it('is healthy since the most recent start of a member', () => {
+    const members = [...three.slice(0, 2), member('c', { uptimeMs: 5 * MIN })];
+    expect(cardOf(led, members)).toMatchObject({
+      state: 'well',
+      sinceMs: NOW - 1_000 - 5 * MIN,
+      leader: 'a',
+      connections: 30,
+    });
+  });
+
+  it('has no quorum since writes stopped', () => {
+    const lost: StandingView['verdict'] = {
+      kind: 'noQuorum',
+      answering: 1,
+      voters: 3,
+      needed: 2,
+      silent: [],
+    };
+    const card = cardOf(lost, three, { gapSinceMs: NOW - 3 * MIN });
+    expect([card.state, card.sinceMs, card.leader, card.lag]).toEqual([
+      'noQuorum',
+      NOW - 3 * MIN,
+      null,
+      null,
+    ]);
+  });
+
+  it('is unknown after 20 s without any answer', () => {
+    const silent = (agoMs: number) =>
+      three.map((each) => ({ ...each, state: 'down' as const, polledAtMs: NOW - agoMs }));
+    const state = (agoMs: number) => cardOf({ kind: 'unreachable', silent: [] }, silent(agoMs)).state;
+    expect([state(10_000), state(21_000)]).toEqual(['attention', 'unknown']);
+  });
+
+  it('needs attention for an alert or a silent member, and soon for a certificate that ends', () => {
+    expect(cardOf(led, three, { alerts: [alert('lag', NOW - MIN)] })).toMatchObject({
+      state: 'attention',
+      sinceMs: NOW - MIN,
+    });
+    expect(cardOf(led, [...three, member('d', { state: 'down' })]).state).toBe('attention');
+    expect(cardOf(led, three, { alerts: [alert('certificate', NOW - MIN)] }).state).toBe('soon');
+  });
+
+  it('names the voter that is furthest behind, and not an observer', () => {
+    const members = [...three, member('d', { lagTxns: 40 }), member('o', { role: 'observer', lagTxns: 900 })];
+    expect(cardOf(led, members).lag).toEqual({ member: 'd', txns: 40 });
+  });
+
+  it('counts the writes of the last ten seconds', () => {
+    const txnBuckets = [0, 1, 2].map(
+      (at): Stratum => ({ atMs: NOW + at * 1_000, spanMs: 1_000, txns: 7, zxid: null }),
+    );
+    expect(cardOf(led, three, { txnBuckets }).writesPerSecond).toBe(7);
+    expect(cardOf(led, three).writesPerSecond).toBeNull();
+  });
+});

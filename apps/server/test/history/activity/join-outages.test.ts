@@ -1,0 +1,56 @@
+import type { AlertView, NoticeFacts } from '@vivarium/contract';
+import { expect, it } from 'vitest';
+import { joinOutages } from '../../../src/history/activity/join-outages.ts';
+import type { Dated } from '../../../src/history/activity/list-parts.ts';
+
+function event(atMs: number, facts: object): Dated {
+  const about = 'members';
+  const rest = { who: null, failover: null, job: null, writes: null };
+  return { atMs, about, told: { kind: 'event', atMs, about, facts: facts as NoticeFacts, ...rest } };
+}
+const down = (atMs: number, name: string) =>
+  event(atMs, { what: 'memberDown', name, cause: '', reason: null });
+const back = (atMs: number, name: string, awayMs: number) =>
+  event(atMs, { what: 'memberBack', name, awayMs });
+const alert = (atMs: number, about: string, endedMs: number | null): Dated => {
+  const view = { rule: 'member-silent', about, value: null, sinceMs: 0, endedMs } as AlertView;
+  return { atMs, about: 'alerts', told: { kind: 'alert', atMs, alert: view } };
+};
+const textOf = ({ atMs, told }: Dated) => {
+  if (told.kind === 'alert') return `${atMs} alert ${told.alert.about} until ${told.alert.endedMs}`;
+  const facts = told.kind === 'event' ? told.facts : null;
+  if (facts?.what !== 'memberDown' && facts?.what !== 'memberBack') return facts?.what;
+  return `${atMs} ${facts.what} ${facts.name} ${facts.awayMs ?? 'away'}`;
+};
+
+it('names members that stop together in one entry, with the longest outage', () => {
+  const events = [
+    down(1_000, 'zk-1'),
+    down(1_400, 'zk-2'),
+    back(4_000, 'zk-2', 2_600),
+    back(5_000, 'zk-1', 4_000),
+  ];
+  expect(joinOutages(events).map(textOf)).toEqual(['1000 memberDown zk-1, zk-2 4000']);
+});
+
+it('lists a member that stays down separately from one that returns', () => {
+  const events = [
+    down(1_000, 'zk-1'),
+    down(1_400, 'zk-2'),
+    back(4_000, 'zk-2', 2_600),
+    back(90_000, 'zk-1', 89_000),
+  ];
+  expect(joinOutages(events).map(textOf)).toEqual([
+    '1000 memberDown zk-1 away',
+    '1400 memberDown zk-2 2600',
+    '90000 memberBack zk-1 89000',
+  ]);
+});
+
+it('shows a resolved problem only once', () => {
+  const events = [alert(60_000, 'zk-1', null), alert(61_000, 'zk-2', null), alert(90_000, 'zk-1', 89_000)];
+  expect(joinOutages(events).map(textOf)).toEqual([
+    '60000 alert zk-1 until 89000',
+    '61000 alert zk-2 until null',
+  ]);
+});

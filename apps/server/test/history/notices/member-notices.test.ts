@@ -1,0 +1,117 @@
+import type { Change, EventView, FailoverSummary } from '@vivarium/contract';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
+import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
+import { Hub } from '../../../src/stream/hub.ts';
+
+const START_MS = 1_000_000;
+
+beforeEach(() => void vi.useFakeTimers({ now: START_MS }));
+afterEach(() => void vi.useRealTimers());
+
+/** Creates a `MemberNotices` and collects its notices in `told`, each with its time in ms since `START_MS`. */
+function watchMembers() {
+  const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
+  const hub = new Hub(viewModel, Date.now);
+  const members = new MemberNotices({ hub, viewModel });
+  const told: (string | number)[][] = [];
+  members.listen((facts, atMs) =>
+    told.push([facts.what, atMs - START_MS, ...(facts.what === 'memberBack' ? [facts.awayMs] : [])]),
+  );
+  const standing = (kind: string): void =>
+    hub.publish({ kind: 'standing', standing: { verdict: { kind } } } as Change);
+  return {
+    members,
+    told,
+    /** Advances the clock by `ms`, then reports that member zk-1 is up or down. */
+    async after(ms: number, what: EventView['what']): Promise<void> {
+      await vi.advanceTimersByTimeAsync(ms);
+      hub.tell(what, { member: 'zk-1', detail: 'refused' });
+    },
+    async failover(failover: Partial<FailoverSummary>): Promise<void> {
+      hub.publish({ kind: 'failover', failover: { state: 'ended', gapMs: 178, ...failover } } as Change);
+      await vi.advanceTimersByTimeAsync(1_000);
+    },
+    async quorum(kind: 'led' | 'noQuorum', forMs: number): Promise<void> {
+      standing(kind);
+      await vi.advanceTimersByTimeAsync(forMs);
+    },
+  };
+}
+
+it('reports a member that stops answering and returns, at the times at which it did', async () => {
+  const { told, after } = watchMembers();
+  await after(0, 'memberUp');
+  await after(1_000, 'memberDown');
+  await after(5_000, 'memberUp');
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(told).toEqual([
+    ['memberDown', 1_000],
+    ['memberBack', 6_000, 5_000],
+  ]);
+});
+
+it('reports neither a member that starts nor one that misses an answer for a moment', async () => {
+  const { told, after } = watchMembers();
+  await after(0, 'memberDown');
+  await after(2_000, 'memberUp');
+  for (let times = 0; times < 5; times++) {
+    await after(500, 'memberDown');
+    await after(20, 'memberUp');
+  }
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(told).toEqual([]);
+});
+
+it('reports one outage for a member that answers now and then while it is overloaded', async () => {
+  const { told, after } = watchMembers();
+  await after(0, 'memberUp');
+  for (let times = 0; times < 4; times++) {
+    await after(500, 'memberDown');
+    await after(1_500, 'memberUp');
+  }
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(told).toEqual([
+    ['memberDown', 500],
+    ['memberBack', 8_000, 7_500],
+  ]);
+});
+
+it('reports a lost quorum once, also of an ensemble whose first election it did not see', async () => {
+  const { told, quorum } = watchMembers();
+  await quorum('noQuorum', 5_000);
+  expect(told).toEqual([]);
+  await quorum('led', 5_000);
+  await quorum('noQuorum', 2_000);
+  await quorum('led', 500);
+  await quorum('noQuorum', 2_000);
+  expect(told.map(([what]) => what)).toEqual(['quorumLost']);
+});
+
+it('reports the return of a member also if Vivarium stops right after it', async () => {
+  const { members, told, after } = watchMembers();
+  await after(0, 'memberUp');
+  await after(500, 'memberDown');
+  await after(2_000, 'memberUp');
+  await vi.advanceTimersByTimeAsync(200);
+  members.close();
+  expect(told.map(([what]) => what)).toEqual(['memberDown', 'memberBack']);
+});
+
+it('reports no election if the leader only stopped answering for a while', async () => {
+  const { told, failover } = watchMembers();
+  await failover({ id: 1, fromLeader: 3, toLeader: 3, toEpoch: null });
+  expect(told).toEqual([]);
+  await failover({ id: 2, fromLeader: 3, toLeader: 3, toEpoch: 2 });
+  expect(told.map(([what]) => what)).toEqual(['elected']);
+});
+
+it('reports an election that has a leader but is not over also if Vivarium stops then', async () => {
+  const { members, told, failover } = watchMembers();
+  const running = { state: 'running', startedAtMs: START_MS + 300, fromLeader: 3 } as const;
+  await failover({ ...running, id: 1, toLeader: null, toEpoch: null });
+  await failover({ ...running, id: 1, toLeader: 2, toEpoch: 2 });
+  expect(told).toEqual([]);
+  members.close();
+  expect(told).toEqual([['elected', 300]]);
+});

@@ -1,0 +1,102 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { NoticeView, RecipeView } from '@vivarium/contract';
+import { afterEach, describe, expect, it } from 'vitest';
+import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
+import { NoticeList } from '../../../src/history/notices/notice-list.ts';
+import { Notices } from '../../../src/history/notices/notices.ts';
+import { RecipeNotices } from '../../../src/history/notices/recipe-notices.ts';
+import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
+import { Hub } from '../../../src/stream/hub.ts';
+
+const DAY_MS = 86_400_000;
+
+describe('important events', () => {
+  it('are one line for each event and its repeats, newest first', () => {
+    const list = new NoticeList();
+    list.add({ what: 'configured', path: '/app.json', version: 1 }, 1_000);
+    list.add({ what: 'joined', path: '/brokers', name: '3' }, 2_000);
+    list.add({ what: 'configured', path: '/app.json', version: 2 }, 3_000);
+    expect(list.all).toMatchObject([
+      { atMs: 3_000, firstAtMs: 1_000, count: 2, facts: { version: 2 } },
+      { atMs: 2_000, count: 1, facts: { what: 'joined' } },
+    ]);
+  });
+
+  it('are kept for seven days', () => {
+    const list = new NoticeList();
+    list.add({ what: 'joined', path: '/brokers', name: '1' }, 0);
+    list.add({ what: 'joined', path: '/brokers', name: '2' }, 2 * DAY_MS);
+    list.add({ what: 'joined', path: '/brokers', name: '3' }, 8 * DAY_MS);
+    expect(list.all.map(({ facts }) => 'name' in facts && facts.name)).toEqual(['3', '2']);
+  });
+});
+
+it('reports a new leader, a member of a group and a changed configuration, but nothing on the first read', () => {
+  const notices = new RecipeNotices();
+  const views = (token: string, moves: object[], version: number) =>
+    [
+      { path: '/masters', facts: { kind: 'election', leader: { name: 'n', text: 'B', token }, lineage: [] } },
+      { path: '/group', facts: { kind: 'group', moves } },
+      { path: '/app.json', facts: { kind: 'configuration', current: { version } } },
+    ] as unknown as RecipeView[];
+  expect(notices.look(views('0x1', [], 1))).toEqual([]);
+  expect(notices.look(views('0x1', [], 1))).toEqual([]);
+  const moves = [{ atMs: 5, id: 'search-1', what: 'left' }];
+  expect(notices.look(views('0x2', moves, 2))).toEqual([
+    { what: 'roleTaken', path: '/masters', name: 'B', how: null },
+    { what: 'left', path: '/group', name: 'search-1' },
+    { what: 'configured', path: '/app.json', version: 2 },
+  ]);
+  expect(notices.look(views('0x2', moves, 2))).toEqual([]);
+});
+
+describe('the list of important events', () => {
+  const ends: (() => Promise<void> | void)[] = [];
+  afterEach(async () => {
+    for (const end of ends.splice(0).reverse()) await end();
+  });
+
+  /** Loads the notices (important events) from `dataDir` at the time `nowMs`, and collects what is sent to pages. */
+  async function openIn(dataDir: string, nowMs: number) {
+    const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
+    const hub = new Hub(viewModel, () => nowMs);
+    const members = new MemberNotices({ hub, viewModel });
+    const notices = await Notices.open({ hub, members, dir: dataDir, recipes: () => [] });
+    ends.push(() => hub.close());
+    const latest = (): readonly NoticeView[] => {
+      notices.look();
+      const change = (hub.since(0) ?? []).findLast(({ kind }) => kind === 'notices');
+      return change?.kind === 'notices' ? change.notices : [];
+    };
+    return { hub, notices, latest };
+  }
+
+  async function folder(): Promise<string> {
+    const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-notices-'));
+    ends.push(() => rm(dataDir, { recursive: true, force: true }));
+    return dataDir;
+  }
+
+  it('survives a restart for a week', async () => {
+    const dataDir = await folder();
+    const first = await openIn(dataDir, DAY_MS);
+    first.notices.add({ what: 'quorumLost' });
+    await first.notices.close();
+    const second = await openIn(dataDir, 2 * DAY_MS);
+    expect(second.latest()).toMatchObject([{ atMs: DAY_MS, facts: { what: 'quorumLost' } }]);
+    await second.notices.close();
+    const late = await openIn(dataDir, 9 * DAY_MS);
+    expect(late.latest()).toEqual([]);
+    await late.notices.close();
+  });
+
+  it('starts empty if the file is damaged', async () => {
+    const dataDir = await folder();
+    await writeFile(join(dataDir, 'events.json'), '{"version":1,"events":[{"id":1');
+    const { notices, latest } = await openIn(dataDir, 0);
+    expect(latest()).toEqual([]);
+    await notices.close();
+  });
+});

@@ -1,0 +1,37 @@
+import { unknownMember } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/event-log.ts';
+import { membersThen } from '../../../src/history/past/members-then.ts';
+
+const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ v: 1, atMs, ...facts });
+const EVENTS = [
+  event(1_000, { kind: 'leader', name: 'zk-1', epoch: 4 }),
+  event(5_000, {
+    kind: 'notice',
+    facts: { what: 'memberDown', name: 'zk-1', cause: null, reason: null },
+  }),
+  event(6_000, {
+    kind: 'notice',
+    facts: { what: 'elected', name: 'zk-2', epoch: 5, from: 'zk-1', gapMs: 200 },
+  }),
+  event(9_000, { kind: 'notice', facts: { what: 'memberBack', name: 'zk-1', awayMs: 4_000 } }),
+];
+const MEMBERS = [1, 2, 3].map((id) => ({
+  ...unknownMember(id),
+  name: `zk-${id}`,
+  role: id === 3 ? ('observer' as const) : ('voter' as const),
+}));
+const rolesAt = (epoch: number, timeMs: number) => {
+  const { leader, members } = membersThen({ zxid: epoch * 2 ** 32 + 7, timeMs }, EVENTS, MEMBERS);
+  return [leader, ...members.map(({ role }) => role)];
+};
+
+it('knows which member was the leader at a moment, and which did not answer', () => {
+  expect(rolesAt(4, 2_000)).toEqual(['zk-1', 'leader', 'follower', 'observer']);
+  expect(rolesAt(5, 7_000)).toEqual(['zk-2', 'down', 'leader', 'observer']);
+  expect(rolesAt(5, 9_500)).toEqual(['zk-2', 'follower', 'leader', 'observer']);
+});
+
+it('knows nothing of an epoch without a record', () => {
+  expect(rolesAt(3, 500)).toEqual([null]);
+});

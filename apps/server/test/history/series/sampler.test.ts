@@ -1,0 +1,163 @@
+import {
+  because,
+  EMPTY_VIEW,
+  type EnsembleView,
+  type EventBody,
+  foldEvent,
+  type MemberStatus,
+  type MonitorFigures,
+} from '@vivarium/timeline';
+import { describe, expect, it } from 'vitest';
+import type { MemberSample } from '../../../src/history/series/member-sample.ts';
+import { Sampler } from '../../../src/history/series/sampler.ts';
+import { SteppedClock } from './stepped-clock.ts';
+
+const status = (zxid: number, facts: Partial<MemberStatus> = {}): MemberStatus => ({
+  version: '3.9.5-x, built on y',
+  mode: 'follower',
+  zxid: 2 ** 32 + zxid,
+  latencyMs: { min: 0, avg: 0.5, max: 3 },
+  received: 100,
+  sent: 90,
+  connections: 2,
+  outstanding: 1,
+  nodeCount: 50,
+  ...facts,
+});
+
+/** Runs a `Sampler` on a fake ensemble whose replies the test sets, and keeps the resulting samples. */
+class Rig {
+  readonly clock = new SteppedClock();
+  samples: readonly MemberSample[] = [];
+  #view: EnsembleView = EMPTY_VIEW;
+  readonly #sampler = new Sampler({
+    clock: this.clock,
+    view: () => this.#view,
+    beside: (_, leads) => (leads ? { largestZnodeBytes: 9, dataBytes: 1 } : {}),
+    onSamples: (samples) => {
+      this.samples = samples;
+    },
+  });
+
+  tell(member: number, body: EventBody): void {
+    const stamp = { seq: 0, atMs: this.clock.nowMs(), wallMs: this.clock.wallMs(), member };
+    this.#view = foldEvent(this.#view, { ...stamp, ...body });
+  }
+
+  answers(member: number, given: MemberStatus): void {
+    this.tell(member, { type: 'statusPolled', status: given });
+  }
+
+  figures(figures: Omit<MonitorFigures, 'atMs'>): Pick<MemberStatus, 'figures'> {
+    return { figures: { atMs: this.clock.nowMs(), ...figures } };
+  }
+
+  valuesOf(member: number) {
+    return this.samples.find((sample) => sample.member === member)?.values;
+  }
+
+  close(): void {
+    this.#sampler.close();
+  }
+}
+
+describe('Sampler', () => {
+  it('takes one sample of each member every ten seconds', () => {
+    const rig = new Rig();
+    rig.answers(1, status(5, { mode: 'leader' }));
+    rig.answers(2, status(5));
+    const taken: number[] = [];
+    for (let second = 0; second < 60; second += 1) {
+      rig.samples = [];
+      rig.clock.pass(1_000);
+      if (rig.samples.length > 0) taken.push(rig.samples.length, (rig.samples[0]?.atMs ?? 0) % 10_000);
+    }
+    expect(taken).toEqual([2, 0, 2, 0, 2, 0, 2, 0, 2, 0, 2, 0]);
+    rig.close();
+    rig.samples = [];
+    rig.clock.pass(20_000);
+    expect(rig.samples).toEqual([]);
+  });
+
+  it('computes averages and rates of the last interval from counters', () => {
+    const rig = new Rig();
+    const told = (count: number, sumMs: number) =>
+      rig.figures({
+        requests: { count, sumMs },
+        fsyncs: { count: count / 10, sumMs: 10 * sumMs },
+        pauses: { count, sumMs: 100 * sumMs },
+      });
+    rig.answers(1, status(100, { mode: 'leader', ...told(1_000, 5_000) }));
+    rig.clock.pass(10_000);
+    expect(rig.valuesOf(1)).not.toHaveProperty('latencyMs');
+    rig.answers(1, status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
+    rig.clock.pass(10_000);
+    expect(rig.valuesOf(1)).toMatchObject({
+      latencyMs: 0.2,
+      fsyncMs: 20,
+      jvmPauseMs: 12_000,
+      writesPerSecond: 20,
+      packetsReceivedPerSecond: 50,
+      packetsSentPerSecond: 10,
+      leads: 1,
+      outstanding: 1,
+      znodes: 50,
+    });
+    // An interval without requests has no average latency.
+    rig.answers(1, status(300, { mode: 'leader', received: 600, sent: 190, ...told(1_100, 5_020) }));
+    rig.clock.pass(10_000);
+    expect(rig.valuesOf(1)).toMatchObject({ writesPerSecond: 0 });
+    expect(rig.valuesOf(1)).not.toHaveProperty('latencyMs');
+  });
+
+  it('counts from zero after a member has restarted', () => {
+    const rig = new Rig();
+    rig.answers(1, status(1, rig.figures({ requests: { count: 900, sumMs: 9_000 } })));
+    rig.clock.pass(10_000);
+    rig.answers(1, status(1, rig.figures({ requests: { count: 10, sumMs: 30 } })));
+    rig.clock.pass(10_000);
+    expect(rig.valuesOf(1)?.latencyMs).toBe(3);
+  });
+
+  it('has the average since the last reset for members that report no sums', () => {
+    const rig = new Rig();
+    rig.answers(1, status(1, rig.figures({ openFiles: 30 })));
+    rig.answers(2, status(1));
+    rig.clock.pass(10_000);
+    expect(rig.valuesOf(1)).toMatchObject({ latencyMs: 0.5, openFiles: 30 });
+    expect(rig.valuesOf(2)?.latencyMs).toBe(0.5);
+  });
+
+  it('leaves out everything that a member does not report, and all figures of a silent one', () => {
+    const rig = new Rig();
+    rig.answers(1, status(1, { mode: 'leader' }));
+    rig.answers(2, status(1));
+    rig.clock.pass(10_000);
+    expect(Object.keys(rig.valuesOf(2) ?? {}).sort()).toEqual(
+      ['connections', 'lag', 'latencyMs', 'leads', 'outstanding', 'znodes'].sort(),
+    );
+    expect(rig.valuesOf(1)).toMatchObject({ largestZnodeBytes: 9, dataBytes: 1 });
+    rig.tell(2, {
+      type: 'statusUnavailable',
+      kind: 'refused',
+      ...because({ code: 'quoted', text: 'connection refused' }),
+    });
+    rig.clock.pass(10_000);
+    expect(rig.samples.map(({ values }) => Object.keys(values).length > 0)).toEqual([true, false]);
+  });
+
+  it('does not mistake the time between two polls for lag', () => {
+    const rig = new Rig();
+    for (let second = 0; second < 20; second += 1) {
+      // The leader commits 50 transactions a second. Member 3 is always 1,000 transactions behind.
+      const newest = 5_000 + 50 * second;
+      rig.answers(2, status(newest - 25));
+      rig.answers(3, status(newest - 1_000));
+      rig.answers(1, status(newest, { mode: 'leader' }));
+      rig.clock.pass(1_000);
+    }
+    expect(rig.valuesOf(1)?.lag).toBe(0);
+    expect(rig.valuesOf(2)?.lag).toBe(0);
+    expect(rig.valuesOf(3)?.lag).toBe(950);
+  });
+});

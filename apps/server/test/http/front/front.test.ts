@@ -1,0 +1,114 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { EnsembleHours, EnsembleList, GuardView, NodeView } from '@vivarium/contract';
+import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { DashboardServer } from '../../../src/main/server.ts';
+import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
+import { enter } from '../../dashboard.ts';
+import { send } from '../../send.ts';
+
+let dataDir: string;
+let server: DashboardServer;
+const members: RunningServer[] = [];
+
+beforeAll(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), 'vivarium-front-'));
+  const log = (text: string) => void process.stderr.write(`${text}\n`);
+  server = await DashboardServer.open({ dataDir, log });
+  for (const name of ['red', 'blue']) {
+    const settings = {
+      dataDir: join(dataDir, 'members', name),
+      clientPortAddress: '127.0.0.1',
+      clientPort: '0',
+      '4lw.commands.whitelist': '*',
+    };
+    const member = await startServer(zooConfigFrom(settings), { logger: lineLogger(() => undefined) });
+    members.push(member);
+    const watched = {
+      members: [{ id: 1, host: '127.0.0.1', port: member.clientPort as number, name: `${name}-1` }],
+      label: name,
+      embedded: true,
+      canary: false,
+      pollIntervalMs: 50,
+    };
+    await server.add({ dataDir, state: stateOf(dataDir, name), watched, log });
+  }
+  await server.listen(0);
+});
+afterAll(async () => {
+  await server.close();
+  for (const member of members) await member.stop();
+  await rm(dataDir, { recursive: true, maxRetries: 5 });
+});
+
+describe('a server with two ensembles', () => {
+  const base = () => `http://127.0.0.1:${server.port}`;
+  const signIn = () =>
+    enter({
+      serving: {
+        url: '',
+        port: server.port,
+        newUrl: (rights) => server.newUrl(rights),
+        close: async () => undefined,
+      },
+      base: base(),
+    });
+
+  it('writes to the one that the address names, and to the first one without a name', async () => {
+    const headers = { cookie: await signIn(), origin: base() };
+    const create = async (prefix: string, path: string) => {
+      for (;;) {
+        const body = { path, data: '', kind: 'persistent' };
+        const { status } = await send(`${base()}${prefix}/tree/create`, { method: 'POST', headers, body });
+        // Retry on 503: the server refuses writes until it has opened its ZooKeeper session with this ensemble.
+        if (status !== 503) return status;
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      }
+    };
+    expect(await create('/api/c/blue', '/in-blue')).toBe(200);
+    expect(await create('/api', '/in-red')).toBe(200);
+    const has = async (name: string, path: string) =>
+      (await send(`${base()}/api/c/${name}/tree/node?path=${path}`, { headers })).json<Partial<NodeView>>()
+        .path;
+    expect([await has('red', '/in-red'), await has('blue', '/in-blue')]).toEqual(['/in-red', '/in-blue']);
+    expect([await has('red', '/in-blue'), await has('blue', '/in-red')]).toEqual([undefined, undefined]);
+  });
+
+  it('keeps the safe mode of each', async () => {
+    const headers = { cookie: await signIn(), origin: base() };
+    const body = { action: 'mode', mode: 'locked' };
+    expect((await send(`${base()}/api/c/blue/guard`, { method: 'POST', headers, body })).status).toBe(200);
+    const modeOf = async (name: string) =>
+      (await send(`${base()}/api/c/${name}/guard`, { headers })).json<GuardView>().mode;
+    expect([await modeOf('red'), await modeOf('blue')]).toEqual(['open', 'locked']);
+  });
+
+  it('refuses other names, except "local", which earlier releases use for the first one', async () => {
+    const headers = { cookie: await signIn() };
+    const status = async (name: string) => (await send(`${base()}/api/c/${name}/guard`, { headers })).status;
+    expect([await status('local'), await status('green'), await status('')]).toEqual([200, 404, 404]);
+  });
+
+  it('lists both with their state, and redirects / once only one is left', async () => {
+    const headers = { cookie: await signIn() };
+    const read = async () =>
+      (await send(`${base()}/api/server/ensembles`, { headers })).json<EnsembleList>().ensembles;
+    const [red, blue] = await read();
+    expect([red?.name, red?.title, red?.state, blue?.name]).toEqual(['red', 'red', 'well', 'blue']);
+    expect(red?.members).toEqual([{ name: 'red-1', mode: 'standalone', isDown: false, isBehind: false }]);
+    const { hours } = (await send(`${base()}/api/server/ensembles/hours`, { headers })).json<EnsembleHours>();
+    expect([hours.red?.length, hours.blue?.length]).toEqual([60, 60]);
+    expect((await send(`${base()}/`, { headers })).status).toBe(200);
+  });
+
+  it('stops the dashboard of one and keeps serving the other', async () => {
+    const headers = { cookie: await signIn() };
+    await server.remove('red');
+    expect((await send(`${base()}/api/c/red/guard`, { headers })).status).toBe(404);
+    expect((await send(`${base()}/api/guard`, { headers })).json<GuardView>().mode).toBe('locked');
+    const home = await send(`${base()}/`, { headers });
+    expect([home.status, home.headers.location]).toEqual([302, 'c/blue']);
+  });
+});

@@ -1,0 +1,47 @@
+import { because, EMPTY_VIEW, type EnsembleView, foldEvent } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import { ensembleFamilies } from '../../../src/http/metrics/ensemble-families.ts';
+import { prometheusText } from '../../../src/http/metrics/prometheus.ts';
+import { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
+
+const STATUS = {
+  version: '3.9.6-x',
+  mode: 'leader',
+  zxid: 0x100000002,
+  latencyMs: { min: 0, avg: 0.5, max: 3 },
+  received: 5,
+  sent: 5,
+  connections: 4,
+  outstanding: 0,
+  nodeCount: 9,
+} as const;
+
+function metricsOf(view: EnsembleView): string {
+  const viewModel = new EnsembleViewModel({ label: 'x', embedded: false, pollIntervalMs: 1_000 }, 0);
+  viewModel.take(view);
+  return prometheusText(ensembleFamilies(viewModel.view()));
+}
+
+const stamp = (seq: number) => ({ seq, atMs: seq, wallMs: seq, member: 1 });
+
+it('metrics have no samples for an ensemble that has not answered yet', () => {
+  const text = metricsOf(EMPTY_VIEW);
+  expect(text).not.toContain('vivarium_quorum');
+  expect(text).not.toContain('vivarium_writes_blocked');
+});
+
+it('metrics omit the last values of a member that no longer answers', () => {
+  const polled = foldEvent(EMPTY_VIEW, { ...stamp(1), type: 'statusPolled', status: STATUS });
+  expect(metricsOf(polled)).toContain('vivarium_member_connections{member="1",name="member 1"} 4\n');
+  expect(metricsOf(polled)).toContain('vivarium_member_leader{member="1",name="member 1"} 1\n');
+  const lost = foldEvent(polled, {
+    ...stamp(2),
+    type: 'statusUnavailable',
+    kind: 'refused',
+    ...because({ code: 'quoted', text: 'nothing listens at a:1' }),
+  });
+  const samples = metricsOf(lost)
+    .split('\n')
+    .filter((line) => line.startsWith('vivarium_member_'));
+  expect(samples).toEqual(['vivarium_member_up{member="1",name="member 1"} 0']);
+});

@@ -1,0 +1,132 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import type { ChildrenPage, SessionList, WordView } from '@vivarium/contract';
+import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Keeper } from '../../../../../e2e/harness/keeper.ts';
+import { type Serving, serve } from '../../../src/main/server.ts';
+import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
+import { Asker } from '../../asker.ts';
+import { enter, sessionStands } from '../../dashboard.ts';
+
+/** The member list that a ClickHouse Keeper leader sends to Keeper's built-in dashboard. */
+const MEMBERS = [1, 2, 3, 4].map((id) => ({
+  server_id: id,
+  endpoint: `keeper-${id}:9234`,
+  is_observer: id === 4,
+  is_leader: id === 1,
+  is_self: id === 1,
+  is_alive: id !== 3,
+  last_succ_resp_ms: id === 3 ? 12_345 : null,
+}));
+
+let dataDir: string;
+let backend: RunningServer;
+let leader: Keeper;
+let follower: Keeper;
+let serving: Serving;
+let asker: Asker;
+
+beforeAll(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), 'vivarium-keeper-'));
+  const config = { clientPortAddress: '127.0.0.1', clientPort: '0', '4lw.commands.whitelist': '*' };
+  backend = await startServer(zooConfigFrom({ dataDir: join(dataDir, 'member'), ...config }), {
+    logger: lineLogger(() => undefined),
+  });
+  const port = backend.clientPort as number;
+  leader = await Keeper.start({
+    backend: port,
+    role: 'leader',
+    release: '23.3.1.2823',
+    cluster: { members: MEMBERS },
+  });
+  follower = await Keeper.start({ backend: port, id: 2, role: 'follower' });
+  serving = await serve({
+    port: 0,
+    isPublishedOnLoopback: false,
+    dataDir,
+    state: stateOf(dataDir, 'test'),
+    watched: {
+      members: [leader, follower].map((keeper, at) => ({
+        id: at + 1,
+        host: '127.0.0.1',
+        port: keeper.port,
+        name: `keeper-${at + 1}`,
+      })),
+      label: 'test',
+      embedded: false,
+      canary: false,
+      pollIntervalMs: 50,
+      adminPorts: { zookeeper: leader.httpPort, keeper: leader.httpPort },
+    },
+    log: (text) => process.stderr.write(`${text}\n`),
+  });
+  const base = `http://127.0.0.1:${serving.port}`;
+  const cookie = await enter({ serving, base });
+  await sessionStands(base, cookie);
+  asker = Asker.of(base, { cookie, origin: base });
+});
+afterAll(async () => {
+  await serving.close();
+  await Promise.all([leader.close(), follower.close()]);
+  await backend.stop();
+  await rm(dataDir, { recursive: true, force: true });
+});
+
+it('shows members of ClickHouse Keeper with their release, mode and zxid', async () => {
+  const metrics = (await asker.get('/metrics')).text;
+  expect(metrics).toContain('vivarium_member_leader{member="1",name="keeper-1"} 1');
+  expect(metrics).toContain('vivarium_member_leader{member="2",name="keeper-2"} 0');
+  expect(metrics).not.toContain('epoch');
+});
+
+it('adds Keeper members that are not in the connect string, as the leader reports them', async () => {
+  let metrics = '';
+  while (!metrics.includes('name="keeper-4:9234"')) metrics = (await asker.get('/metrics')).text;
+  const up = [...metrics.matchAll(/^vivarium_member_up\{member="(\d+)",name="(.*)"\} (.)$/gm)];
+  expect(up.map(([, id, name, isUp]) => [id, name, isUp])).toEqual([
+    ['1', 'keeper-1', '1'],
+    ['2', 'keeper-2', '1'],
+    ['1003', 'keeper-3:9234', '0'],
+    ['1004', 'keeper-4:9234', '1'],
+  ]);
+});
+
+it('lists sessions of ClickHouse Keeper with their addresses, and reads its tree', async () => {
+  const client = new ZooKeeper(`127.0.0.1:${leader.port}`);
+  await client.connect();
+  await client.create('/by-keeper', new Uint8Array(), { mode: 'ephemeral' });
+  const { sessions } = (await asker.get('/api/sessions')).json<SessionList>();
+  expect(sessions.filter(({ own }) => !own)).toMatchObject([{ member: 1, expiresMs: null }]);
+  const page = (await asker.get('/api/tree/children?path=/')).json<ChildrenPage>();
+  expect(page.rows.map(({ name }) => name)).toContain('by-keeper');
+  await client.close();
+});
+
+it('names the Keeper setting that allows a refused command, and does not treat an empty list as refused', async () => {
+  const view = async (word: string) => (await asker.get(`/api/words?member=1&word=${word}`)).json<WordView>();
+  const dump = await view('dump');
+  expect(dump.cause).toMatch(/^dump is not in four_letter_word_allow_list of /);
+  expect(dump.line).toMatch(
+    /^<four_letter_word_allow_list>conf,cons,.*,dump,wchc,wchp<\/four_letter_word_allow_list>$/,
+  );
+  expect(await view('hash')).toMatchObject({
+    raw: null,
+    line: null,
+    cause: 'ClickHouse Keeper has no command hash',
+  });
+  const { blind } = (await asker.get('/api/sessions')).json<SessionList>();
+  expect(blind.map(({ word }) => word)).toEqual(['dump', 'dump']);
+});
+
+it('reconnects to ClickHouse Keeper with one new session after a lost connection', async () => {
+  const before = leader.greeted + follower.greeted;
+  leader.cut();
+  follower.cut();
+  await sessionStands(asker.base, asker.headers.cookie as string);
+  await new Promise((resolve) => setTimeout(resolve, 3_000));
+  expect((await asker.get('/api/tree/children?path=/')).status).toBe(200);
+  expect(leader.greeted + follower.greeted - before).toBeLessThan(10);
+});

@@ -1,0 +1,22 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { PageClient } from '../../page-client.ts';
+import { ConnectedDashboard } from './connected-dashboard.ts';
+
+let ensemble: ConnectedDashboard;
+let page: PageClient;
+
+beforeAll(async () => {
+  ensemble = await ConnectedDashboard.start(2);
+  page = ensemble.page;
+});
+afterAll(() => ensemble.end());
+
+describe('ensemble that runs elsewhere', () => {
+  it('shows its configuration problems and the source of each', async () => {
+    await page.until(() => page.ensemble?.standing.reasons.some(({ means }) => means === 'srvr') === true);
+    const { reasons } = page.ensemble?.standing ?? {};
+    expect(reasons).toEqual([
+      { kind: 'evenVoters', voters: 2, seenBy: expect.arrayContaining([1]), means: 'srvr' },
+    ]);
+  });
+});

@@ -1,0 +1,30 @@
+import { because } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import type { FourLetterClient, ListReader, Told } from '../../../src/source/four-letter/ask-members.ts';
+import { ConnectionLimits } from '../../../src/source/sessions/connection-limits.ts';
+
+it('keeps the connection limit of a member that stops answering, and rarely requests it', async () => {
+  let asked = 0;
+  let answers: readonly (string | null)[] = ['maxClientCnxns=20\n', 'maxClientCnxns=0\n'];
+  const words = {
+    async askAll<T>({ text }: ListReader<T>) {
+      asked += 1;
+      const told = answers.flatMap((answer, at): Told<T>[] =>
+        answer === null ? [] : [{ member: at + 1, list: text(answer), atMs: 0, source: 'fourLetter' }],
+      );
+      const silent = answers.flatMap((answer, at) => (answer === null ? [at + 1] : []));
+      const why = because({ code: 'quoted', text: 'refused' });
+      return { told, blind: silent.map((member) => ({ member, word: 'conf', line: null, ...why })) };
+    },
+  } as unknown as FourLetterClient;
+  let nowMs = 0;
+  const limits = new ConnectionLimits(words, () => nowMs);
+  const expected = [{ member: 1, connections: 20 }];
+  expect([await limits.read(), await limits.read(), asked]).toEqual([expected, expected, 1]);
+  answers = [null, 'maxClientCnxns=0\n'];
+  nowMs = 600_000;
+  expect([await limits.read(), asked]).toEqual([expected, 2]);
+  nowMs += 60_000;
+  answers = ['maxClientCnxns=30\n', 'maxClientCnxns=0\n'];
+  expect(await limits.read()).toEqual([{ member: 1, connections: 30 }]);
+});

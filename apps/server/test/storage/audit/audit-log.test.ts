@@ -1,0 +1,146 @@
+import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { AuditLog, firstBrokenLine, type WriteEntry } from '../../../src/storage/audit/audit-log.ts';
+import { checkAudit } from '../../../src/storage/audit/audit-search.ts';
+import { auditText } from '../../audit-text.ts';
+import { releasedLines } from './released-log.ts';
+
+const DECEMBER = Date.parse('2026-12-31T23:59:59Z');
+const JANUARY = Date.parse('2027-01-01T00:00:00Z');
+
+let dir: string;
+let path: string;
+let december: string;
+const entry = (znode: string): WriteEntry => ({
+  who: 'page-1',
+  from: '127.0.0.1',
+  connection: 'test',
+  op: 'setData',
+  path: znode,
+  expectsVersion: 1,
+  oldSha256: null,
+  newSha256: 'ab',
+});
+const write = async (wallMs: number, ...znodes: string[]): Promise<number[]> => {
+  const log = await AuditLog.open(path, () => wallMs);
+  const numbers: number[] = [];
+  for (const znode of znodes) numbers.push(await log.begin([entry(znode)]));
+  await log.close();
+  return numbers;
+};
+
+beforeEach(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
+  path = join(dir, 'audit.jsonl');
+  december = join(dir, 'audit-2026-12.jsonl');
+});
+afterEach(() => rm(dir, { recursive: true }));
+
+describe('audit log', () => {
+  it('stores a record on disk before `begin` resolves, readable by its owner only', async () => {
+    const log = await AuditLog.open(path, () => DECEMBER);
+    await log.begin([entry('/a\nforged line')]);
+    const text = await readFile(december, 'utf8');
+    expect(text.trimEnd().split('\n').length).toBe(1);
+    expect(JSON.parse(text)).toMatchObject({ v: 2, seq: 1, path: '/a\nforged line' });
+    expect((await stat(december)).mode & 0o777).toBe(0o600);
+    await log.close();
+  });
+
+  it('chains records across restarts and concurrent writers', async () => {
+    for (let run = 0; run < 3; run += 1) {
+      const log = await AuditLog.open(path, () => DECEMBER);
+      const records = await Promise.all(['/a', '/b', '/c'].map((znode) => log.begin([entry(znode)])));
+      await Promise.all(records.map((record) => log.end([[record, 'ok']])));
+      await log.close();
+    }
+    const text = await auditText(dir);
+    expect(text.trimEnd().split('\n').length).toBe(18);
+    expect(firstBrokenLine(text)).toBeNull();
+  });
+
+  it('says whether records can be written, without writing one', async () => {
+    const log = await AuditLog.open(path, () => DECEMBER);
+    await log.check();
+    expect(await readFile(december, 'utf8')).toBe('');
+    await log.begin([entry('/a')]);
+    expect(JSON.parse(await readFile(december, 'utf8'))).toMatchObject({ seq: 1, opens: true });
+    await rm(dir, { recursive: true });
+    await expect(log.check()).rejects.toMatchObject({ fault: { code: 'DATA_FOLDER_MISSING' } });
+    await mkdir(dir);
+    await log.check();
+    await log.close();
+  });
+
+  it('detects a changed or removed line', async () => {
+    await write(DECEMBER, '/a', '/b', '/c');
+    const text = await auditText(dir);
+    expect(firstBrokenLine(text.replace('"/b"', '"/x"'))).toBe(2);
+    expect(firstBrokenLine(text.split('\n').toSpliced(1, 1).join('\n'))).toBe(2);
+  });
+
+  it('continues after a line that a crash cut off', async () => {
+    await write(DECEMBER, '/a');
+    await appendFile(december, '{"seq":2,"kind":"wri');
+    expect(await write(DECEMBER, '/b')).toEqual([2]);
+    const lines = (await auditText(dir)).trimEnd().split('\n');
+    expect(lines.length).toBe(3);
+    expect(firstBrokenLine(lines.join('\n'))).toBeNull();
+    // A damaged record breaks the hash of the record after it.
+    const garbled = [(lines[0] as string).slice(5), ...lines.slice(1)];
+    expect(firstBrokenLine(garbled.join('\n'))).toBe(1);
+  });
+
+  it('opens a log that ends with zeros after a power loss', async () => {
+    await write(DECEMBER, '/a');
+    await appendFile(december, new Uint8Array(600_000));
+    expect(await write(DECEMBER, '/b')).toEqual([2]);
+    expect(await checkAudit(path)).toMatchObject({ lines: 3, torn: 1, firstBrokenLine: null });
+  });
+});
+
+describe('monthly files of the audit log', () => {
+  it('continue the chain of the first release in a new monthly file', async () => {
+    const released = releasedLines([
+      { kind: 'write', path: '/old' },
+      { kind: 'outcome', of: 1, outcome: 'ok' },
+    ]);
+    await writeFile(path, released.text);
+    expect(await write(DECEMBER, '/new')).toEqual([3]);
+    expect(await readFile(path, 'utf8')).toBe(released.text);
+    expect(JSON.parse(await readFile(december, 'utf8'))).toMatchObject({ v: 2, prev: released.last });
+    expect(await checkAudit(path)).toMatchObject({ lines: 3, torn: 0, firstBrokenLine: null });
+  });
+
+  it('start with a new month, also while the server runs', async () => {
+    let now = DECEMBER;
+    const log = await AuditLog.open(path, () => now);
+    const last = await log.begin([entry('/december')]);
+    now = JANUARY;
+    await log.end([[last, 'ok']]);
+    await log.begin([entry('/january')]);
+    await log.close();
+    expect((await readdir(dir)).sort()).toEqual(['audit-2026-12.jsonl', 'audit-2027-01.jsonl']);
+    expect(await checkAudit(path)).toMatchObject({ lines: 3, firstBrokenLine: null });
+  });
+
+  it('stay in order when the clock is set back', async () => {
+    await write(JANUARY, '/a');
+    expect(await write(DECEMBER, '/b')).toEqual([2]);
+    expect(await readdir(dir)).toEqual(['audit-2027-01.jsonl']);
+    expect((await checkAudit(path)).firstBrokenLine).toBeNull();
+  });
+
+  it('are named with the line at which the chain is broken', async () => {
+    await write(DECEMBER, '/a', '/b');
+    await write(JANUARY, '/c', '/d', '/e');
+    const january = join(dir, 'audit-2027-01.jsonl');
+    await writeFile(january, (await readFile(january, 'utf8')).replace('"/d"', '"/x"'));
+    const brokenIn = { file: 'audit-2027-01.jsonl', line: 2 };
+    expect(await checkAudit(path)).toMatchObject({ firstBrokenLine: 4, brokenIn });
+    await rm(december);
+    expect((await checkAudit(path)).firstBrokenLine).toBe(1);
+  });
+});

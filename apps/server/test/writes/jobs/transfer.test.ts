@@ -1,0 +1,210 @@
+import { readdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import type { Fault, JobView, UploadResult } from '@vivarium/contract';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Asker, countOf } from '../../asker.ts';
+import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+
+let page: TestDashboard;
+let asker: Asker;
+let other: ZooKeeper;
+
+const NAMES = [
+  '__proto__',
+  'constructor',
+  'toString',
+  '中文',
+  '100%',
+  '<script>alert(1)<',
+  'a b',
+  'é',
+  'dubbo%3A%2F%2F',
+];
+
+beforeAll(async () => {
+  page = await startTestDashboard();
+  asker = await Asker.enter(page);
+  other = new ZooKeeper(page.member);
+  await other.connect();
+  await other.create('/src', 'top');
+  for (const name of NAMES) await other.create(`/src/${name}`, `data of ${name}`);
+  await other.create('/src/none', null);
+  await other.create('/src/empty', '');
+  await other.create('/src/bytes', new Uint8Array([0, 255, 10, 13, 34]));
+  await other.create('/src/box', '', { mode: 'container' });
+  await other.create('/src/ttl', '', { mode: 'persistentWithTTL', ttlMs: 86_400_000 });
+  await other.create('/src/mine', '', { mode: 'ephemeral' });
+  await other.create('/src/shut', 's', { acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }] });
+});
+afterAll(async () => {
+  await other.close();
+  await page.close();
+});
+
+async function upload(text: string): Promise<{ status: number; body: UploadResult & Fault }> {
+  const sent = await asker.upload(text);
+  return { status: sent.status, body: sent.json() };
+}
+
+async function exported(
+  path: string,
+): Promise<{ job: JobView; text: string; headers: Record<string, unknown> }> {
+  const job = await asker.run('/api/transfer/export', { path });
+  const { text, headers } = await asker.get(`/api/jobs/file?id=${job.id}`);
+  return { job, text, headers };
+}
+
+describe('export and import', () => {
+  it('write data, ACLs and kinds to a file that browsers download and do not display', async () => {
+    const { job, text, headers } = await exported('/src');
+    expect([job.state, countOf(job, 'nodes'), countOf(job, 'missed')]).toEqual(['done', NAMES.length + 8, 0]);
+    expect(headers['content-type']).toBe('application/octet-stream');
+    expect(headers['content-disposition']).toMatch(/^attachment/);
+    const lines = text
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    expect(lines[0]).toMatchObject({ format: 'vivarium-znodes', version: 2, root: '/src' });
+    expect(lines.at(-1)).toEqual({ end: true, nodes: NAMES.length + 8, missed: [] });
+    const of = (path: string) => lines.find((line) => line.path === path);
+    const data = ['none', 'empty', '中文', 'bytes'].map((name) => {
+      const { text: plain, base64 } = of(`/src/${name}`);
+      return [plain, base64];
+    });
+    expect(data).toEqual([
+      [undefined, undefined],
+      ['', undefined],
+      ['data of 中文', undefined],
+      [undefined, 'AP8KDSI='],
+    ]);
+    // The kind is unknown, because clients cannot see whether a node is a container or has a TTL. A local copy of the
+    // tree would show the kind, but the dashboard in this test has none.
+    for (const path of ['/src/box', '/src/ttl']) expect(of(path).kind).toBeUndefined();
+    expect(of('/src/mine')).toMatchObject({
+      kind: 'ephemeral',
+      ephemeralOwner: expect.stringMatching(/^s-/),
+    });
+    expect(of('/src/shut').acl).toEqual(['ip:127.0.0.1:cdrwa']);
+  });
+
+  it('write version 1 for programs that read only that version', async () => {
+    const job = await asker.run('/api/transfer/export', { path: '/src/bytes', version: 1 });
+    const [head, line] = (await asker.get(`/api/jobs/file?id=${job.id}`)).text.split('\n');
+    expect(JSON.parse(head ?? '')).toMatchObject({ format: 'vivarium-znodes', version: 1 });
+    const known = 'path data acl kind kindKnown ttlMs ephemeralOwner stat'.split(' ');
+    expect(Object.keys(JSON.parse(line ?? ''))).toEqual(known);
+    expect(JSON.parse(line ?? '')).toMatchObject({ data: 'AP8KDSI=', kind: 'persistent', kindKnown: false });
+  });
+
+  it('restore a subtree under another root, with unusual names, and then find no difference', async () => {
+    const { text } = await exported('/src');
+    const { body } = await upload(text);
+    expect([body.root, body.whole, body.nodes]).toEqual(['/src', true, NAMES.length + 8]);
+    const wanted = { upload: body.upload, target: '/copy' };
+    const plan = await asker.run('/api/transfer/import-plan', wanted);
+    expect([countOf(plan, 'create'), countOf(plan, 'skipped')]).toEqual([NAMES.length + 7, 1]);
+    expect(await other.exists('/copy')).toBeNull();
+    const done = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: false });
+    expect([done.state, countOf(done, 'created'), countOf(done, 'failed')]).toEqual([
+      'done',
+      NAMES.length + 7,
+      0,
+    ]);
+    for (const name of NAMES) {
+      expect(Buffer.from((await other.getData(`/copy/${name}`)).data ?? []).toString()).toBe(
+        `data of ${name}`,
+      );
+    }
+    expect((await other.getData('/copy/none')).data).toBeNull();
+    expect((await other.getACL('/copy/shut')).acl).toEqual([{ scheme: 'ip', id: '127.0.0.1', perms: 31 }]);
+    const again = await asker.run('/api/transfer/import-plan', wanted);
+    expect([countOf(again, 'same'), countOf(again, 'create')]).toEqual([NAMES.length + 7, 0]);
+  });
+
+  it('plan creates, changes and conflicts, and overwrite only if requested', async () => {
+    await other.create('/mix');
+    for (const name of ['same', 'change', 'kind', 'new']) await other.create(`/mix/${name}`, name);
+    const { text } = await exported('/mix');
+    await other.setData('/mix/change', 'theirs');
+    await other.delete('/mix/new');
+    await other.delete('/mix/kind');
+    await other.create('/mix/kind', 'kind', { mode: 'ephemeral' });
+    const { body } = await upload(text);
+    const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload });
+    expect(['create', 'change', 'same', 'conflict'].map((name) => countOf(plan, name))).toEqual([1, 1, 2, 1]);
+    expect((await asker.items(plan.id)).find(({ what }) => what === 'conflict')?.path).toBe('/mix/kind');
+    const careful = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: false });
+    expect([countOf(careful, 'created'), countOf(careful, 'kept')]).toEqual([1, 2]);
+    expect(Buffer.from((await other.getData('/mix/change')).data ?? []).toString()).toBe('theirs');
+    const bold = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
+    expect([countOf(bold, 'changed'), countOf(bold, 'kept')]).toEqual([1, 1]);
+    expect(Buffer.from((await other.getData('/mix/change')).data ?? []).toString()).toBe('change');
+    await asker.post('/api/undo', { id: bold.undo?.id });
+    expect(Buffer.from((await other.getData('/mix/change')).data ?? []).toString()).toBe('theirs');
+  });
+
+  it('report an incomplete file and invalid lines', async () => {
+    const { text } = await exported('/mix');
+    const torn = text.split('\n').slice(0, 3).join('\n');
+    const findings = [{ code: 'FIELD', line: 4, about: 'acl', times: 1 }];
+    expect((await upload(`${torn}\n{"path":"/mix/x"}\n`)).body).toMatchObject({
+      format: 'vivarium',
+      whole: false,
+      nodes: 2,
+      unreadable: 1,
+      findings,
+    });
+    const { body } = await upload(`${torn}\nnonsense\n`);
+    const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload, target: '/torn' });
+    expect([countOf(plan, 'create'), countOf(plan, 'failed')]).toEqual([2, 1]);
+    const failed = (await asker.items(plan.id)).filter(({ what }) => what === 'failed');
+    expect(failed.map(({ detail }) => detail)).toEqual(['BAD_UPLOAD 4 SYNTAX']);
+    for (const bad of ['', 'nonsense', '{"format":"other"}', '[]']) {
+      const answer = await upload(bad);
+      expect([bad, answer.status, answer.body.code]).toEqual([bad, 400, 'BAD_UPLOAD']);
+    }
+  });
+
+  it('create parents that neither the file nor the ensemble has, and list them in the plan', async () => {
+    const { body } = await upload('/shop/db=host=db1\n/shop/db=port=5432\n');
+    expect(body).toMatchObject({ format: 'zkui', root: '/shop/db', nodes: 2 });
+    const plan = await asker.run('/api/transfer/import-plan', {
+      upload: body.upload,
+      target: '/new/deep/db/',
+    });
+    expect([plan.target, plan.query]).toEqual(['/new/deep/db', 'zkui']);
+    const planned = (await asker.items(plan.id)).map(({ what, path, detail }) => [what, path, detail]);
+    expect(planned).toEqual([
+      ['create', '/new', 'PARENT'],
+      ['create', '/new/deep', 'PARENT'],
+      ['create', '/new/deep/db', 'PARENT'],
+      ['create', '/new/deep/db/host', null],
+      ['create', '/new/deep/db/port', null],
+    ]);
+    const done = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
+    expect([countOf(done, 'created'), countOf(done, 'failed')]).toEqual([5, 0]);
+    expect(Buffer.from((await other.getData('/new/deep/db/host')).data ?? []).toString()).toBe('db1');
+    const again = await asker.run('/api/transfer/import-plan', {
+      upload: body.upload,
+      target: '/new/deep/db',
+    });
+    expect([countOf(again, 'same'), countOf(again, 'create')]).toEqual([2, 0]);
+  });
+
+  it('resume with an upload that the first release stored unconverted', async () => {
+    const { body } = await upload('{"a":"b"}');
+    const acl = [{ scheme: 'world', id: 'anyone', perms: 31 }];
+    const head = { format: 'vivarium-znodes', version: 1, root: '/old', connection: 'x', atMs: 1 };
+    const node = { path: '/old', data: 'eA==', acl, kind: 'persistent', ttlMs: null, ephemeralOwner: null };
+    const names = await readdir(page.dataDir, { recursive: true });
+    const kept = names.find((name) => name.endsWith(`${body.upload}.jsonl`)) ?? '';
+    await writeFile(
+      join(page.dataDir, kept),
+      `${JSON.stringify(head)}\n${JSON.stringify(node)}\n{"end":true,"nodes":1,"missed":[]}\n`,
+    );
+    const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload });
+    await asker.run('/api/transfer/import', { plan: plan.id, overwrite: false });
+    expect(Buffer.from((await other.getData('/old')).data ?? []).toString()).toBe('x');
+  });
+});
