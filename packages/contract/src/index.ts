@@ -120,6 +120,7 @@ export {
 export {
   type ConnectionView,
   connectionView,
+  type DataSourceName,
   type DataSourceName as MeansName,
   type DataSourceStateName as MeansStateName,
   type DataSourceView,

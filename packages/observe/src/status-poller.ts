@@ -1,7 +1,7 @@
 import {
   because,
+  type DataSourceState,
   type EventBody,
-  type MeansState,
   type MemberStatus,
   type Mode,
   type TimelineEvent,
@@ -110,7 +110,7 @@ export class StatusPoller {
   private readonly options: StatusPollerOptions;
   private readonly watched: readonly Watched[];
   private readonly pace: PollPace;
-  private means: MeansState = { name: 'off' };
+  private sourceState: DataSourceState = { name: 'off' };
   private seq = 0;
 
   constructor(options: StatusPollerOptions) {
@@ -134,7 +134,7 @@ export class StatusPoller {
       const part = role === undefined ? {} : { role };
       this.emit(member.id, { type: 'memberListed', name, address: addressOf(member), ...part });
     }
-    this.setMeans({ name: 'on' });
+    this.reportState({ name: 'on' });
     this.pace.start();
   }
 
@@ -142,7 +142,7 @@ export class StatusPoller {
   stop(): void {
     this.pace.stop();
     for (const each of this.watched) this.dropWaiting(each);
-    this.setMeans({ name: 'off' });
+    this.reportState({ name: 'off' });
   }
 
   /** Polls all members now, then at the fast rate for half a second. Does nothing without `busyIntervalMs`. */
@@ -228,7 +228,7 @@ export class StatusPoller {
     each.askedAtMs = askedAtMs;
     this.tell(each, answer, answeredAtMs - askedAtMs, seen);
     if (answer.outcome === 'text' && (each.silence?.sinceAtMs ?? 0) <= askedAtMs) each.silence = null;
-    this.judgeMeans();
+    this.updateState();
   }
 
   /** Reads the values that only `mntr` contains. */
@@ -322,17 +322,17 @@ export class StatusPoller {
   }
 
   /** Updates the state of this data source: `failed` if every member blocks `srvr` or is not ZooKeeper, else `on`. */
-  private judgeMeans(): void {
+  private updateState(): void {
     const useless = this.watched.every(({ last }) => last === 'not-whitelisted' || last === 'not-zookeeper');
-    if (!useless) this.setMeans({ name: 'on' });
+    if (!useless) this.reportState({ name: 'on' });
     else if (this.watched.some(({ last }) => last === 'not-whitelisted')) {
-      this.setMeans({ name: 'failed', ...because({ code: 'statusBlocked' }) });
-    } else this.setMeans({ name: 'failed', ...because({ code: 'notZooKeeper' }) });
+      this.reportState({ name: 'failed', ...because({ code: 'statusBlocked' }) });
+    } else this.reportState({ name: 'failed', ...because({ code: 'notZooKeeper' }) });
   }
 
-  private setMeans(state: MeansState): void {
-    if (state.name === this.means.name) return;
-    this.means = state;
+  private reportState(state: DataSourceState): void {
+    if (state.name === this.sourceState.name) return;
+    this.sourceState = state;
     this.emit(0, { type: 'meansChanged', means: 'status-poll', state });
   }
 

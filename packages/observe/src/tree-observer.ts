@@ -63,7 +63,7 @@ export class TreeObserver {
   private readonly gate = new Gate(STAT_CONCURRENCY);
   private client: ZooKeeper;
   private stream: WatchStream | null = null;
-  private means: 'unknown' | 'recursive' | 'one-shot' = 'unknown';
+  private watchKind: 'unknown' | 'recursive' | 'one-shot' = 'unknown';
   private stopped = false;
   private freshTimer: NodeJS.Timeout | null = null;
 
@@ -79,7 +79,7 @@ export class TreeObserver {
 
   /** Kind of watch that is used to detect changes; `unknown` until the first connection. */
   get watching(): 'unknown' | 'recursive' | 'one-shot' {
-    return this.means;
+    return this.watchKind;
   }
 
   start(): void {
@@ -123,7 +123,7 @@ export class TreeObserver {
   }
 
   private oneShot(): { watch?: (event: WatchEvent) => void } {
-    return this.means === 'one-shot' ? { watch: this.onOneShot } : {};
+    return this.watchKind === 'one-shot' ? { watch: this.onOneShot } : {};
   }
 
   /**
@@ -144,7 +144,8 @@ export class TreeObserver {
         this.forgetFreshTimer();
         sessions += 1;
         if (sessions === 1) void this.watch(client, cause);
-        else if (this.means === 'one-shot') this.options.onChange({ type: 'reset', cause: 'reconnected' });
+        else if (this.watchKind === 'one-shot')
+          this.options.onChange({ type: 'reset', cause: 'reconnected' });
         else if (this.stream === null) void this.watch(client, 'reconnected');
       } else if (state.name === 'disconnected') {
         this.freshTimer ??= setTimeout(() => {
@@ -179,7 +180,7 @@ export class TreeObserver {
   private async watch(client: ZooKeeper, cause: 'connected' | 'reconnected' | 'new-session'): Promise<void> {
     try {
       const stream = await client.addWatch('/', 'persistentRecursive');
-      this.means = 'recursive';
+      this.watchKind = 'recursive';
       this.stream = stream;
       this.options.onChange({ type: 'reset', cause });
       await this.read(client, stream);
@@ -187,7 +188,7 @@ export class TreeObserver {
       if (!(error instanceof ZooKeeperError)) throw error;
       // Ignore connection and session loss: the state listener sets up the watch again after reconnecting.
       if (error.code !== ErrorCode.unimplemented) return;
-      this.means = 'one-shot';
+      this.watchKind = 'one-shot';
       this.options.onChange({ type: 'reset', cause });
     }
   }
@@ -211,7 +212,7 @@ export class TreeObserver {
     else {
       onChange({ type, path, zxid });
       // A recursive watch never fires NodeChildrenChanged, so derive the parent's event from this one.
-      if (path !== '/' && this.means === 'recursive')
+      if (path !== '/' && this.watchKind === 'recursive')
         onChange({ type: 'children', path: parentOf(path), zxid });
     }
   }

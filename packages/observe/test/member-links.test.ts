@@ -8,7 +8,7 @@ const MEMBER: LinkedMember = { id: 3, host: 'zk3', port: 2181 };
 const SERVER = { host: 'zk3', port: 2181 };
 
 /** A fake client with a session on one member. The test controls its state and its replies. */
-class PlayedClient {
+class FakeClient {
   lastZxid = 0;
   isClosed = false;
   private listener: (state: ClientState) => void = () => undefined;
@@ -42,12 +42,12 @@ class PlayedClient {
 
 function rig() {
   const clock = new ManualClock();
-  const clients: PlayedClient[] = [];
+  const clients: FakeClient[] = [];
   const told: string[] = [];
   const links = new MemberLinks({
     clock,
     open() {
-      const client = new PlayedClient();
+      const client = new FakeClient();
       clients.push(client);
       return client;
     },
@@ -57,7 +57,7 @@ function rig() {
   });
   links.led(MEMBER.id);
   links.serves(MEMBER);
-  const [client] = clients as [PlayedClient];
+  const [client] = clients as [FakeClient];
   /** Advances the time and answers each read at once. */
   const answering = async (ms: number): Promise<void> => {
     for (let passed = 0; passed < ms; passed += 100) {
@@ -114,7 +114,7 @@ it('waits before the next session with a member that closes each one at its firs
   const { clients, clock, links } = rig();
   const triedAtMs: number[] = [];
   for (let turn = 0; turn < 200; turn += 1) {
-    const client = clients.at(-1) as PlayedClient;
+    const client = clients.at(-1) as FakeClient;
     if (!client.isClosed) {
       triedAtMs.push(clock.nowMs());
       client.become('connected');

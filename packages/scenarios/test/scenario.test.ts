@@ -14,7 +14,7 @@ const endless = new AbortController().signal;
 
 describe('scenarios on one member', () => {
   it.each(names)('%s succeeds', async (name) => {
-    const log = await perform(name, `/plays/${name}`, { stage: member.stage(), signal: endless });
+    const log = await perform(name, `/scenarios/${name}`, { stage: member.stage(), signal: endless });
     expect(log.facts.map(({ n }) => n)).toEqual(log.facts.map((_, at) => at + 1));
     expect(log.facts.filter(({ what }) => what === 'sessionLost')).toEqual([]);
   });
@@ -27,12 +27,12 @@ describe('scenarios on one member', () => {
   it('an aborted scenario names the event that it was waiting for', async () => {
     const ending = new AbortController();
     const disturb = async () => ending.abort(new Error('enough'));
-    const play = perform('masterElection', '/ended', {
+    const run = perform('masterElection', '/ended', {
       stage: member.stage(),
       signal: ending.signal,
       disturb,
     });
-    await expect(play).rejects.toThrow('Stopped while waiting until B takes over: enough');
+    await expect(run).rejects.toThrow('Stopped while waiting until B takes over: enough');
   });
 
   it('removeTree deletes the nodes of a scenario', async () => {

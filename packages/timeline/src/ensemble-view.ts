@@ -1,8 +1,8 @@
 import type {
   CutLink,
+  DataSourceName,
+  DataSourceState,
   FailureKind,
-  MeansName,
-  MeansState,
   Mode,
   MonitorFigures,
   ThreadState,
@@ -73,7 +73,7 @@ export interface MemberView {
    */
   readonly stance: { readonly leader: number; readonly round: number } | null;
   /** State of each data source for this member. Contains only the sources that track each member separately. */
-  readonly means: Readonly<Partial<Record<MeansName, MeansState>>>;
+  readonly means: Readonly<Partial<Record<DataSourceName, DataSourceState>>>;
   /** Problems that this member reports in the configuration of the ensemble. */
   readonly faults: readonly StandingFault[];
 }
@@ -100,7 +100,7 @@ export interface CanaryView {
 export interface EnsembleView {
   /** Sorted by id. */
   readonly members: readonly MemberView[];
-  readonly means: Readonly<Record<MeansName, MeansState>>;
+  readonly means: Readonly<Record<DataSourceName, DataSourceState>>;
   readonly verdict: Verdict;
   /** Highest established epoch. */
   readonly epoch: number | null;
@@ -113,7 +113,7 @@ export interface EnsembleView {
   readonly failovers: readonly FailoverRecord[];
 }
 
-const OFF: MeansState = { name: 'off' };
+const OFF: DataSourceState = { name: 'off' };
 
 export const EMPTY_VIEW: EnsembleView = {
   members: [],

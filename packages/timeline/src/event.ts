@@ -23,7 +23,7 @@ export interface EventStamp {
   /** Server id of the member that the event is about; 0 for the whole ensemble. */
   readonly member: number;
   /** Data source that observed the event from outside; absent if the member itself reported the event. */
-  readonly means?: MeansName;
+  readonly means?: DataSourceName;
   /**
    * Earliest time at which the event may have happened, by the same clock as `atMs`: polling only shows that it
    * happened between two polls. Default: `atMs`.
@@ -92,7 +92,7 @@ export interface CutLink {
 }
 
 /** Events for faults that users inject (kill, pause, cut a link), and for the test writes that measure outages. */
-export type TheatreEventBody =
+export type FaultEventBody =
   | {
       readonly type: 'threadChanged';
       readonly state: ThreadState;
@@ -118,7 +118,7 @@ export type TheatreEventBody =
 
 export type EventBody =
   | EnsembleEventBody
-  | TheatreEventBody
+  | FaultEventBody
   | ({ readonly type: 'modeChanged'; readonly mode: Mode } & Caused)
   | { readonly type: 'connectionOpened'; readonly address: string }
   | ({ readonly type: 'connectionClosed'; readonly address: string } & Caused)
@@ -159,13 +159,13 @@ export type EventBody =
     }
   | ({ readonly type: 'memberUnlisted' } & Caused)
   /** The state of a data source changed, for the whole ensemble or for one member. */
-  | { readonly type: 'meansChanged'; readonly means: MeansName; readonly state: MeansState };
+  | { readonly type: 'meansChanged'; readonly means: DataSourceName; readonly state: DataSourceState };
 
 export type TimelineEvent = EventStamp & EventBody;
 
 /** Data sources through which an ensemble is observed. */
-export type MeansName = 'status-poll' | 'election-probe' | 'observer-tap' | 'member-feed';
-export type MeansState =
+export type DataSourceName = 'status-poll' | 'election-probe' | 'observer-tap' | 'member-feed';
+export type DataSourceState =
   /** An `off` state includes a reason if the data source was requested but is not available. */
   | { readonly name: 'off' }
   | ({ readonly name: 'off' } & Caused)

@@ -1,4 +1,4 @@
-import type { MeansName, PeerState, VoteFacts } from './event.ts';
+import type { DataSourceName, PeerState, VoteFacts } from './event.ts';
 import type { Caused } from './reason/english-reasons.ts';
 import type { VoteDecision } from './vote-order.ts';
 
@@ -75,7 +75,7 @@ export type FailoverMark = {
    * Data source that observed the event from outside the member, and the uncertainty of its time in ± ms. Both are
    * absent if the member itself reported the event.
    */
-  readonly means?: MeansName;
+  readonly means?: DataSourceName;
   readonly resolutionMs?: number;
   /** Time since the start of the election; negative for events that led to it. */
   readonly tMs: number;

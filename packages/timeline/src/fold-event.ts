@@ -169,7 +169,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     case 'voteSeen':
       return probed(member, event);
     case 'meansChanged':
-      return withMeans(member, event);
+      return withSourceState(member, event);
     case 'faultsChanged':
       return { ...member, faults: event.faults };
     case 'threadChanged':
@@ -189,7 +189,7 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
   }
 }
 
-function withMeans(member: MemberView, event: TimelineEvent & { type: 'meansChanged' }): MemberView {
+function withSourceState(member: MemberView, event: TimelineEvent & { type: 'meansChanged' }): MemberView {
   const next = { ...member, means: { ...member.means, [event.means]: event.state } };
   // For an external member, the phase and vote are known only from probing its election port. Clear them when that
   // probe stops.

@@ -15,7 +15,7 @@ import {
 const EPOCH = 2 ** 32;
 
 /** Builds the events of an ensemble with three voters and an observer. zk-3 leads epoch 1 from time 100 on. */
-class Story {
+class Timeline {
   view: EnsembleView = EMPTY_VIEW;
   private seq = 0;
 
@@ -26,14 +26,14 @@ class Story {
     return this;
   }
 
-  static serving(): Story {
-    const story = new Story();
+  static serving(): Timeline {
+    const timeline = new Timeline();
     for (const id of [1, 2, 3, 4]) {
       const role = id === 4 ? 'observer' : 'voter';
-      story.at(0, id, { type: 'memberListed', name: `zk-${id}`, address: '', role });
-      story.thread(10, id, 'starting').thread(20, id, 'running');
+      timeline.at(0, id, { type: 'memberListed', name: `zk-${id}`, address: '', role });
+      timeline.thread(10, id, 'starting').thread(20, id, 'running');
     }
-    return story.establish(100, 1, 3, [1, 2], [4]);
+    return timeline.establish(100, 1, 3, [1, 2], [4]);
   }
 
   thread(atMs: number, member: number, state: 'starting' | 'running' | 'paused' | 'killed'): this {
@@ -89,51 +89,59 @@ class Story {
 
 describe('the verdict on an ensemble with an event feed', () => {
   it('counts voters in sync, but not observers', () => {
-    expect(Story.serving().view.verdict).toMatchObject({
+    expect(Timeline.serving().view.verdict).toMatchObject({
       kind: 'led',
       leader: 3,
       inStep: 3,
       voters: 3,
       needed: 2,
     });
-    expect(Story.serving().thread(200, 4, 'killed').view.verdict).toMatchObject({ kind: 'led', inStep: 3 });
+    expect(Timeline.serving().thread(200, 4, 'killed').view.verdict).toMatchObject({
+      kind: 'led',
+      inStep: 3,
+    });
   });
 
   it('reports a lost quorum when the second of three voters stops, even before the leader notices', () => {
-    const story = Story.serving().thread(200, 1, 'killed').thread(210, 2, 'paused');
-    expect(story.view.members[2]?.mode).toBe('leader');
-    expect(story.view.verdict).toMatchObject({ kind: 'noQuorum', answering: 1, needed: 2 });
+    const timeline = Timeline.serving().thread(200, 1, 'killed').thread(210, 2, 'paused');
+    expect(timeline.view.members[2]?.mode).toBe('leader');
+    expect(timeline.view.verdict).toMatchObject({ kind: 'noQuorum', answering: 1, needed: 2 });
   });
 
   it('ignores a leader that is isolated from its quorum', () => {
     const cuts = [1, 2, 4].map((other) => ({ a: Math.min(other, 3), b: Math.max(other, 3) }));
-    const story = Story.serving().at(200, 3, { type: 'linksChanged', cuts, cause: 'isolate' });
-    expect(story.view.verdict).toMatchObject({ kind: 'electing', answering: 3 });
-    expect(story.last?.cause).toMatchObject({ kind: 'isolated', member: 3 });
+    const timeline = Timeline.serving().at(200, 3, { type: 'linksChanged', cuts, cause: 'isolate' });
+    expect(timeline.view.verdict).toMatchObject({ kind: 'electing', answering: 3 });
+    expect(timeline.last?.cause).toMatchObject({ kind: 'isolated', member: 3 });
   });
 
   it('names the leader of the latest epoch while the previous one still considers itself leader', () => {
-    const story = Story.serving()
+    const timeline = Timeline.serving()
       .establish(200, 2, 2, [1])
       .at(210, 3, { type: 'linksChanged', cuts: [], cause: 'rejoin' });
-    expect(story.view.members.map(({ mode }) => mode)).toEqual(['follower', 'leader', 'leader', 'observer']);
-    expect(story.view.verdict).toMatchObject({ kind: 'led', leader: 2 });
-    expect(story.view.gap).toBeNull();
+    expect(timeline.view.members.map(({ mode }) => mode)).toEqual([
+      'follower',
+      'leader',
+      'leader',
+      'observer',
+    ]);
+    expect(timeline.view.verdict).toMatchObject({ kind: 'led', leader: 2 });
+    expect(timeline.view.gap).toBeNull();
   });
 
   it('prefers a member’s own event to the result of an earlier poll', () => {
-    const story = Story.serving();
-    const late = { ...story.view.members[2], mode: 'leader' } as never;
-    story.look(200, 3, 2).at(201, 3, { type: 'statusPolled', status: late });
-    expect(story.view.members[2]?.mode).toBe('looking');
-    story.thread(210, 3, 'killed').at(211, 3, { type: 'statusPolled', status: late });
-    expect(story.view.members[2]?.failure).toMatchObject({ kind: 'killed' });
+    const timeline = Timeline.serving();
+    const late = { ...timeline.view.members[2], mode: 'leader' } as never;
+    timeline.look(200, 3, 2).at(201, 3, { type: 'statusPolled', status: late });
+    expect(timeline.view.members[2]?.mode).toBe('looking');
+    timeline.thread(210, 3, 'killed').at(211, 3, { type: 'statusPolled', status: late });
+    expect(timeline.view.members[2]?.failure).toMatchObject({ kind: 'killed' });
   });
 });
 
 describe('a recorded failover', () => {
   const failover = () =>
-    Story.serving()
+    Timeline.serving()
       .commit(190, 3, EPOCH + 1)
       .thread(200, 3, 'killed')
       .look(207, 2, 2)
@@ -151,12 +159,12 @@ describe('a recorded failover', () => {
       .establish(290, 2, 2, [1], [4]);
 
   it('lasts from the fault to the first acknowledged write, and contains both times', () => {
-    const story = failover();
-    expect(story.last).toMatchObject({ state: 'running', gapMs: null });
-    expect(story.view.gap).toEqual({ sinceMs: 1_000_200, sinceAtMs: 200 });
-    story.ack(325, 310);
-    expect(story.view.gap).toBeNull();
-    expect(story.last).toMatchObject({
+    const timeline = failover();
+    expect(timeline.last).toMatchObject({ state: 'running', gapMs: null });
+    expect(timeline.view.gap).toEqual({ sinceMs: 1_000_200, sinceAtMs: 200 });
+    timeline.ack(325, 310);
+    expect(timeline.view.gap).toBeNull();
+    expect(timeline.last).toMatchObject({
       state: 'ended',
       cause: { kind: 'killed', member: 3 },
       startedMs: 1_000_200,
@@ -168,7 +176,7 @@ describe('a recorded failover', () => {
       gapMs: 125,
       gapBy: 'canary',
     });
-    expect(story.last && electionMsOf(story.last)).toBe(83);
+    expect(timeline.last && electionMsOf(timeline.last)).toBe(83);
   });
 
   it('contains each vote with the comparison that decided it', () => {
@@ -199,121 +207,121 @@ describe('a recorded failover', () => {
   });
 
   it('moves the start of the gap if a commit of the old epoch is reported late', () => {
-    const story = Story.serving()
+    const timeline = Timeline.serving()
       .thread(200, 3, 'killed')
       .commit(203, 1, EPOCH + 2)
       .look(207, 1, 2);
-    expect(story.view.gap?.sinceAtMs).toBe(203);
-    story.look(207, 2, 2).commit(280, 1, 2 * EPOCH + 1);
-    expect(story.view.gap).toBeNull();
-    expect(story.last).toMatchObject({ gapMs: 77, gapBy: 'commit' });
+    expect(timeline.view.gap?.sinceAtMs).toBe(203);
+    timeline.look(207, 2, 2).commit(280, 1, 2 * EPOCH + 1);
+    expect(timeline.view.gap).toBeNull();
+    expect(timeline.last).toMatchObject({ gapMs: 77, gapBy: 'commit' });
   });
 
   it('does not end with entries that a member applies from its log before it follows the new leader', () => {
-    const story = Story.serving()
+    const timeline = Timeline.serving()
       .thread(200, 3, 'killed')
       .look(210, 2, 2)
       .commit(260, 2, EPOCH + 9);
-    expect(story.view.gap?.sinceAtMs).toBe(200);
+    expect(timeline.view.gap?.sinceAtMs).toBe(200);
   });
 
   it('keeps the time of a failure that the member reported itself, whatever a poll reports', () => {
-    const story = Story.serving().thread(200, 3, 'killed').look(210, 2, 2);
+    const timeline = Timeline.serving().thread(200, 3, 'killed').look(210, 2, 2);
     const since = { sinceAtMs: 50, resolutionMs: 10 };
-    story.at(
+    timeline.at(
       300,
       3,
       { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'quoted', text: 'nothing listens' }) },
       since,
     );
-    expect(story.view.gap?.sinceAtMs).toBe(200);
+    expect(timeline.view.gap?.sinceAtMs).toBe(200);
   });
 
   it('ends with an acknowledged write that was sent in the gap, not with an earlier one', () => {
-    expect(Story.serving().thread(200, 3, 'killed').ack(205, 199).view.gap?.sinceAtMs).toBe(205);
-    expect(Story.serving().thread(200, 3, 'killed').ack(290, 280).view.gap).toBeNull();
+    expect(Timeline.serving().thread(200, 3, 'killed').ack(205, 199).view.gap?.sinceAtMs).toBe(205);
+    expect(Timeline.serving().thread(200, 3, 'killed').ack(290, 280).view.gap).toBeNull();
   });
 
   it('contains the expiry of a session once, although every member reports it', () => {
-    const story = Story.serving().thread(200, 3, 'killed');
+    const timeline = Timeline.serving().thread(200, 3, 'killed');
     for (const session of ['0x5', '0x6'])
       for (const member of [1, 2, 4])
-        story.at(210, member, { type: 'sessionClosed', session, cause: 'expired' });
-    const expired = story.last?.marks.flatMap((mark) =>
+        timeline.at(210, member, { type: 'sessionClosed', session, cause: 'expired' });
+    const expired = timeline.last?.marks.flatMap((mark) =>
       mark.kind === 'sessionExpired' ? [mark.session] : [],
     );
     expect(expired).toEqual(['0x5', '0x6']);
   });
 
   it('contains a gap but no election if the leader was only paused', () => {
-    const story = Story.serving().thread(200, 3, 'paused');
-    expect(story.view.gap?.sinceAtMs).toBe(200);
-    story.thread(5_200, 3, 'running').ack(5_204, 1_000);
-    expect(story.last).toMatchObject({ state: 'ended', gapMs: 5_004, establishedTMs: null, toLeader: 3 });
-    expect(story.last && electionMsOf(story.last)).toBeNull();
+    const timeline = Timeline.serving().thread(200, 3, 'paused');
+    expect(timeline.view.gap?.sinceAtMs).toBe(200);
+    timeline.thread(5_200, 3, 'running').ack(5_204, 1_000);
+    expect(timeline.last).toMatchObject({ state: 'ended', gapMs: 5_004, establishedTMs: null, toLeader: 3 });
+    expect(timeline.last && electionMsOf(timeline.last)).toBeNull();
   });
 
   it.each(['not-serving', 'refused', 'unreachable'] as const)(
     'is not created by a poll that fails as "%s" during the election and is reported after it',
     (kind) => {
-      const story = Story.serving();
-      const before = story.view;
+      const timeline = Timeline.serving();
+      const before = timeline.view;
       const polled = because({ code: 'statusPoll' });
-      story.at(150, 3, { type: 'modeChanged', mode: 'looking', ...polled });
-      story.at(150, 3, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
-      expect(story.view).toBe(before);
+      timeline.at(150, 3, { type: 'modeChanged', mode: 'looking', ...polled });
+      timeline.at(150, 3, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
+      expect(timeline.view).toBe(before);
     },
   );
 
   it('shows once when an embedded member began to serve, although a poll reports it again', () => {
-    const story = Story.serving().thread(200, 3, 'killed').look(201, 1, 2).look(202, 2, 2);
-    story.establish(250, 2, 2, [1], [4]);
-    story.at(300, 2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
-    const marks = story.view.failovers.at(-1)?.marks ?? [];
+    const timeline = Timeline.serving().thread(200, 3, 'killed').look(201, 1, 2).look(202, 2, 2);
+    timeline.establish(250, 2, 2, [1], [4]);
+    timeline.at(300, 2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
+    const marks = timeline.view.failovers.at(-1)?.marks ?? [];
     expect(marks.filter(({ kind, member }) => kind === 'serving' && member === 2)).toMatchObject([
       { tMs: 50 },
     ]);
   });
 
   it('is not created when only a follower stops', () => {
-    const story = Story.serving();
-    const before = story.view.failovers.length;
-    story.thread(200, 1, 'killed').thread(300, 1, 'starting').thread(310, 1, 'running').look(311, 1, 2);
-    expect(story.view.failovers).toHaveLength(before);
-    expect(story.view.gap).toBeNull();
+    const timeline = Timeline.serving();
+    const before = timeline.view.failovers.length;
+    timeline.thread(200, 1, 'killed').thread(300, 1, 'starting').thread(310, 1, 'running').look(311, 1, 2);
+    expect(timeline.view.failovers).toHaveLength(before);
+    expect(timeline.view.gap).toBeNull();
   });
 
   it('continues while there is no quorum, and ends when writes work again', () => {
-    const story = Story.serving().thread(200, 1, 'killed').thread(300, 3, 'killed').look(310, 2, 2);
-    expect(story.view.verdict).toMatchObject({ kind: 'noQuorum', answering: 1 });
-    story
+    const timeline = Timeline.serving().thread(200, 1, 'killed').thread(300, 3, 'killed').look(310, 2, 2);
+    expect(timeline.view.verdict).toMatchObject({ kind: 'noQuorum', answering: 1 });
+    timeline
       .thread(9_000, 3, 'starting')
       .thread(9_100, 3, 'running')
       .establish(9_300, 2, 3, [2], [4])
       .ack(9_310, 9_305);
-    expect(story.last).toMatchObject({ gapMs: 9_010, toLeader: 3, state: 'ended' });
+    expect(timeline.last).toMatchObject({ gapMs: 9_010, toLeader: 3, state: 'ended' });
   });
 
   it('is limited in number and in marks', () => {
-    const story = Story.serving();
+    const timeline = Timeline.serving();
     for (let epoch = 2; epoch < FAILOVERS_KEPT + 8; epoch += 1) {
       const atMs = epoch * 1_000;
-      story
+      timeline
         .thread(atMs, 3, 'killed')
         .thread(atMs + 1, 3, 'starting')
         .thread(atMs + 2, 3, 'running');
-      story.establish(atMs + 100, epoch, 3, [1, 2], [4]).ack(atMs + 200, atMs + 150);
+      timeline.establish(atMs + 100, epoch, 3, [1, 2], [4]).ack(atMs + 200, atMs + 150);
     }
-    expect(story.view.failovers).toHaveLength(FAILOVERS_KEPT);
-    const ids = story.view.failovers.map(({ id }) => id);
+    expect(timeline.view.failovers).toHaveLength(FAILOVERS_KEPT);
+    const ids = timeline.view.failovers.map(({ id }) => id);
     expect(ids).toEqual(ids.map((_, at) => (ids[0] ?? 0) + at));
-    story.thread(90_000, 3, 'killed');
+    timeline.thread(90_000, 3, 'killed');
     const vote = { leader: 2, zxid: 0, peerEpoch: 0 };
     for (let sent = 0; sent < FAILOVER_MARKS_MAX + 10; sent += 1) {
-      story.at(90_001, 2, { type: 'voteSent', to: 1, round: 9, vote });
+      timeline.at(90_001, 2, { type: 'voteSent', to: 1, round: 9, vote });
     }
-    expect(story.last?.marks).toHaveLength(FAILOVER_MARKS_MAX);
-    expect(story.last?.markCount).toBe(FAILOVER_MARKS_MAX + 12);
+    expect(timeline.last?.marks).toHaveLength(FAILOVER_MARKS_MAX);
+    expect(timeline.last?.markCount).toBe(FAILOVER_MARKS_MAX + 12);
   });
 
   it('can be stored as JSON', () => {
@@ -344,14 +352,14 @@ describe('members that are only polled', () => {
   };
 
   it('have failovers with the resolution of the poll', () => {
-    const story = new Story();
-    story.at(0, 1, polled('follower')).at(0, 2, polled('follower')).at(0, 3, polled('leader'));
-    expect(story.view.failovers).toEqual([]);
-    expect(story.view.epoch).toBe(1);
-    story.at(1_000, 3, gone);
-    expect(story.last).toMatchObject({ state: 'running', cause: { kind: 'leaderLost', member: 3 } });
-    story.at(2_000, 2, polled('leader'));
-    expect(story.last).toMatchObject({
+    const timeline = new Timeline();
+    timeline.at(0, 1, polled('follower')).at(0, 2, polled('follower')).at(0, 3, polled('leader'));
+    expect(timeline.view.failovers).toEqual([]);
+    expect(timeline.view.epoch).toBe(1);
+    timeline.at(1_000, 3, gone);
+    expect(timeline.last).toMatchObject({ state: 'running', cause: { kind: 'leaderLost', member: 3 } });
+    timeline.at(2_000, 2, polled('leader'));
+    expect(timeline.last).toMatchObject({
       state: 'ended',
       fromLeader: 3,
       toLeader: 2,

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
   because,
+  type DataSourceName,
   EMPTY_VIEW,
   type EnsembleView,
   type EventBody,
   electionMsOf,
   foldEvent,
-  type MeansName,
   type PeerState,
   type TimelineEvent,
 } from '../src/index.ts';
@@ -22,7 +22,7 @@ function watched() {
     atMs: number,
     member: number,
     body: EventBody,
-    means?: MeansName,
+    means?: DataSourceName,
     since: Partial<TimelineEvent> = {},
   ): EnsembleView => {
     seq += 1;

@@ -60,7 +60,7 @@ export class TreeCache {
   private readonly ending = new AbortController();
   private readonly term: Term;
   private stream: WatchStream | null = null;
-  private means: 'recursive' | 'one-shot' | null = null;
+  private watchKind: 'recursive' | 'one-shot' | null = null;
   private failure: unknown = null;
   private isCurrent = false;
   /** True from a connection loss until the whole subtree has been reread. */
@@ -79,7 +79,7 @@ export class TreeCache {
     const unsubscribe = client.subscribe((state) => {
       if (state.name === 'disconnected') this.hasGap = true;
       // Reload here only with one-shot watches: a recursive watch triggers the reload with its `restored` event.
-      else if (state.name === 'connected' && this.means === 'one-shot') this.reload();
+      else if (state.name === 'connected' && this.watchKind === 'one-shot') this.reload();
     });
     this.term.signal.addEventListener('abort', unsubscribe);
   }
@@ -96,7 +96,7 @@ export class TreeCache {
 
   /** Kind of watch that the cache uses; null until it is known whether the server supports recursive watches. */
   get watching(): 'recursive' | 'one-shot' | null {
-    return this.means;
+    return this.watchKind;
   }
 
   get size(): number {
@@ -157,7 +157,7 @@ export class TreeCache {
     try {
       const mode = this.maxDepth === 0 ? 'persistent' : 'persistentRecursive';
       this.stream = await term.repeat((call) => client.addWatch(root, mode, call));
-      this.means = 'recursive';
+      this.watchKind = 'recursive';
       this.reload();
       for await (const event of this.stream) {
         if (event.type === 'restored') this.reload();
@@ -169,7 +169,7 @@ export class TreeCache {
         this.fail(error);
         return;
       }
-      this.means = 'one-shot';
+      this.watchKind = 'one-shot';
       this.reload();
       await term.until(new Promise<never>(() => {})).catch((reason) => this.fail(reason));
     } finally {
@@ -240,7 +240,7 @@ export class TreeCache {
       this.remove(path);
       // A missing root needs its own `exists` watch: there is no cached parent whose child watch would report its
       // creation.
-      if (this.means === 'one-shot' && path === this.root) {
+      if (this.watchKind === 'one-shot' && path === this.root) {
         const stat = await this.ask((call) => client.exists(path, { ...call, ...this.oneShot() }));
         if (stat !== null) this.reading.set(path, 'below');
       }
@@ -271,7 +271,7 @@ export class TreeCache {
   }
 
   private oneShot(): { watch?: (event: WatchEvent) => void } {
-    return this.means === 'one-shot' ? { watch: this.onOneShot } : {};
+    return this.watchKind === 'one-shot' ? { watch: this.onOneShot } : {};
   }
 
   private put(path: string, node: CachedNode): void {

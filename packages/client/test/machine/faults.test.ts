@@ -58,7 +58,7 @@ function recover(rig: Rig): void {
   for (let i = 0; i < 10; i++) answer(9)(rig, []);
 }
 
-function playTo(cut: number): { rig: Rig; made: NamedRequest[] } {
+function runUntil(cut: number): { rig: Rig; made: NamedRequest[] } {
   const rig = new Rig(HOSTS);
   const made: NamedRequest[] = [];
   for (const act of DIALOGUE.slice(0, cut)) act(rig, made);
@@ -68,7 +68,7 @@ function playTo(cut: number): { rig: Rig; made: NamedRequest[] } {
 describe('a connection that is lost at any point of a dialogue', () => {
   for (let cut = 1; cut <= DIALOGUE.length; cut++) {
     it(`ends every request exactly once when it is lost after step ${cut}`, () => {
-      const { rig, made } = playTo(cut);
+      const { rig, made } = runUntil(cut);
       rig.step({ type: 'connectionDown', cause: 'cut' });
       recover(rig);
       const late: NamedRequest[] = [];
@@ -86,7 +86,7 @@ describe('a connection that is lost at any point of a dialogue', () => {
   }
 
   it('restores its watches on the next connection', () => {
-    const { rig } = playTo(DIALOGUE.length);
+    const { rig } = runUntil(DIALOGUE.length);
     rig.step({ type: 'connectionDown', cause: 'cut' });
     recover(rig);
     expect(rig.everSent).toContain('setWatches2 zxid=4 exist=/b recursive=/r');

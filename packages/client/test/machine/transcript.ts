@@ -33,7 +33,7 @@ function planIn(words: readonly string[]): LoginPlan {
  * Replays a transcript and returns it with the actual output. Unindented lines are inputs of the state machine,
  * indented lines are its output. The test passes if the result equals `text`.
  */
-export function play(text: string): string {
+export function replay(text: string): string {
   const inputs = text.split('\n').filter((line) => !line.startsWith('  '));
   const setting = inputs.find((line) => line.startsWith('hosts '))?.slice(6) ?? 'a:1';
   const words = setting.split(' ');

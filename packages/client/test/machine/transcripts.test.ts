@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { play } from './transcript.ts';
+import { replay } from './transcript.ts';
 
 const folder = new URL('transcripts/', import.meta.url);
 
@@ -8,7 +8,7 @@ describe('the connection machine behaves as in its transcripts', () => {
   for (const file of readdirSync(folder).sort()) {
     it(file, () => {
       const text = readFileSync(new URL(file, folder), 'utf8');
-      expect(play(text)).toBe(text);
+      expect(replay(text)).toBe(text);
     });
   }
 });

@@ -192,7 +192,7 @@ function getEphemerals(
   const { prefixPath } = getEphemeralsRequest.read(reader);
   const { session } = connection;
   if (session === null) throw new Error('a request was taken from a connection without a session');
-  const prefix = meansAll(prefixPath) ? '' : prefixPath;
+  const prefix = matchesAll(prefixPath) ? '' : prefixPath;
   const paths = state.tree.ephemeralsOf(session.id).filter((path) => path.startsWith(prefix));
   writer.i32(paths.length);
   for (const path of paths) writer.string(path);
@@ -200,7 +200,7 @@ function getEphemerals(
 }
 
 /** True if the prefix is empty or "/" after trimming characters up to U+0020, like Java's `trim`. */
-function meansAll(prefix: string): boolean {
+function matchesAll(prefix: string): boolean {
   let start = 0;
   let end = prefix.length;
   while (start < end && prefix.charCodeAt(start) <= BLANK) start++;

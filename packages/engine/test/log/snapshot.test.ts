@@ -7,7 +7,7 @@ import { SnapshotWriter } from '../../src/log/snapshot-writer.ts';
 import { DataTree } from '../../src/tree/data-tree.ts';
 import { treeDigest } from '../../src/tree/digest.ts';
 import { NO_LISTENER } from '../../src/tree/tree-listener.ts';
-import { ModelTree, OPEN, pictureOf } from '../tree/model-tree.ts';
+import { contentsOf, ModelTree, OPEN } from '../tree/model-tree.ts';
 import { commandArbitrary, runBoth } from '../tree/tree-commands.ts';
 
 const SESSIONS = [
@@ -72,7 +72,7 @@ describe('a snapshot', () => {
         const model = new ModelTree();
         let zxid = 0;
         for (const command of before) runBoth(tree, model, command, ++zxid);
-        const expected = model.copy().picture();
+        const expected = model.copy().contents();
         const writer = new SnapshotWriter(tree, SESSIONS, zxid as Zxid, { digest: true });
         const digest = treeDigest(tree);
         const chunks: Uint8Array[] = [];
@@ -82,11 +82,11 @@ describe('a snapshot', () => {
         }
         chunks.push(drain(writer, chunk));
         const { tree: loaded, content } = load(concat(chunks), chunk);
-        expect(pictureOf(loaded)).toEqual(expected);
+        expect(contentsOf(loaded)).toEqual(expected);
         expect(content.sessions).toEqual(SESSIONS);
         expect(content.digest?.digest).toBe(digest);
         expect(treeDigest(loaded)).toBe(digest);
-        expect(pictureOf(tree)).toEqual(model.picture());
+        expect(contentsOf(tree)).toEqual(model.contents());
       }),
       { numRuns: 150 },
     );

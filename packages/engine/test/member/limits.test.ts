@@ -1,7 +1,7 @@
 import { OpCode, setDataRequest } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
 import { type Client, Dialogue } from './dialogue.ts';
-import { childrenOf, create, createTtl, exists, getChildren, remove, story } from './requests.ts';
+import { childrenOf, create, createTtl, exists, getChildren, remove, summarize } from './requests.ts';
 
 function send(client: Client, count: number): void {
   for (let i = 0; i < count; i++) {
@@ -83,7 +83,7 @@ describe('PI12 containers and TTL nodes', () => {
     remove(client, '/used/a');
     exists(client, '/used', true);
     dialogue.advance(60_000);
-    expect(story(client.replies())).toEqual(['deleted /used']);
+    expect(summarize(client.replies())).toEqual(['deleted /used']);
     expect(childrenOf(getChildren(client, '/')).sort()).toEqual(['full', 'unused', 'zookeeper']);
     expect(dialogue.entries().at(-1)).toMatchObject({
       header: { sessionId: 0n, cxid: 0, type: OpCode.deleteContainer },

@@ -81,7 +81,7 @@ export function childrenOf(reply: Reply): string[] {
 const EVENTS: Record<number, string> = { 1: 'created', 2: 'deleted', 3: 'changed', 4: 'children' };
 
 /** Formats events as text and replies as their xid, in the order in which the client received them. */
-export function story(replies: readonly Reply[]): string[] {
+export function summarize(replies: readonly Reply[]): string[] {
   return replies.map((reply) => {
     if (reply.xid !== -1) return `reply ${reply.xid}`;
     const { type, path } = watcherEvent.read(reply.body);

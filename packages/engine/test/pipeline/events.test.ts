@@ -22,7 +22,7 @@ import {
   remove,
   setAcl,
   setData,
-  story,
+  summarize,
   utf8,
 } from '../member/requests.ts';
 
@@ -38,7 +38,7 @@ describe('PI10 events', () => {
       acl: [...OPEN_ACL],
       flags: 0,
     });
-    expect(story(replies)).toEqual(['created /a', 'children /', 'reply 3']);
+    expect(summarize(replies)).toEqual(['created /a', 'children /', 'reply 3']);
     expect(replies.map(({ zxid, err }) => [zxid, err])).toEqual([
       [2, 0],
       [2, 0],
@@ -48,7 +48,7 @@ describe('PI10 events', () => {
     const [event] = client.ask(OpCode.setData, setDataRequest, { path: '/a', data: null, version: -1 });
     expect(event && watcherEvent.read(event.body)).toEqual({ type: 3, state: 3, path: '/a' });
     expect(
-      story(client.ask(OpCode.setData, setDataRequest, { path: '/a', data: null, version: -1 })),
+      summarize(client.ask(OpCode.setData, setDataRequest, { path: '/a', data: null, version: -1 })),
     ).toHaveLength(1);
   });
 
@@ -62,7 +62,7 @@ describe('PI10 events', () => {
     const other = dialogue.client(2);
     remove(other, '/a');
     client.send(client.request(OpCode.ping, undefined, undefined, -2));
-    expect(story(client.replies())).toEqual(['deleted /a', 'reply -2']);
+    expect(summarize(client.replies())).toEqual(['deleted /a', 'reply -2']);
   });
 
   test('PI10 watch events are sent only to clients that may read the znode at that moment', () => {
@@ -84,7 +84,7 @@ describe('PI10 events', () => {
     expect(stranger.replies()).toEqual([]);
     exists(stranger, '/open', true);
     create(owner, '/open');
-    expect(story(stranger.replies())).toEqual(['created /open']);
+    expect(summarize(stranger.replies())).toEqual(['created /open']);
   });
 
   test('PI10 setACL causes no watch events', () => {
@@ -124,7 +124,7 @@ describe('PI10 events', () => {
     setData(other, '/r/a');
     remove(other, '/p/a');
     remove(other, '/r/a');
-    expect(story(client.replies())).toEqual([
+    expect(summarize(client.replies())).toEqual([
       'created /p',
       'children /p',
       'created /r',
@@ -169,7 +169,7 @@ describe('PI10 events', () => {
       },
       -8,
     );
-    expect(story(replies)).toEqual([
+    expect(summarize(replies)).toEqual([
       'changed /changed',
       'deleted /gone',
       'created /still',
@@ -182,7 +182,7 @@ describe('PI10 events', () => {
     create(writer, '/old/x');
     create(writer, '/future');
     setData(writer, '/changed');
-    expect(story(client.replies())).toEqual(['changed /old', 'children /old', 'created /future']);
+    expect(summarize(client.replies())).toEqual(['changed /old', 'children /old', 'created /future']);
   });
 
   test('PI10 setWatches2 restores persistent watches without reporting missed changes', () => {
@@ -201,10 +201,10 @@ describe('PI10 events', () => {
       },
       -8,
     );
-    expect(story(replies)).toEqual(['reply -8']);
+    expect(summarize(replies)).toEqual(['reply -8']);
     const other = dialogue.client(2);
     for (const path of ['/p', '/p/a', '/r', '/r/a']) create(other, path);
-    expect(story(client.replies())).toEqual(['created /p', 'children /p', 'created /r', 'created /r/a']);
+    expect(summarize(client.replies())).toEqual(['created /p', 'children /p', 'created /r', 'created /r/a']);
   });
 
   test('PI10 setWatches waits for earlier writes of the connection', () => {
@@ -219,6 +219,6 @@ describe('PI10 events', () => {
       client.request(OpCode.setWatches, setWatchesRequest, { relativeZxid: 0 as Zxid, ...lists }, -8),
     );
     dialogue.flush();
-    expect(story(client.replies())).toEqual(['reply 1', 'created /a', 'reply -8']);
+    expect(summarize(client.replies())).toEqual(['reply 1', 'created /a', 'reply -8']);
   });
 });

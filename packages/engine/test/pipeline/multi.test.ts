@@ -19,7 +19,7 @@ import {
   ops,
   setData,
   statOf,
-  story,
+  summarize,
   utf8,
 } from '../member/requests.ts';
 
@@ -192,7 +192,7 @@ describe('PI8 multi', () => {
       multiBody([ops.setData('/a'), ops.create('/b'), ops.setData('/a')]),
       null,
     );
-    expect(story(replies)).toEqual(['changed /a', 'created /b', 'reply 4']);
+    expect(summarize(replies)).toEqual(['changed /a', 'created /b', 'reply 4']);
   });
 });
 

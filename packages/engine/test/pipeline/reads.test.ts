@@ -20,7 +20,7 @@ import {
   getData,
   setData,
   statOf,
-  story,
+  summarize,
   utf8,
 } from '../member/requests.ts';
 
@@ -81,7 +81,7 @@ describe('PI11 reads', () => {
     const other = dialogue.client(2);
     create(other, '/a');
     setData(other, '/a');
-    expect(story(client.replies())).toEqual(['created /a']);
+    expect(summarize(client.replies())).toEqual(['created /a']);
   });
 
   test('PI11 NUL in a path is -8 for exists and -101 for other reads', () => {

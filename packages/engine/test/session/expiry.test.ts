@@ -1,7 +1,7 @@
 import { OpCode } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
 import { Dialogue } from '../member/dialogue.ts';
-import { create, exists, story } from '../member/requests.ts';
+import { create, exists, summarize } from '../member/requests.ts';
 
 describe('SE5 the expiry of a session', () => {
   test('SE5 a silent session expires: its ephemerals are deleted, watchers notified and its connection closed', () => {
@@ -16,7 +16,7 @@ describe('SE5 the expiry of a session', () => {
     }
     expect(dialogue.member.view().globalSessions).toBe(2);
     dialogue.advance(3000);
-    expect(story(watcher.replies())).toEqual(['deleted /e']);
+    expect(summarize(watcher.replies())).toEqual(['deleted /e']);
     expect(dialogue.member.view()).toMatchObject({ globalSessions: 1, staleSessionsExpired: 1 });
     expect(dialogue.tree.find('/e')).toBe(-1);
     expect(dialogue.closeCause(1)).toBe('session expired');

@@ -7,7 +7,7 @@ import { treeDigest } from '../../src/tree/digest.ts';
 import { NO_LISTENER } from '../../src/tree/tree-listener.ts';
 import { readEntry } from '../../src/tree/txn.ts';
 import { goldenBytes, logEntries } from '../log/golden.ts';
-import { pictureOf } from './model-tree.ts';
+import { contentsOf } from './model-tree.ts';
 
 function replay(tree: DataTree): { compared: number; errors: number[] } {
   let compared = 0;
@@ -42,7 +42,7 @@ describe("Apache 3.8.0's log", () => {
     const reader = new SnapshotReader(loaded);
     reader.push(goldenBytes('apache-3.8.0-snapshot.txt'));
     reader.finish();
-    expect(pictureOf(replayed)).toEqual(pictureOf(loaded));
+    expect(contentsOf(replayed)).toEqual(contentsOf(loaded));
     expect([...replayed.owners()]).toEqual([...loaded.owners()]);
   });
 
@@ -51,9 +51,9 @@ describe("Apache 3.8.0's log", () => {
     const reader = new SnapshotReader(tree);
     reader.push(goldenBytes('apache-3.8.0-snapshot.txt'));
     reader.finish();
-    const before = pictureOf(tree);
+    const before = contentsOf(tree);
     replayQuietly(tree);
-    expect(pictureOf(tree)).toEqual(before);
+    expect(contentsOf(tree)).toEqual(before);
   });
 });
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DataTree, NO_NODE } from '../../src/tree/data-tree.ts';
 import { ttlOwner } from '../../src/tree/owner-index.ts';
-import { ModelTree, pictureOf } from './model-tree.ts';
+import { contentsOf, ModelTree } from './model-tree.ts';
 import { commandArbitrary, pathArbitrary, runBoth } from './tree-commands.ts';
 
 const utf8 = new TextEncoder();
@@ -16,7 +16,7 @@ describe('DataTree against a map of paths', () => {
         commands.forEach((command, i) => {
           expect(runBoth(tree, model, command, i + 1)).toBe(true);
         });
-        expect(pictureOf(tree)).toEqual(model.picture());
+        expect(contentsOf(tree)).toEqual(model.contents());
         expect(tree.nodeCount).toBe(model.nodes.size + 1);
         expect(tree.approximateDataSize).toBe(model.sizeBytes());
         expect([...tree.containers()].sort()).toEqual(model.containers().sort());

@@ -136,7 +136,7 @@ export class ModelTree {
   }
 
   /** Returns all visible state by path. Children are sorted, because snapshots do not preserve their order. */
-  picture(): unknown {
+  contents(): unknown {
     const paths = [...this.nodes.keys()].sort();
     return paths.map((path) => {
       const node = this.nodes.get(path) as ModelNode;
@@ -166,8 +166,8 @@ export class ModelTree {
   }
 }
 
-/** Returns the visible state of a real tree, in the format of `ModelTree.picture`. */
-export function pictureOf(tree: DataTree): unknown {
+/** Returns the visible state of a real tree, in the format of `ModelTree.contents`. */
+export function contentsOf(tree: DataTree): unknown {
   const nodes = [...tree.subtree(tree.find('/'))].map((node) => ({
     path: tree.path(node),
     stat: tree.stat(node),

@@ -3,8 +3,8 @@ import { type Notification, ProbeDialogue } from '@vivarium/engine';
 import { JuteError } from '@vivarium/jute';
 import {
   because,
+  type DataSourceState,
   type EventBody,
-  type MeansState,
   type Reason,
   type TimelineEvent,
   type VoteFacts,
@@ -55,7 +55,7 @@ interface Probed {
   isAnswered: boolean;
   dialledAtMs: number;
   heard: Heard | null;
-  means: MeansState;
+  sourceState: DataSourceState;
 }
 
 /**
@@ -68,7 +68,7 @@ export class ElectionProbe {
   private readonly probed: readonly Probed[];
   /** Cancels the timer of the next poll round; null while the probe is stopped. */
   private cancel: (() => void) | null = null;
-  private means: MeansState = { name: 'off' };
+  private sourceState: DataSourceState = { name: 'off' };
   private busyUntilMs = 0;
   private seq = 0;
 
@@ -85,7 +85,7 @@ export class ElectionProbe {
       isAnswered: true,
       dialledAtMs: Number.NEGATIVE_INFINITY,
       heard: null,
-      means: { name: 'off' },
+      sourceState: { name: 'off' },
     }));
   }
 
@@ -104,7 +104,7 @@ export class ElectionProbe {
       each.socket?.destroy();
       each.socket = null;
     }
-    this.tellMeans({ name: 'off' });
+    this.reportState({ name: 'off' });
   }
 
   /** Polls at the fast rate for `AFTERWARDS_MS`. */
@@ -224,29 +224,29 @@ export class ElectionProbe {
   private fail(each: Probed, reason: Reason): void {
     // Do not overwrite an earlier failure reason with "connection closed", which is only its consequence.
     const isConsequence = reason.code === 'electionPortClosed' || reason.code === 'electionPortClosedFirst';
-    if (each.means.name === 'failed' && (each.socket === null || isConsequence)) return;
+    if (each.sourceState.name === 'failed' && (each.socket === null || isConsequence)) return;
     this.tellMember(each, { name: 'failed', ...because(reason) });
   }
 
-  private tellMember(each: Probed, state: MeansState): void {
-    const before = each.means;
+  private tellMember(each: Probed, state: DataSourceState): void {
+    const before = each.sourceState;
     if (isSameState(before, state)) return;
-    each.means = state;
+    each.sourceState = state;
     this.emit(each.member.id, { type: 'meansChanged', means: 'election-probe', state });
     this.judge();
   }
 
   /** Updates the probe's overall state: `on` if any member answers, `failed` if probing fails for every member. */
   private judge(): void {
-    const failed = this.probed.filter(({ means }) => means.name === 'failed');
+    const failed = this.probed.filter(({ sourceState }) => sourceState.name === 'failed');
     const [first] = failed;
-    if (this.probed.some(({ means }) => means.name === 'on')) this.tellMeans({ name: 'on' });
-    else if (first !== undefined && failed.length === this.probed.length) this.tellMeans(first.means);
+    if (this.probed.some(({ sourceState }) => sourceState.name === 'on')) this.reportState({ name: 'on' });
+    else if (first !== undefined && failed.length === this.probed.length) this.reportState(first.sourceState);
   }
 
-  private tellMeans(state: MeansState): void {
-    if (state.name === this.means.name) return;
-    this.means = state;
+  private reportState(state: DataSourceState): void {
+    if (state.name === this.sourceState.name) return;
+    this.sourceState = state;
     this.emit(0, { type: 'meansChanged', means: 'election-probe', state });
   }
 

@@ -3,8 +3,8 @@ import { committedEvent, DataTree, ObserverTap, type TapPorts } from '@vivarium/
 import { epochOf, JuteError, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import {
   because,
+  type DataSourceState,
   type EventBody,
-  type MeansState,
   type Reason,
   type TimelineEvent,
 } from '@vivarium/timeline';
@@ -72,7 +72,7 @@ export class QuorumTap {
   private loop: Promise<void> = Promise.resolve();
   private wake: () => void = () => {};
   private socket: Socket | null = null;
-  private means: MeansState = { name: 'off' };
+  private sourceState: DataSourceState = { name: 'off' };
   private seq = 0;
   private busyUntilMs = 0;
   private streamed: { readonly member: number; readonly epoch: number } | null = null;
@@ -88,8 +88,8 @@ export class QuorumTap {
     this.clock = options.clock ?? systemClock;
   }
 
-  get state(): MeansState {
-    return this.means;
+  get state(): DataSourceState {
+    return this.sourceState;
   }
 
   /** Id of the leader that is streaming transactions to us; null if there is none. */
@@ -115,7 +115,7 @@ export class QuorumTap {
     this.socket?.destroy();
     this.wake();
     await this.loop;
-    this.tellMeans({ name: 'off' });
+    this.reportState({ name: 'off' });
   }
 
   /**
@@ -136,7 +136,7 @@ export class QuorumTap {
       while (this.running && this.needsCopy && this.waitMs() > 0) {
         const minutes = Math.ceil(this.waitMs() / MINUTE_MS);
         const at = this.cutOffAt;
-        this.tellMeans({
+        this.reportState({
           name: 'waiting',
           ...because(at === null ? { code: 'nextCopy', minutes } : { code: 'copyCutOff', at, minutes }),
         });
@@ -147,7 +147,7 @@ export class QuorumTap {
         this.needsCopy = false;
         continue;
       }
-      if (attempt.outcome !== 'streamed') this.tellMeans({ name: 'failed', ...because(attempt.reason) });
+      if (attempt.outcome !== 'streamed') this.reportState({ name: 'failed', ...because(attempt.reason) });
       const isBusy = attempt.outcome !== 'lost' && this.clock.nowMs() < this.busyUntilMs;
       await this.sleep(isBusy ? BUSY_MS : IDLE_MS);
     }
@@ -226,7 +226,7 @@ export class QuorumTap {
       this.busyUntilMs = this.clock.nowMs() + BUSY_FOR_MS;
       this.options.onStreaming(false);
       const reason = over ?? { code: 'leaderClosed', at: where };
-      this.tellMeans({ name: 'failed', ...because(reason) });
+      this.reportState({ name: 'failed', ...because(reason) });
       return { outcome: 'streamed', reason };
     }
     const { phase } = tap;
@@ -272,7 +272,7 @@ export class QuorumTap {
       configured: (text) => replica.tree.setConfig(text, ZERO_ZXID, this.clock.wallMs()),
       established: (epoch) => {
         this.streamed = { member: id, epoch };
-        this.tellMeans({ name: 'on' });
+        this.reportState({ name: 'on' });
         this.emit(id, { type: 'epochEstablished', epoch });
         this.options.onStreaming(true);
       },
@@ -317,9 +317,9 @@ export class QuorumTap {
     });
   }
 
-  private tellMeans(state: MeansState): void {
-    const before = this.means;
-    this.means = state;
+  private reportState(state: DataSourceState): void {
+    const before = this.sourceState;
+    this.sourceState = state;
     if (!isSameState(before, state)) this.emit(0, { type: 'meansChanged', means: 'observer-tap', state });
   }
 

@@ -3,8 +3,8 @@ import { isMadeByDemo } from '../large/large-tree.ts';
 import { removeTree } from '../remove-tree.ts';
 import type { Stage } from '../stage/stage.ts';
 import type { WriteBudget } from '../stage/write-budget.ts';
+import { DemoClient } from './demo-client.ts';
 import { DEMO_ROOT, type DemoActor, type DemoActorName, demoProgram } from './program.ts';
-import { TroupeMember } from './troupe-member.ts';
 
 const FACTS_KEPT = 50;
 /** Each running actor with `isLarge` raises the demo's rate limit by this many writes per second. */
@@ -46,9 +46,9 @@ export interface DemoActorState {
   readonly takenRoot: string | null;
 }
 
-interface Troupe {
+interface ClientGroup {
   readonly actor: DemoActor;
-  readonly members: readonly TroupeMember[];
+  readonly members: readonly DemoClient[];
   isRemoving: boolean;
 }
 
@@ -57,7 +57,7 @@ interface Troupe {
  */
 export class Demo {
   private readonly options: DemoOptions;
-  private readonly troupes: ReadonlyMap<DemoActorName, Troupe>;
+  private readonly groups: ReadonlyMap<DemoActorName, ClientGroup>;
   /** Write rate limit, per second, while no actor with `isLarge` runs. */
   private readonly smallLimit: number;
 
@@ -65,10 +65,10 @@ export class Demo {
     this.options = options;
     this.smallLimit = options.budget.limit;
     const { stage, program = demoProgram(), onChange } = options;
-    const troupeOf = (actor: DemoActor): Troupe => {
+    const groupOf = (actor: DemoActor): ClientGroup => {
       const log = new FactLog(() => stage.wallMs(), FACTS_KEPT);
       const members = actor.roles.map(
-        (role) => new TroupeMember(role, stage, (what, details) => log.add(role.id, what, details), onChange),
+        (role) => new DemoClient(role, stage, (what, details) => log.add(role.id, what, details), onChange),
       );
       log.subscribe((fact) => {
         const member = members.find(({ role }) => role.id === fact.client);
@@ -77,7 +77,7 @@ export class Demo {
       });
       return { actor, members, isRemoving: false };
     };
-    this.troupes = new Map(program.map((actor) => [actor.name, troupeOf(actor)]));
+    this.groups = new Map(program.map((actor) => [actor.name, groupOf(actor)]));
   }
 
   get isPaused(): boolean {
@@ -89,12 +89,12 @@ export class Demo {
   }
 
   state(): DemoActorState[] {
-    return [...this.troupes.values()].map(({ actor, members, isRemoving }) => {
+    return [...this.groups.values()].map(({ actor, members, isRemoving }) => {
       const isOn = members.some((member) => member.isOn);
-      const playing = isOn ? (this.isPaused ? 'paused' : 'on') : 'off';
+      const state = isOn ? (this.isPaused ? 'paused' : 'on') : 'off';
       return {
         name: actor.name,
-        state: isRemoving ? 'removing' : playing,
+        state: isRemoving ? 'removing' : state,
         roots: actor.roots,
         isSimulated: actor.isSimulated,
         clients: members.map(({ role, isOn: on, sessionId, lastFact }) => ({
@@ -116,7 +116,7 @@ export class Demo {
 
   /** Switches all clients on. If `which` is `small`, skips the actors with `isLarge`. */
   start(which: 'all' | 'small' = 'all'): void {
-    for (const { actor, members } of this.troupes.values())
+    for (const { actor, members } of this.groups.values())
       if (which === 'all' || actor.isLarge !== true) for (const member of members) member.on();
     this.changed();
   }
@@ -126,8 +126,8 @@ export class Demo {
    * switching off, resolves once the sessions have ended.
    */
   async switch(name: DemoActorName, client: string | null, isOn: boolean): Promise<boolean> {
-    const troupe = this.troupes.get(name);
-    const members = troupe?.members.filter(({ role }) => client === null || role.id === client) ?? [];
+    const group = this.groups.get(name);
+    const members = group?.members.filter(({ role }) => client === null || role.id === client) ?? [];
     if (members.length === 0) return false;
     if (isOn) for (const member of members) member.on();
     else await this.off(members);
@@ -143,27 +143,27 @@ export class Demo {
 
   /** Switches an actor off (all actors if `name` is null) and deletes its data, within the write rate limit. */
   async remove(name: DemoActorName | null): Promise<void> {
-    const troupes = [...this.troupes.values()].filter(({ actor }) => name === null || actor.name === name);
-    for (const troupe of troupes) troupe.isRemoving = true;
+    const groups = [...this.groups.values()].filter(({ actor }) => name === null || actor.name === name);
+    for (const group of groups) group.isRemoving = true;
     this.options.onChange();
     try {
-      await Promise.all(troupes.map(({ members }) => this.off(members)));
-      const roots = troupes.flatMap(({ actor }) => actor.roots);
+      await Promise.all(groups.map(({ members }) => this.off(members)));
+      const roots = groups.flatMap(({ actor }) => actor.roots);
       // When removing the whole demo, also delete `DEMO_ROOT`, including any znodes that scenarios left below it.
       await this.sweep(name === null ? [DEMO_ROOT, ...roots.filter((root) => !isInDemo(root))] : roots);
     } finally {
-      for (const troupe of troupes) troupe.isRemoving = false;
+      for (const group of groups) group.isRemoving = false;
       this.options.onChange();
     }
   }
 
   /** Ends all sessions; the data remain. */
   async close(): Promise<void> {
-    const members = [...this.troupes.values()].flatMap((troupe) => troupe.members);
+    const members = [...this.groups.values()].flatMap((group) => group.members);
     await Promise.all(members.map((member) => member.close()));
   }
 
-  private async off(members: readonly TroupeMember[]): Promise<void> {
+  private async off(members: readonly DemoClient[]): Promise<void> {
     const ended = Promise.all(members.map((member) => member.off()));
     this.changed();
     await ended;
@@ -171,9 +171,9 @@ export class Demo {
 
   /** Recomputes the write rate limit and calls `onChange`, after clients were switched on or off. */
   private changed(): void {
-    const isLargeOn = ({ actor, members }: Troupe) =>
+    const isLargeOn = ({ actor, members }: ClientGroup) =>
       actor.isLarge === true && members.some((member) => member.isOn);
-    const large = [...this.troupes.values()].filter(isLargeOn).length;
+    const large = [...this.groups.values()].filter(isLargeOn).length;
     this.options.budget.limit = this.smallLimit + large * LARGE_WRITES_PER_SECOND;
     this.options.onChange();
   }

@@ -5,8 +5,8 @@ import type { FaultKind } from '../run/settings.ts';
 import type { World } from '../run/world.ts';
 import { flipAndLook } from './bit-flip.ts';
 import { Blockades } from './blockades.ts';
+import { lastWords, leftBehind, type Stage, staleAck, Traps } from './fault-sequences.ts';
 import { mayForget, misdirect, wipe } from './loss.ts';
-import { lastWords, leftBehind, type Stage, staleAck, Traps } from './stories.ts';
 
 const MS = 1000;
 /** Time after a fault or its repair within which the ensemble is expected to recover. */

@@ -1,4 +1,4 @@
-import type { MeansState, TimelineEvent } from '../event.ts';
+import type { DataSourceState, TimelineEvent } from '../event.ts';
 import type { StandingFault } from '../standing-fault.ts';
 import type { Reason, StorageAction } from './reason.ts';
 
@@ -122,7 +122,9 @@ export type ReleasedEvent = Released<TimelineEvent>;
 type Released<E> = E extends { readonly reason: unknown }
   ? Omit<E, 'reason'>
   : E extends { readonly type: 'meansChanged' }
-    ? Omit<E, 'state'> & { readonly state: { readonly name: MeansState['name']; readonly cause?: string } }
+    ? Omit<E, 'state'> & {
+        readonly state: { readonly name: DataSourceState['name']; readonly cause?: string };
+      }
     : never;
 
 /** Adds the missing `reason` to an event in the format of the first release, which callers may still pass. */

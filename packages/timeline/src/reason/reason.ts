@@ -64,7 +64,7 @@ type AnswerReason =
   | { readonly code: 'unheardByLeader'; readonly at: string; readonly seconds: number | null }
   | { readonly code: 'memberStopped' | 'watchesIncomplete' | 'serverIdKnown' };
 
-/** Why a data source is off, is waiting or has failed. `meansName` in the API contract describes the data sources. */
+/** Why a data source is off, is waiting or has failed. `dataSourceName` in the API contract describes the data sources. */
 type SourceReason =
   | {
       readonly code:

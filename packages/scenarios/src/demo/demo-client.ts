@@ -12,7 +12,7 @@ const AGAIN_MS = 1_000;
 const TAKEN_AGAIN_MS = 60_000;
 
 /** A demo client that runs its behaviour (`role`) until it is switched off. If its session ends, it opens a new one. */
-export class TroupeMember {
+export class DemoClient {
   readonly role: Role;
   private readonly stage: Stage;
   private readonly report: (what: FactKind, details?: FactDetails) => void;

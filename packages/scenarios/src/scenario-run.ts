@@ -4,11 +4,12 @@ import { type Fact, type FactDetails, type FactKind, FactLog } from './fact.ts';
 import type { Stage } from './stage/stage.ts';
 
 /** Thrown when something that the scenario expects does not happen. */
-export class PlayFailure extends Error {
+export class ScenarioFailure extends Error {
+  /** The name under which the package exports this class. */
   override readonly name = 'PlayFailure';
 }
 
-export interface PlayOptions {
+export interface ScenarioOptions {
   readonly stage: Stage;
   /** Aborting this signal ends the scenario, whose promise then rejects with the signal's reason. */
   readonly signal: AbortSignal;
@@ -18,7 +19,7 @@ export interface PlayOptions {
 }
 
 /** A running client of a scenario. */
-export interface Player {
+export interface RunningClient {
   readonly name: string;
   /** Stops the client's work, then closes its session. */
   leave(): Promise<void>;
@@ -30,15 +31,15 @@ export interface Player {
  * One run of a demo scenario. It starts the clients, logs the events that they report (each is a `Fact`), and waits for
  * expected events.
  */
-export class Play {
+export class ScenarioRun {
   readonly log: FactLog;
   readonly signal: AbortSignal;
   private readonly stage: Stage;
   private readonly disturbance: () => Promise<void>;
-  private readonly players = new Set<Player>();
+  private readonly clients = new Set<RunningClient>();
   private readonly failing = new AbortController();
 
-  constructor({ stage, signal, disturb, log }: PlayOptions) {
+  constructor({ stage, signal, disturb, log }: ScenarioOptions) {
     this.stage = stage;
     this.signal = AbortSignal.any([signal, this.failing.signal]);
     this.disturbance = disturb ?? (() => Promise.resolve());
@@ -55,7 +56,7 @@ export class Play {
   }
 
   /** Opens a session and starts the actor in it. If the actor fails, the whole run fails. */
-  async start(name: string, actor: Actor): Promise<Player> {
+  async start(name: string, actor: Actor): Promise<RunningClient> {
     const performer = await this.stage.enter(name, this.signal);
     const leaving = new AbortController();
     let isHeard = true;
@@ -69,24 +70,24 @@ export class Play {
       if (error instanceof SessionLostError) tell('sessionLost');
       this.failing.abort(error);
     });
-    const player: Player = {
+    const client: RunningClient = {
       name,
       leave: async () => {
-        this.players.delete(player);
+        this.clients.delete(client);
         leaving.abort(new Error('The role has ended.'));
         await over;
         await performer.leave();
       },
       die: async () => {
-        this.players.delete(player);
+        this.clients.delete(client);
         tell('died');
         isHeard = false;
         await performer.die();
         leaving.abort(new Error('The process is dead.'));
       },
     };
-    this.players.add(player);
-    return player;
+    this.clients.add(client);
+    return client;
   }
 
   /**
@@ -113,20 +114,20 @@ export class Play {
   /**
    * Fails unless `isSo` is true.
    *
-   * @throws PlayFailure
+   * @throws ScenarioFailure
    */
   must(isSo: boolean, what: string): void {
-    if (!isSo) throw new PlayFailure(what);
+    if (!isSo) throw new ScenarioFailure(what);
   }
 
   /** Stops all clients and closes their sessions. */
   async end(): Promise<void> {
-    await Promise.all([...this.players].map((player) => player.leave()));
+    await Promise.all([...this.clients].map((client) => client.leave()));
   }
 
   private failure(what: string): Error {
     const { reason } = this.signal;
     const why = reason instanceof Error ? reason.message : String(reason);
-    return new PlayFailure(`Stopped while waiting until ${what}: ${why}`);
+    return new ScenarioFailure(`Stopped while waiting until ${what}: ${why}`);
   }
 }
