@@ -1,4 +1,4 @@
-import type { AlertView, EnsembleCard, EnsembleView, MemberView, Stratum } from '@vivarium/contract';
+import type { AlertView, EnsembleCard, EnsembleView, MemberView, TxnBucket } from '@vivarium/contract';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -13,7 +13,7 @@ export interface CardFacts {
   readonly nowMs: number;
   readonly ensemble: Pick<EnsembleView, 'members' | 'standing' | 'failovers'>;
   /** The latest bars of the transaction timeline, each with the transaction count of one interval. */
-  readonly txnBuckets: readonly Stratum[];
+  readonly txnBuckets: readonly TxnBucket[];
   /** The alerts that are firing. */
   readonly alerts: readonly AlertView[];
 }
@@ -101,7 +101,7 @@ function wellSince(
 }
 
 /** Returns the recent transactions per second; null if the count of the newest interval is unknown. */
-function rateOf(txnBuckets: readonly Stratum[]): number | null {
+function rateOf(txnBuckets: readonly TxnBucket[]): number | null {
   const newest = txnBuckets.at(-1);
   if (newest === undefined || newest.txns === null) return null;
   const counted = txnBuckets.filter(({ atMs, txns }) => txns !== null && newest.atMs - atMs < RATE_MS);

@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import {
   BATCH_MS,
   type Change,
+  type DataSourceView,
   EVENTS_KEPT,
   type EventView,
   type FollowedRecipe,
-  type MeansView,
   type ResetMessage,
-  STRATA_KEPT,
+  TXN_BUCKETS_KEPT,
 } from '@vivarium/contract';
 import type { EnsembleViewModel } from '../source/ensemble/view-model.ts';
 import { Pending } from './pending.ts';
@@ -65,7 +65,7 @@ export class Hub {
   #batch: ReturnType<typeof setTimeout> | undefined;
   #flushedAtMs = 0;
   #writeState: WriteState = () => NO_WRITE_STATE;
-  #means: () => MeansView[] = () => [];
+  #means: () => DataSourceView[] = () => [];
 
   constructor(viewModel: EnsembleViewModel, wallMs: () => number) {
     this.#viewModel = viewModel;
@@ -78,7 +78,7 @@ export class Hub {
   }
 
   /** Sets the callback that returns the status of each data source. The status is sent in every `ResetMessage`. */
-  seenBy(means: () => MeansView[]): void {
+  seenBy(means: () => DataSourceView[]): void {
     this.#means = means;
   }
 
@@ -216,7 +216,7 @@ export class Hub {
       nowMs: this.#wallMs(),
       ensemble: this.#viewModel.view(),
       events: [...this.#events],
-      strata: this.#viewModel.txnBuckets(STRATA_KEPT),
+      strata: this.#viewModel.txnBuckets(TXN_BUCKETS_KEPT),
       ...this.#writeState(),
       means: this.#means(),
     };

@@ -1,4 +1,4 @@
-import type { AlertView, MemberView, StandingView, Stratum } from '@vivarium/contract';
+import type { AlertView, MemberView, StandingView, TxnBucket } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { type CardFacts, cardState } from '../../src/health/ensemble-card.ts';
 
@@ -100,7 +100,7 @@ describe('the state of an ensemble in the list of all', () => {
 
   it('counts the writes of the last ten seconds', () => {
     const txnBuckets = [0, 1, 2].map(
-      (at): Stratum => ({ atMs: NOW + at * 1_000, spanMs: 1_000, txns: 7, zxid: null }),
+      (at): TxnBucket => ({ atMs: NOW + at * 1_000, spanMs: 1_000, txns: 7, zxid: null }),
     );
     expect(cardOf(led, three, { txnBuckets }).writesPerSecond).toBe(7);
     expect(cardOf(led, three).writesPerSecond).toBeNull();

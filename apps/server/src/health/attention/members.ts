@@ -1,4 +1,4 @@
-import type { AttentionItem, Stratum } from '@vivarium/contract';
+import type { AttentionItem, TxnBucket } from '@vivarium/contract';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Check } from './check.ts';
 import { Lasting } from './lasting.ts';
@@ -54,7 +54,7 @@ export function memberCheck(viewModel: EnsembleViewModel): Check {
 }
 
 /** Estimates how many transactions are committed in `ms` milliseconds at the current rate. */
-function txnsWithin(txnBuckets: readonly Stratum[], ms: number): number {
+function txnsWithin(txnBuckets: readonly TxnBucket[], ms: number): number {
   const txns = txnBuckets.reduce((sum, each) => sum + (each.txns ?? 0), 0);
   const spanMs = txnBuckets.reduce((sum, each) => sum + each.spanMs, 0);
   return spanMs === 0 ? 0 : (txns * ms) / spanMs;

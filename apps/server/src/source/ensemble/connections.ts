@@ -1,10 +1,10 @@
-import type { ConnectionView, MeansName, MeansView } from '@vivarium/contract';
+import type { ConnectionView, DataSourceName, DataSourceView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { type Answer, PROBE_BUSY_MS, PROBE_IDLE_MS } from '@vivarium/observe';
 import {
   because,
+  type DataSourceState,
   type EnsembleView,
-  type MeansState,
   type MemberView,
   type Reason,
 } from '@vivarium/timeline';
@@ -15,12 +15,12 @@ export interface Connected {
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
   /** The reason for each data source that is turned off. */
-  readonly off: Readonly<Partial<Record<MeansName, Reason>>>;
+  readonly off: Readonly<Partial<Record<DataSourceName, Reason>>>;
   /** Whether the members run in this process and report their events directly. */
   readonly fed: boolean;
 }
 
-const NAMES: readonly MeansName[] = ['member-feed', 'status-poll', 'election-probe', 'observer-tap'];
+const NAMES: readonly DataSourceName[] = ['member-feed', 'status-poll', 'election-probe', 'observer-tap'];
 /**
  * Timing precision of the dashboard's observer connection to the leader, ± ms. `idle` is the delay until a commit is
  * reported. `busy` applies during an election; it is the interval between attempts to find the new leader.
@@ -29,8 +29,8 @@ const TAP_RESOLUTION_MS = { idle: 5, busy: 20 };
 const FEED_RESOLUTION_MS = { idle: 1, busy: 1 };
 
 /** Returns the state of each data source. */
-export function dataSourcesOf(view: EnsembleView, connected: Connected): MeansView[] {
-  return NAMES.map((name): MeansView => {
+export function dataSourcesOf(view: EnsembleView, connected: Connected): DataSourceView[] {
+  return NAMES.map((name): DataSourceView => {
     const state = name === 'member-feed' && connected.fed ? ({ name: 'on' } as const) : view.means[name];
     const reason = reasonOf(state) ?? (state.name === 'off' ? (connected.off[name] ?? null) : null);
     const resolutionMs = resolutionOf(name, connected);
@@ -44,13 +44,13 @@ export function dataSourcesOf(view: EnsembleView, connected: Connected): MeansVi
   });
 }
 
-function resolutionOf(name: MeansName, { pollIntervalMs }: Connected): MeansView['resolutionMs'] {
+function resolutionOf(name: DataSourceName, { pollIntervalMs }: Connected): DataSourceView['resolutionMs'] {
   if (name === 'member-feed') return FEED_RESOLUTION_MS;
   if (name === 'election-probe') return { idle: PROBE_IDLE_MS, busy: PROBE_BUSY_MS };
   return name === 'observer-tap' ? TAP_RESOLUTION_MS : { idle: pollIntervalMs, busy: pollIntervalMs };
 }
 
-function membersOf(name: MeansName, members: readonly MemberView[]): MeansView['members'] {
+function membersOf(name: DataSourceName, members: readonly MemberView[]): DataSourceView['members'] {
   if (name === 'observer-tap') return [];
   return members.flatMap((member) => {
     const { id } = member;
@@ -60,7 +60,7 @@ function membersOf(name: MeansName, members: readonly MemberView[]): MeansView['
   });
 }
 
-function reasonOf(state: MeansState): Reason | null {
+function reasonOf(state: DataSourceState): Reason | null {
   return 'reason' in state ? state.reason : null;
 }
 
@@ -69,7 +69,7 @@ function causedBy(reason: Reason | null): { cause: string | null; reason: Reason
 }
 
 /** Returns the state of the status poll for a member. A "not serving requests" reply counts as a working poll. */
-function pollOf({ failure, asOfMs }: MemberView): MeansState | undefined {
+function pollOf({ failure, asOfMs }: MemberView): DataSourceState | undefined {
   if (failure === null) return asOfMs === null ? undefined : { name: 'on' };
   return failure.kind === 'not-serving' ? { name: 'on' } : { name: 'failed', ...because(failure.reason) };
 }

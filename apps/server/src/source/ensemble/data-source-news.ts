@@ -1,4 +1,4 @@
-import type { MeansName } from '@vivarium/contract';
+import type { DataSourceName } from '@vivarium/contract';
 import type { EnsembleView, Reason } from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 import { type Connected, dataSourcesOf } from './connections.ts';
@@ -7,7 +7,7 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 /** Returns a description of the connection, including which data sources are turned off and why. */
 export function connectedBy(watched: WatchedEnsemble): Connected {
   const { label, embedded, pollIntervalMs, quorumObserver, ensemble, members, clients } = watched;
-  const off: Partial<Record<MeansName, Reason>> = {};
+  const off: Partial<Record<DataSourceName, Reason>> = {};
   if (ensemble === undefined) off['member-feed'] = { code: 'membersElsewhere' };
   const isAlone = ensemble !== undefined && members.length === 1;
   if (isAlone) off['election-probe'] = off['observer-tap'] = { code: 'singleServer' };

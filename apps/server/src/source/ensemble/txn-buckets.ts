@@ -1,4 +1,4 @@
-import type { Stratum } from '@vivarium/contract';
+import type { TxnBucket } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { EnsembleView } from '@vivarium/timeline';
 import { txnsBetween } from './txns-between.ts';
@@ -8,7 +8,7 @@ const STRATA_MAX = 2_400;
 /** Counts committed transactions per interval, for the timeline. An interval without a leader has the count null. */
 export class TxnBuckets {
   readonly #spanMs: number;
-  #layers: Stratum[] = [];
+  #layers: TxnBucket[] = [];
   #zxid: number | null = null;
 
   /** @param spanMs duration to assume for the timeline's first bar, which has no previous bar to measure from */
@@ -16,16 +16,16 @@ export class TxnBuckets {
     this.#spanMs = spanMs;
   }
 
-  latest(most: number): Stratum[] {
+  latest(most: number): TxnBucket[] {
     return this.#layers.slice(-most);
   }
 
   /** Ends the current interval and returns its transaction count, which is drawn as one bar of the timeline. */
-  lay(view: EnsembleView, wallMs: number, tapped: number | null = null): Stratum {
+  lay(view: EnsembleView, wallMs: number, tapped: number | null = null): TxnBucket {
     const zxid = tapped ?? zxidOf(view);
     const last = this.#layers.at(-1);
     const spanMs = last === undefined ? this.#spanMs : Math.max(1, wallMs - last.atMs);
-    const stratum: Stratum = {
+    const stratum: TxnBucket = {
       atMs: wallMs,
       spanMs,
       txns: zxid === null ? null : txnsBetween(this.#zxid, zxid),
@@ -39,7 +39,7 @@ export class TxnBuckets {
   }
 }
 
-function dataSourcesOf({ members }: EnsembleView, tapped: number | null): NonNullable<Stratum['means']> {
+function dataSourcesOf({ members }: EnsembleView, tapped: number | null): NonNullable<TxnBucket['means']> {
   if (tapped !== null) return 'observer-tap';
   return members.some(({ thread }) => thread !== null) ? 'member-feed' : 'status-poll';
 }

@@ -6,7 +6,7 @@ import type {
   FailoverView,
   ReasonView,
   StandingView,
-  Stratum,
+  TxnBucket,
 } from '@vivarium/contract';
 import { EMPTY_VIEW, type EnsembleView, type FailoverRecord } from '@vivarium/timeline';
 import { failoverSummaryOf, failoverViewOf, markForPage } from './failover-views.ts';
@@ -86,7 +86,7 @@ export class EnsembleViewModel {
     if (JSON.stringify(reasons) !== JSON.stringify(this.#derived)) this.#derived = reasons;
   }
 
-  txnBuckets(most: number): Stratum[] {
+  txnBuckets(most: number): TxnBucket[] {
     return this.#txnBuckets.latest(most);
   }
 
@@ -94,7 +94,7 @@ export class EnsembleViewModel {
    * Adds a bar to the transaction timeline. `tapped` is the newest zxid received from the leader through the observer
    * tap; null while the tap is not streaming.
    */
-  lay(wallMs: number, tapped: number | null = null): Stratum {
+  lay(wallMs: number, tapped: number | null = null): TxnBucket {
     return this.#txnBuckets.lay(this.#view, wallMs, tapped);
   }
 
