@@ -1,4 +1,5 @@
 import { isIPv6 } from 'node:net';
+import { isWithin } from '@vivarium/jute';
 import { pathFault } from './arguments.ts';
 import type { Endpoint } from './machine/host-list.ts';
 
@@ -128,11 +129,14 @@ export function withChroot(chroot: string, path: string): string {
   return path === '/' ? chroot : chroot + path;
 }
 
-/** Returns true when a server path is the chroot or below it; /apple is not below /app. */
-export function isWithin(chroot: string, path: string): boolean {
-  return (
-    path.startsWith(chroot) && (path.length === chroot.length || chroot === '' || path[chroot.length] === '/')
-  );
+/**
+ * Returns true when a server path is the chroot or below it; /apple is not below /app.
+ *
+ * @deprecated Exported as `isWithin` for programs that use it. Its arguments are in the opposite order to those of
+ * `isWithin` of `@vivarium/jute`, which Vivarium uses.
+ */
+export function isInChroot(chroot: string, path: string): boolean {
+  return isWithin(path, chroot);
 }
 
 /**
@@ -140,6 +144,6 @@ export function isWithin(chroot: string, path: string): boolean {
  * stay unchanged.
  */
 export function withoutChroot(chroot: string, path: string): string {
-  if (chroot === '' || !isWithin(chroot, path)) return path;
+  if (chroot === '' || !isWithin(path, chroot)) return path;
   return path.length === chroot.length ? '/' : path.slice(chroot.length);
 }

@@ -6,7 +6,7 @@ export {
   DEFAULT_CLIENT_PORT,
   formatConnectString,
   formatEndpoint,
-  isWithin,
+  isInChroot as isWithin,
   parseConnectString,
   withChroot,
   withoutChroot,

@@ -1,8 +1,8 @@
-import { type Acl, AddWatchMode, ErrorCode, OpCode, type Stat, WatcherType } from '@vivarium/jute';
+import { type Acl, AddWatchMode, ErrorCode, isWithin, OpCode, type Stat, WatcherType } from '@vivarium/jute';
 import { badArguments, pathFault, rootFault, versionFault } from './arguments.ts';
 import { AbortableCall, Call, type CallOptions, type CallShape } from './call.ts';
 import type { ClientState } from './client-state.ts';
-import { isWithin, parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
+import { parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
 import { loginPlan } from './login/credentials.ts';
 import type { WatchKind, WatchRegistration } from './machine/request.ts';
 import {
@@ -196,7 +196,7 @@ export class ZooKeeper {
   getEphemerals(prefix = '/', options: CallOptions = {}): Promise<string[]> {
     const read = this.call(operations.GET_EPHEMERALS, prefix, { prefixPath: this.server(prefix) }, options);
     // The server compares text: for the chroot /app it also returns nodes below /apple, which are outside the chroot.
-    return read.then((paths) => paths.filter((path) => isWithin(this.chroot, path)).map(this.strip));
+    return read.then((paths) => paths.filter((path) => isWithin(path, this.chroot)).map(this.strip));
   }
 
   /** Returns the number of nodes below `path`, at any depth. */

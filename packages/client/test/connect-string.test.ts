@@ -1,12 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  formatConnectString,
-  isWithin,
-  parseConnectString,
-  withChroot,
-  withoutChroot,
-} from '../src/connect-string.ts';
+import { formatConnectString, parseConnectString, withChroot, withoutChroot } from '../src/connect-string.ts';
+import { isWithin } from '../src/index.ts';
 
 describe('parseConnectString', () => {
   it.each([

@@ -118,7 +118,7 @@ export {
   WatcherType,
   Xid,
 } from './op-code.ts';
-export { parentOf } from './path.ts';
+export { isWithin, joinPath, movedPath, nameOf, parentOf, parentOrNull } from './path.ts';
 export {
   authInfo,
   forwardedRequest,

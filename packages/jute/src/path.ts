@@ -7,3 +7,33 @@ export function parentOf(path: string): string {
   while (slash > 0 && path.charCodeAt(slash) !== SLASH) slash--;
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
+
+/** Returns the path of the parent; null for "/". For loops that climb to the root. */
+export function parentOrNull(path: string): string | null {
+  return path === '/' ? null : parentOf(path);
+}
+
+/** Returns the last part of a path: "b" for "/a/b", and "/" for "/". */
+export function nameOf(path: string): string {
+  return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
+}
+
+/** Returns the path of a child. */
+export function joinPath(parent: string, name: string): string {
+  return parent === '/' ? `/${name}` : `${parent}/${name}`;
+}
+
+/**
+ * Returns whether `path` is `top` or below it; "/apple" is not below "/app". Every path is within "/", and within "",
+ * the chroot of a client that has none.
+ */
+export function isWithin(path: string, top: string): boolean {
+  return path === top || top === '/' || (path.charCodeAt(top.length) === SLASH && path.startsWith(top));
+}
+
+/** Returns the path that `path` has after the subtree at `from`, which contains it, has moved to `to`. */
+export function movedPath(path: string, from: string, to: string): string {
+  const rest = from === '/' ? path : path.slice(from.length);
+  if (rest === '' || rest === '/') return to;
+  return to === '/' ? rest : `${to}${rest}`;
+}

@@ -1,6 +1,6 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { joinPath } from '@vivarium/jute';
 import { COMMAND_LIST, COMMANDS } from './command-table.ts';
-import { joinPath } from './line.ts';
 import { byUnits } from './visit.ts';
 import { quoteWord, splitWords } from './words.ts';
 

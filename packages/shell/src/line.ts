@@ -12,6 +12,3 @@ export const linkTo = (path: string, text = path): Part => ({ text, path });
 export function lineText({ parts }: Line): string {
   return parts.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 }
-
-export const joinPath = (parent: string, name: string): string =>
-  parent === '/' ? `/${name}` : `${parent}/${name}`;

@@ -1,8 +1,7 @@
 import type { ReadOptions } from '@vivarium/client';
 import { ZooKeeperError } from '@vivarium/client';
-import { ErrorCode } from '@vivarium/jute';
+import { ErrorCode, joinPath } from '@vivarium/jute';
 import type { CommandCall } from './command.ts';
-import { joinPath } from './line.ts';
 
 /** Number of reads in flight while a subtree is listed. */
 const READS_AT_ONCE = 64;

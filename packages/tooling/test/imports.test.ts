@@ -16,7 +16,7 @@ const ALLOWED: Record<string, readonly string[]> = {
   'packages/observe': ['jute', 'timeline', 'engine', 'client'],
   'packages/testing': ['host', 'client'],
   'apps/server': ['jute', 'timeline', 'contract', 'host', 'client', 'shell', 'observe', 'scenarios'],
-  'apps/web': ['timeline', 'contract'],
+  'apps/web': ['jute', 'timeline', 'contract'],
   'apps/cli': ['host', 'client', 'shell', 'server'],
 };
 /**
@@ -110,6 +110,11 @@ describe('imports', () => {
         .map((target) => `${file} imports ${target}`),
     );
     expect(broken).toEqual([]);
+  });
+
+  it('take `isWithin` from the path module, because that of the client has its arguments in the opposite order', () => {
+    const ofClient = /import \{[^}]*\bisWithin\b[^}]*\} from '@vivarium\/client'/;
+    expect(sources.filter((file) => ofClient.test(text(file)))).toEqual([]);
   });
 
   it('have a rule for every package', () => {

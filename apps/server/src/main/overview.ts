@@ -1,4 +1,4 @@
-import { isWithin } from '@vivarium/client';
+import { isWithin } from '@vivarium/jute';
 import { openOutline } from '../features/outline/open-outline.ts';
 import { type AttentionDeps, openAttention } from '../health/attention/open-attention.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
@@ -39,7 +39,7 @@ export async function openOverview(deps: OverviewDeps): Promise<Overview> {
         .latestBelow('/')
         .filter(
           ({ path, facts }) =>
-            facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(root, path)),
+            facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root)),
         ),
   });
   const stopListening = audit.listen((action) => {

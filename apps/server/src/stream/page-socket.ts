@@ -10,6 +10,7 @@ import {
   type Right,
   type ServerMessage,
 } from '@vivarium/contract';
+import { parentOf } from '@vivarium/jute';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
@@ -93,8 +94,7 @@ export class PageSocket implements Subscriber {
 
   sees(path: string): boolean {
     if (path === this.#focus || this.#open.has(path)) return true;
-    const slash = path.lastIndexOf('/');
-    const parent = slash <= 0 ? '/' : path.slice(0, slash);
+    const parent = parentOf(path);
     return parent === this.#focus || this.#open.has(parent);
   }
 

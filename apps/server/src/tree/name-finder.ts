@@ -1,8 +1,8 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
+import { joinPath, nameOf } from '@vivarium/jute';
 import { Cached } from '../base/cached.ts';
 import { inParallel } from '../base/in-parallel.ts';
-import { below, nameOf } from '../base/paths.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
 
 /** Maximum number of matches to collect from the replica before ranking them. */
@@ -82,7 +82,7 @@ async function readNames(client: ZooKeeper): Promise<Listing> {
 /** Returns the paths of a node's children; an empty list if the node is gone or its ACL denies reading. */
 async function childrenOf(client: ZooKeeper, path: string): Promise<string[]> {
   try {
-    return (await client.getChildren(path)).children.map((name) => below(path, name));
+    return (await client.getChildren(path)).children.map((name) => joinPath(path, name));
   } catch (error) {
     if (error instanceof ZooKeeperError && ['NONODE', 'NOAUTH'].includes(error.codeName)) return [];
     throw error;

@@ -9,10 +9,10 @@ import {
   type StatView,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
+import { joinPath } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
-import { below } from '../base/paths.ts';
 import { lastKnownChildren, lastKnownNode } from './last-known.ts';
 import { type KindSource, kindsOf, type NodeKind } from './node-kind.ts';
 import type { AgedReplica, ChildrenWanted, LastKnownSource, ReplicaSource } from './replica.ts';
@@ -171,7 +171,7 @@ export class ZnodeReader {
         // ensemble.
         rows: await inParallel(rows, STATS_IN_FLIGHT, async (row) => {
           if (row.stat !== null) return { name: row.name, stat: statViewOf(row.stat) };
-          const told = await this.#statIfTold(below(path, row.name));
+          const told = await this.#statIfTold(joinPath(path, row.name));
           return { name: row.name, stat: told === 'refused' ? null : told };
         }),
         more,
@@ -218,7 +218,7 @@ export class ZnodeReader {
   }
 
   async #rows(path: string, names: readonly string[]): Promise<ChildRow[]> {
-    const stats = await inParallel(names, STATS_IN_FLIGHT, (name) => this.#statIfTold(below(path, name)));
+    const stats = await inParallel(names, STATS_IN_FLIGHT, (name) => this.#statIfTold(joinPath(path, name)));
     return names.map((name, index) => {
       const stat = stats[index] ?? null;
       return { name, stat: stat === 'refused' ? null : stat };

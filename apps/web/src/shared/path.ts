@@ -1,16 +1,4 @@
-/** Returns the parent of a path. The root is its own parent. */
-export function parentOf(path: string): string {
-  const slash = path.lastIndexOf('/');
-  return slash <= 0 ? '/' : path.slice(0, slash);
-}
-
-export function nameOf(path: string): string {
-  return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
-}
-
-export function joinPath(parent: string, name: string): string {
-  return parent === '/' ? `/${name}` : `${parent}/${name}`;
-}
+export { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 
 /** Returns the root, each ancestor and the path itself, in that order. */
 export function lineageOf(path: string): string[] {
@@ -61,9 +49,4 @@ export function shortPath(path: string, charsMax: number): string {
   if (chars.length <= charsMax) return path;
   const head = Math.floor(charsMax / 3);
   return `${chars.slice(0, head).join('')}…${chars.slice(chars.length - (charsMax - head - 1)).join('')}`;
-}
-
-/** Returns whether a path is `top` or below it. */
-export function isWithin(path: string, top: string): boolean {
-  return path === top || path.startsWith(top === '/' ? '/' : `${top}/`);
 }

@@ -1,5 +1,4 @@
-import { ErrorCode, EventType } from '@vivarium/jute';
-import { isWithin } from '../connect-string.ts';
+import { ErrorCode, EventType, isWithin } from '@vivarium/jute';
 import type { Watcher, WatchKind, WatchRegistration } from './request.ts';
 
 /** Kinds of watches that stay registered after they fire. */
@@ -108,7 +107,7 @@ export class WatchTable {
   private addRecursive(path: string, found: Set<Watcher>): void {
     const recursive = this.of('persistentRecursive');
     if (recursive.size <= FEW) {
-      const tops = [...recursive.keys()].filter((top) => top === '/' || isWithin(top, path));
+      const tops = [...recursive.keys()].filter((top) => isWithin(path, top));
       // Nearest ancestor first, in the same order as the loop below.
       for (const top of tops.sort((a, b) => b.length - a.length))
         for (const each of recursive.get(top) ?? []) found.add(each);

@@ -1,6 +1,6 @@
 import type { Acl } from '@vivarium/jute';
+import { joinPath } from '@vivarium/jute';
 import type { ZooKeeper } from '../zookeeper.ts';
-import { childOf } from './ensure-path.ts';
 import { Lease } from './lease.ts';
 import { inOrder, type Line, Place, theOneAhead } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
@@ -107,7 +107,7 @@ export class LeaderElection {
     const { client, line } = this;
     return within(client, options, async (term) => {
       const { children } = await term.repeat((call) => client.getChildren(line.path, call));
-      const paths = inOrder(line, children).map((name) => childOf(line.path, name));
+      const paths = inOrder(line, children).map((name) => joinPath(line.path, name));
       const reads = paths.map((path) => term.repeat((call) => client.getData(path, call)).catch(absent));
       const found: Participant[] = [];
       for (const [at, read] of (await Promise.all(reads)).entries()) {

@@ -32,7 +32,3 @@ async function createOne(term: Term, path: string): Promise<void> {
     }
   }
 }
-
-export function childOf(path: string, name: string): string {
-  return path === '/' ? `/${name}` : `${path}/${name}`;
-}

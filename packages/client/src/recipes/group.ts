@@ -1,10 +1,10 @@
 import type { Stat } from '@vivarium/jute';
-import { ErrorCode } from '@vivarium/jute';
+import { ErrorCode, joinPath } from '@vivarium/jute';
 import { type NodeData, toBytes } from '../multi.ts';
 import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
-import { childOf, ensurePath } from './ensure-path.ts';
+import { ensurePath } from './ensure-path.ts';
 import { deleteIf, isOwnedBy } from './own-node.ts';
 import { SessionLostError } from './recipe-error.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
@@ -40,7 +40,7 @@ export class Membership {
     this.client = client;
     this.group = group;
     this.id = id;
-    this.path = childOf(group, id);
+    this.path = joinPath(group, id);
     this.payload = toBytes(payload) ?? new Uint8Array();
     this.running = this.run();
   }
@@ -193,7 +193,7 @@ export class Group {
       .children(cache.root)
       .sort()
       .flatMap((id) => {
-        const node = cache.get(childOf(cache.root, id));
+        const node = cache.get(joinPath(cache.root, id));
         return node === undefined ? [] : [{ id, payload: node.data ?? new Uint8Array(), stat: node.stat }];
       });
   }

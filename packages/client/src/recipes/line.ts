@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { type Acl, ErrorCode } from '@vivarium/jute';
+import { type Acl, ErrorCode, joinPath } from '@vivarium/jute';
 import type { NodeData } from '../multi.ts';
 import { toBytes } from '../multi.ts';
 import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
-import { childOf, ensurePath } from './ensure-path.ts';
+import { ensurePath } from './ensure-path.ts';
 import { PlaceLostError } from './recipe-error.ts';
 import { hasCode, Term } from './term.ts';
 
@@ -76,7 +76,7 @@ export class Place {
     this.client = client;
     this.line = line;
     this.name = name;
-    this.path = childOf(line.path, name);
+    this.path = joinPath(line.path, name);
     this.czxid = czxid;
     standing.set(client, (standing.get(client) ?? new Set()).add(this.path));
     this.lost = new Promise((resolve) => {
@@ -101,7 +101,7 @@ export class Place {
             ...(line.acl === undefined ? {} : { acl: line.acl }),
           } as const;
           mayHaveMade = true;
-          const path = childOf(line.path, mark);
+          const path = joinPath(line.path, mark);
           const created = await term.once((call) => client.create(path, data, { ...options, ...call }));
           return await Place.stand(term, line, created.path, created.stat.czxid);
         } catch (error) {
@@ -151,7 +151,7 @@ export class Place {
       if (mine < 0) throw new PlaceLostError(this.path);
       const name = waitsFor(places, mine);
       if (name === null) return;
-      const ahead = childOf(line.path, name);
+      const ahead = joinPath(line.path, name);
       const { watch, fired } = oneShotWatch();
       try {
         // If the node is already gone, `exists` would set a watch that never fires. `getData` sets no watch then.
@@ -229,7 +229,7 @@ async function findMine(
     });
   const bytes = toBytes(data);
   for (const name of children.filter((each) => each.startsWith(mark))) {
-    const path = childOf(line.path, name);
+    const path = joinPath(line.path, name);
     const read = await term
       .repeat((call) => client.getData(path, call))
       .catch((error) => {

@@ -1,8 +1,7 @@
-import { ErrorCode, parentOf, type Stat } from '@vivarium/jute';
+import { ErrorCode, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import type { WatchEvent } from '../watch-event.ts';
 import type { WatchStream } from '../watch-stream.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
-import { childOf } from './ensure-path.ts';
 import { SessionLostError } from './recipe-error.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 
@@ -250,9 +249,9 @@ export class TreeCache {
     if (depth === 'node' || this.depthOf(path) >= this.maxDepth) return;
     const listed = await this.ask((call) => client.getChildren(path, { ...call, ...this.oneShot() }));
     const known = this.children(path);
-    for (const name of listed?.children ?? []) this.refresh(childOf(path, name), 'below');
+    for (const name of listed?.children ?? []) this.refresh(joinPath(path, name), 'below');
     const names = new Set(listed?.children);
-    for (const name of known) if (!names.has(name)) this.refresh(childOf(path, name), 'node');
+    for (const name of known) if (!names.has(name)) this.refresh(joinPath(path, name), 'node');
   }
 
   /** Makes a request; returns null if the node does not exist or may not be read. */
@@ -290,7 +289,7 @@ export class TreeCache {
   }
 
   private remove(path: string): void {
-    for (const name of this.children(path)) this.remove(childOf(path, name));
+    for (const name of this.children(path)) this.remove(joinPath(path, name));
     const node = this.nodes.get(path);
     if (node === undefined) return;
     this.nodes.delete(path);

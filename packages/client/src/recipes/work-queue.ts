@@ -1,9 +1,9 @@
-import { ErrorCode } from '@vivarium/jute';
+import { ErrorCode, joinPath } from '@vivarium/jute';
 import { type NodeData, toBytes } from '../multi.ts';
 import { oneShotWatch, type WatchCallback } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
-import { childOf, ensurePath } from './ensure-path.ts';
+import { ensurePath } from './ensure-path.ts';
 import { inOrder } from './line.ts';
 import { Lock } from './lock.ts';
 import { deleteIf, isOwnedBy } from './own-node.ts';
@@ -100,7 +100,7 @@ export class WorkQueue {
     this.layout = layout;
     this.prefix = layout === 'simple' ? 'qn-' : 'queue-';
     this.claimsPath = claimsPath ?? `${path}-claims`;
-    this.idle = new Lock(client, childOf(this.claimsPath, 'idle'));
+    this.idle = new Lock(client, joinPath(this.claimsPath, 'idle'));
   }
 
   /**
@@ -110,7 +110,7 @@ export class WorkQueue {
   put(item: NodeData, options: RecipeOptions = {}): Promise<string> {
     const bytes = toBytes(item) ?? new Uint8Array();
     const data = this.layout === 'simple' ? bytes : wrapItems([bytes]);
-    const path = childOf(this.path, this.prefix);
+    const path = joinPath(this.path, this.prefix);
     return within(this.client, options, async (term) => {
       for (;;) {
         try {
@@ -139,7 +139,7 @@ export class WorkQueue {
       for (;;) {
         const { watch, fired } = oneShotWatch();
         for (const name of await this.list(term, watch)) {
-          const data = await this.takeOne(term, childOf(this.path, name));
+          const data = await this.takeOne(term, joinPath(this.path, name));
           if (data !== null) return data;
         }
         await term.until(fired);
@@ -229,10 +229,10 @@ export class WorkQueue {
 
   private async claimOne(term: Term, names: readonly string[]): Promise<ClaimedItem | null> {
     for (const name of names) {
-      const claimPath = childOf(this.claimsPath, name);
+      const claimPath = joinPath(this.claimsPath, name);
       const token = await this.enterClaim(term, claimPath);
       if (token === null) continue;
-      const path = childOf(this.path, name);
+      const path = joinPath(this.path, name);
       const head = await this.readHead(term, path).catch((error) => {
         this.dropClaim(claimPath);
         throw error;

@@ -1,6 +1,5 @@
-import { isWithin } from '@vivarium/client';
 import { readEntry } from '@vivarium/engine';
-import { ByteReader, type Zxid } from '@vivarium/jute';
+import { ByteReader, isWithin, type Zxid } from '@vivarium/jute';
 import { CANARY_PATH } from '../canary.ts';
 import type { TxnTime } from './past-state.ts';
 import type { TreeHistory } from './tree-history.ts';
@@ -24,12 +23,11 @@ export async function subtreeSteps(history: TreeHistory, path: string, zxid: Zxi
 
 /** Returns a function that tells whether an entry of a log changes something at or below a path. */
 function subtreeFilter(path: string): (entry: Uint8Array) => boolean {
-  const top = path === '/' ? '' : path;
-  const isMentioned = mentions(top);
+  const isMentioned = mentions(path === '/' ? '' : path);
   const reader = new ByteReader();
   return (entry) => {
     if (!isMentioned(entry)) return false;
     const { paths } = factsOf(readEntry(reader.reset(entry)), entry.length);
-    return paths.some((each) => isWithin(top, each) && each !== CANARY_PATH);
+    return paths.some((each) => isWithin(each, path) && each !== CANARY_PATH);
   };
 }

@@ -1,8 +1,8 @@
 import { ZooKeeperError } from '@vivarium/client';
-import { ErrorCode } from '@vivarium/jute';
+import { ErrorCode, joinPath } from '@vivarium/jute';
 import { permissionsText } from '../acl-text.ts';
 import { type Command, flag, type Json } from '../command.ts';
-import { joinPath, linkTo, type Part } from '../line.ts';
+import { linkTo, type Part } from '../line.ts';
 import { printStat, statJson } from '../print-stat.ts';
 import { ShellError } from '../shell-error.ts';
 import { byUnits, visit } from '../visit.ts';

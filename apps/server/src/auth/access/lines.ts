@@ -1,9 +1,9 @@
 import type { Right } from '@vivarium/contract';
 import type { DeclaredAccess, DeclaredTeam } from '@vivarium/host';
+import { isWithin } from '@vivarium/jute';
 import type { May, Person } from '../../base/principal.ts';
 import { mayBySession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
-import { isWithin } from '../../writes/guard/safe-mode.ts';
 import type { People } from './people.ts';
 import { grants } from './roles.ts';
 import { wholePath } from './rules.ts';

@@ -1,7 +1,7 @@
 import type { SafeMode } from '@vivarium/contract';
 import type { DeclaredEnsemble } from '@vivarium/host';
+import { isWithin } from '@vivarium/jute';
 import type { TeamSettings } from '../../base/team-settings.ts';
-import { isWithin } from '../../writes/guard/safe-mode.ts';
 
 /** Tag of an ensemble whose writes are locked until somebody unlocks them. */
 export const GUARDED_TAG = 'PROD';

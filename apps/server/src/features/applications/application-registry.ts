@@ -1,9 +1,8 @@
-import { isWithin } from '@vivarium/client';
 import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
+import { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { Cached } from '../../base/cached.ts';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below, nameOf, parentOf } from '../../base/paths.ts';
 import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
 import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
 import { lineName } from '../recipes/line-name.ts';
@@ -29,7 +28,7 @@ const CLIENTS_MAX = 200;
 const REMEMBERED_MAX = 5_000;
 
 /** Internal znodes of ZooKeeper and of the dashboard. */
-const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
+const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 export interface Found {
   readonly applications: readonly ApplicationView[];
@@ -163,7 +162,7 @@ export class ApplicationRegistry {
     // Ignore sequential nodes: locks, elections and queues create them all the time.
     if (path.split('/').length - 1 > DEPTH_MAX || lineName(nameOf(path)) !== null) return false;
     const roots = this.#searched?.roots ?? [];
-    return !roots.some((root) => root !== '/' && isWithin(root, path));
+    return !roots.some((root) => root !== '/' && isWithin(path, root));
   }
 
   async #read(atMs: number): Promise<ApplicationList> {
@@ -233,8 +232,8 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
   if (found.length > 0 && root !== '/')
     return { applications, owned: isGeneral ? [] : [root], below: [], isCut: false };
   const parts = new Set(found.flatMap((recogniser) => recogniser.parts));
-  const others = names.filter((name) => !parts.has(name)).map((name) => below(root, name));
+  const others = names.filter((name) => !parts.has(name)).map((name) => joinPath(root, name));
   const searched = others.filter((path) => !NOT_SEARCHED.has(path));
-  const owned = isGeneral ? [] : [...parts].map((part) => below(root, part));
+  const owned = isGeneral ? [] : [...parts].map((part) => joinPath(root, part));
   return { applications, owned, below: searched.slice(0, WIDTH_MAX), isCut: searched.length > WIDTH_MAX };
 }

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { clientsBelow, countBelow, type NamedClient, type Recogniser } from './recogniser.ts';
 
@@ -24,8 +24,8 @@ export interface Bookies {
 
 /** Returns the bookies that are registered below the root of the ledgers. */
 export async function bookiesAt(tree: TreeSample, root: string): Promise<Bookies> {
-  const available = below(root, 'available');
-  const readOnlyPath = below(available, 'readonly');
+  const available = joinPath(root, 'available');
+  const readOnlyPath = joinPath(available, 'readonly');
   const [all, readOnly, readOnlyNode, clients, others] = await Promise.all([
     countBelow(tree, available),
     countBelow(tree, readOnlyPath),

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import type { NamedClient, Recogniser } from './recogniser.ts';
 
@@ -33,7 +33,7 @@ export const clickhouse: Recogniser = {
     let inactive: number | null = 0;
     let isCut = isPartial;
     for (const table of tables) {
-      const replicasPath = below(table, 'replicas');
+      const replicasPath = joinPath(table, 'replicas');
       const found = await tree.names(replicasPath);
       if (typeof found === 'string') {
         inactive = null;
@@ -43,7 +43,7 @@ export const clickhouse: Recogniser = {
       const read = found.slice(0, REPLICAS_MAX);
       replicas += read.length;
       const marks = await Promise.all(
-        read.map((name) => tree.node(`${below(replicasPath, name)}/is_active`)),
+        read.map((name) => tree.node(`${joinPath(replicasPath, name)}/is_active`)),
       );
       for (const [at, mark] of marks.entries()) {
         const name = read[at] as string;
@@ -54,7 +54,7 @@ export const clickhouse: Recogniser = {
             session: mark.session,
             role: 'replica',
             name,
-            path: below(replicasPath, name),
+            path: joinPath(replicasPath, name),
           });
       }
     }
@@ -85,7 +85,7 @@ export async function replicatedTables(
   const tables: string[] = [];
   let isPartial = false;
   let listed = 0;
-  let level = [below(root, 'tables')];
+  let level = [joinPath(root, 'tables')];
   for (let depth = 0; depth <= DEPTH_MAX && level.length > 0; depth += 1) {
     const next: string[] = [];
     for (const path of level) {
@@ -95,7 +95,7 @@ export async function replicatedTables(
       if (names === 'absent') continue;
       if (names === 'unknown') isPartial = true;
       else if (TABLE_PARTS.every((part) => names.includes(part))) tables.push(path);
-      else next.push(...names.map((name) => below(path, name)));
+      else next.push(...names.map((name) => joinPath(path, name)));
     }
     level = next;
   }

@@ -1,5 +1,5 @@
 import type { ClientRole, RoleHolder } from '@vivarium/contract';
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { clientsBelow, countBelow, latchLeader, type Recogniser } from './recogniser.ts';
 
@@ -33,14 +33,14 @@ export const druid: Recogniser = {
   ],
   async recognise(root, names, tree) {
     if (!names.has('internal-discovery')) return null;
-    const discovery = below(root, 'internal-discovery');
+    const discovery = joinPath(root, 'internal-discovery');
     const roles = await tree.names(discovery);
-    const paths = typeof roles === 'string' ? [] : roles.map((role) => below(discovery, role));
+    const paths = typeof roles === 'string' ? [] : roles.map((role) => joinPath(discovery, role));
     const [counts, clients, coordinator, overlord] = await Promise.all([
       Promise.all(paths.map((path) => countBelow(tree, path))),
       Promise.all(paths.map((path, at) => clientsBelow(tree, path, ROLES[roles[at] as string] ?? 'server'))),
-      leaderAt(tree, below(root, 'coordinator/_COORDINATOR')),
-      leaderAt(tree, below(root, 'overlord/_OVERLORD')),
+      leaderAt(tree, joinPath(root, 'coordinator/_COORDINATOR')),
+      leaderAt(tree, joinPath(root, 'overlord/_OVERLORD')),
     ]);
     const isCounted = roles !== 'unknown' && !counts.includes(null);
     return {

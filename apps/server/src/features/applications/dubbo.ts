@@ -1,5 +1,5 @@
+import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 import { servicesAt } from './service-discovery.ts';
@@ -54,7 +54,7 @@ export const dubbo: Recogniser = {
  */
 async function interfacesIn(tree: TreeSample, root: string, names: readonly string[]): Promise<string[]> {
   const isInterface = async (name: string): Promise<boolean> => {
-    const parts = await tree.names(below(root, name));
+    const parts = await tree.names(joinPath(root, name));
     // A child named `consumers` is not enough to identify Dubbo, because Kafka has one too.
     return typeof parts !== 'string' && parts.includes('configurators') && parts.includes('providers');
   };
@@ -76,7 +76,7 @@ async function clientsIn(
 ): Promise<Omit<NamedClient, 'session'>[]> {
   const clients = new Map<string, Omit<NamedClient, 'session'>>();
   await inParallel(interfaces, READS_IN_FLIGHT, async (name) => {
-    const path = below(below(root, name), `${role}s`);
+    const path = joinPath(joinPath(root, name), `${role}s`);
     const urls = await tree.names(path);
     for (const encoded of typeof urls === 'string' ? [] : urls) {
       const url = urlIn(encoded);
@@ -85,7 +85,7 @@ async function clientsIn(
       // Consumers have no port, so two consumers on one host differ only in their process id.
       const key = `${application} ${url.host} ${url.port === '' ? url.searchParams.get('pid') : ''}`;
       if (!clients.has(key))
-        clients.set(key, { path: below(path, encoded), role, name: application || url.host });
+        clients.set(key, { path: joinPath(path, encoded), role, name: application || url.host });
     }
   });
   return [...clients.values()];

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import { countBelow, holderAt, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 
 /**
@@ -12,12 +12,12 @@ export const flink: Recogniser = {
   async recognise(root, names, tree) {
     const jobs = ['execution-plans', 'jobgraphs'].find((name) => names.has(name));
     if (jobs === undefined || !names.has('leader')) return null;
-    const latch = below(root, 'leader/latch');
-    const leaderPath = below(root, 'leader/rest_server/connection_info');
+    const latch = joinPath(root, 'leader/latch');
+    const leaderPath = joinPath(root, 'leader/rest_server/connection_info');
     const [jobManagers, leader, running, participants] = await Promise.all([
       countBelow(tree, latch),
       holderAt(tree, leaderPath, addressIn),
-      countBelow(tree, below(root, jobs)),
+      countBelow(tree, joinPath(root, jobs)),
       tree.names(latch),
     ]);
     const name = leader.is === 'held' ? leader.by : '';
@@ -25,7 +25,7 @@ export const flink: Recogniser = {
     const standbys = typeof participants === 'string' ? [] : participants;
     const others: NamedClient[] = await ownersOf(
       tree,
-      standbys.map((each) => ({ path: below(latch, each), role: 'standbyJobManager', name: '' })),
+      standbys.map((each) => ({ path: joinPath(latch, each), role: 'standbyJobManager', name: '' })),
     );
     return {
       certainty: 'certain',

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import { lineName } from '../recipes/line-name.ts';
 import { clientsBelow, type Recogniser } from './recogniser.ts';
 
@@ -16,7 +16,7 @@ export const group: Recogniser = {
     if (root === '/' || names.size < MEMBERS_MIN) return null;
     const first = [...names].slice(0, MEMBERS_MIN);
     if (first.some((name) => lineName(name) !== null)) return null;
-    const nodes = await Promise.all(first.map((name) => tree.node(below(root, name))));
+    const nodes = await Promise.all(first.map((name) => tree.node(joinPath(root, name))));
     const sessions = nodes.map((node) => (typeof node === 'string' ? null : node.session));
     if (sessions.includes(null) || new Set(sessions).size < MEMBERS_MIN) return null;
     return {

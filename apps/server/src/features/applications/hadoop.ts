@@ -1,5 +1,5 @@
 import type { RoleHolder } from '@vivarium/contract';
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { SampledNode, Unread } from '../../tree/tree-sample.ts';
 import { protobufFields } from './protobuf.ts';
 import { ownersOf, type Recogniser } from './recogniser.ts';
@@ -20,8 +20,11 @@ export const hadoop: Recogniser = {
   parts: [],
   async recognise(root, names, tree) {
     if (!names.has(LOCK) && !names.has(BREADCRUMB)) return null;
-    const lockPath = below(root, LOCK);
-    const [lock, breadcrumb] = await Promise.all([tree.node(lockPath), tree.node(below(root, BREADCRUMB))]);
+    const lockPath = joinPath(root, LOCK);
+    const [lock, breadcrumb] = await Promise.all([
+      tree.node(lockPath),
+      tree.node(joinPath(root, BREADCRUMB)),
+    ]);
     const known = infoIn(lock) ?? infoIn(breadcrumb);
     // If the znode's data cannot be read, use the path to distinguish YARN from HDFS.
     const kind = known?.kind ?? (root.includes('yarn') ? 'yarn' : 'hdfs');

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { protobufFields } from './protobuf.ts';
 import { clientsBelow, countBelow, holderAt, type NamedClient, type Recogniser } from './recogniser.ts';
@@ -11,9 +11,9 @@ export const hbase: Recogniser = {
   parts: ['hbaseid', 'rs', 'master', 'backup-masters', 'meta-region-server', 'splitWAL', 'table', 'running'],
   async recognise(root, names, tree) {
     if (!names.has('hbaseid') || !names.has('rs')) return null;
-    const serversPath = below(root, 'rs');
-    const standbysPath = below(root, 'backup-masters');
-    const masterPath = below(root, 'master');
+    const serversPath = joinPath(root, 'rs');
+    const standbysPath = joinPath(root, 'backup-masters');
+    const masterPath = joinPath(root, 'master');
     const [regionServers, master, standbys, servers, others] = await Promise.all([
       countBelow(tree, serversPath),
       holderAt(tree, masterPath, hostInMaster),

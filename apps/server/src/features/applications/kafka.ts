@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
 /**
@@ -27,14 +27,14 @@ export const kafka: Recogniser = {
   ],
   async recognise(root, names, tree) {
     if (!names.has('brokers')) return null;
-    const brokersPath = below(root, 'brokers');
+    const brokersPath = joinPath(root, 'brokers');
     const parts = await tree.names(brokersPath);
     if (typeof parts === 'string' || !parts.includes('ids')) return null;
-    const idsPath = below(brokersPath, 'ids');
+    const idsPath = joinPath(brokersPath, 'ids');
     const [brokers, controller, topics, clients] = await Promise.all([
       countBelow(tree, idsPath),
-      holderAt(tree, below(root, 'controller'), (data) => jsonField(data, 'brokerid')),
-      countBelow(tree, below(brokersPath, 'topics')),
+      holderAt(tree, joinPath(root, 'controller'), (data) => jsonField(data, 'brokerid')),
+      countBelow(tree, joinPath(brokersPath, 'topics')),
       clientsBelow(tree, idsPath, 'broker'),
     ]);
     return {

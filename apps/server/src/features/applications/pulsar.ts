@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import { bookiesAt } from './bookkeeper.ts';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
@@ -23,13 +23,13 @@ export const pulsar: Recogniser = {
   ],
   async recognise(root, names, tree) {
     if (!names.has('loadbalance') || !(names.has('managed-ledgers') || names.has('namespace'))) return null;
-    const brokersPath = below(root, 'loadbalance/brokers');
+    const brokersPath = joinPath(root, 'loadbalance/brokers');
     const [brokers, leader, clients, bookies] = await Promise.all([
       countBelow(tree, brokersPath),
-      holderAt(tree, below(root, 'loadbalance/leader'), leaderIn),
+      holderAt(tree, joinPath(root, 'loadbalance/leader'), leaderIn),
       clientsBelow(tree, brokersPath, 'broker'),
       // `ledgers` may be missing, because BookKeeper can use another ensemble or root path.
-      names.has('ledgers') ? bookiesAt(tree, below(root, 'ledgers')) : null,
+      names.has('ledgers') ? bookiesAt(tree, joinPath(root, 'ledgers')) : null,
     ]);
     return {
       certainty: names.has('admin') ? 'certain' : 'probable',

@@ -1,6 +1,6 @@
 import type { ApplicationFacts, ClientRole, RoleHolder } from '@vivarium/contract';
+import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { lineName } from '../recipes/line-name.ts';
 
@@ -66,7 +66,7 @@ export async function clientsBelow(
   if (typeof names === 'string') return [];
   return ownersOf(
     tree,
-    names.map((child) => ({ path: below(path, child), role, name: nameOf(child) })),
+    names.map((child) => ({ path: joinPath(path, child), role, name: nameOf(child) })),
   );
 }
 
@@ -88,7 +88,7 @@ export async function latchLeader(tree: TreeSample, path: string): Promise<strin
   if (names === 'unknown') return names;
   const line = names === 'absent' ? [] : names.map(lineName).filter((each) => each !== null);
   const [first] = line.sort((a, b) => a.number - b.number);
-  return first === undefined ? null : below(path, first.name);
+  return first === undefined ? null : joinPath(path, first.name);
 }
 
 /** Returns a field of a JSON object as text. Returns null unless `data` is JSON and the field is a string or number. */

@@ -1,5 +1,5 @@
+import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { jsonField, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 
@@ -45,14 +45,14 @@ export async function servicesAt(
   const first = tried.find((each) => each !== null);
   if (first === undefined || first === null) return null;
   const lists = await inParallel(names.slice(0, SERVICES_MAX), READS_IN_FLIGHT, async (service) => {
-    const ids = await tree.names(below(root, service));
+    const ids = await tree.names(joinPath(root, service));
     return typeof ids === 'string' ? null : ids.map((id) => ({ service, id }));
   });
   const all = lists.flatMap((each) => each ?? []);
   const clients = await ownersOf(
     tree,
     all.map(({ service, id }) => ({
-      path: below(below(root, service), id),
+      path: joinPath(joinPath(root, service), id),
       role: 'instance',
       name: service,
     })),
@@ -68,10 +68,10 @@ export async function servicesAt(
 
 /** Checks whether the child `name` is a service, by reading its first instance. Returns null if it is not a service. */
 async function serviceAt(tree: TreeSample, root: string, name: string): Promise<{ isDubbo: boolean } | null> {
-  const path = below(root, name);
+  const path = joinPath(root, name);
   const ids = await tree.names(path);
   const id = typeof ids === 'string' ? undefined : ids[0];
-  const node = id === undefined ? 'absent' : await tree.node(below(path, id));
+  const node = id === undefined ? 'absent' : await tree.node(joinPath(path, id));
   if (typeof node === 'string' || node.data === null) return null;
   if (jsonField(node.data, 'name') !== name || jsonField(node.data, 'id') !== id) return null;
   if (jsonField(node.data, 'serviceType') === null) return null;

@@ -1,4 +1,4 @@
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
 /**
@@ -25,11 +25,11 @@ export const solr: Recogniser = {
   ],
   async recognise(root, names, tree) {
     if (!names.has('live_nodes') || !names.has('collections')) return null;
-    const nodesPath = below(root, 'live_nodes');
+    const nodesPath = joinPath(root, 'live_nodes');
     const [nodes, overseer, collections, clients] = await Promise.all([
       countBelow(tree, nodesPath),
-      holderAt(tree, below(root, 'overseer_elect/leader'), overseerIn),
-      countBelow(tree, below(root, 'collections')),
+      holderAt(tree, joinPath(root, 'overseer_elect/leader'), overseerIn),
+      countBelow(tree, joinPath(root, 'collections')),
       clientsBelow(tree, nodesPath, 'node', addressOf),
     ]);
     return {

@@ -1,5 +1,5 @@
+import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import type { KnownNodes } from './plant/known-nodes.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
@@ -54,7 +54,7 @@ export function askedSource(known: KnownNodes, { count, mayCount, wallMs }: Aske
     size,
     async largestBelow(path, most) {
       const names = [...((await known.read(path))?.names ?? [])].sort().slice(0, COMPARED_MAX);
-      const paths = names.map((name) => below(path, name));
+      const paths = names.map((name) => joinPath(path, name));
       const sizes = await inParallel(paths, READS_IN_FLIGHT, size);
       return sizes
         .filter((each) => each !== null)

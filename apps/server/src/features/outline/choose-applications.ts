@@ -1,5 +1,5 @@
+import { parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
-import { parentOf } from '../../base/paths.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
 /**
@@ -13,7 +13,7 @@ const COMPARED = 8;
 const LARGEST_PARTS = 3;
 
 /** Internal znodes of ZooKeeper and of the dashboard. */
-export const OWN_NODES: ReadonlySet<string> = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
+export const OWN_NODES: ReadonlySet<string> = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 /** Returns the `most` largest children of a node, largest first. Skips ZooKeeper's and Vivarium's internal znodes. */
 export async function usedBelow(source: TreeSource, path: string, most: number): Promise<PartSize[]> {

@@ -1,4 +1,3 @@
-import { isWithin } from '@vivarium/client';
 import {
   OUTLINE_APPLICATIONS_MAX,
   OUTLINE_NODES_MAX,
@@ -7,6 +6,7 @@ import {
   type RecipeView,
   type WriteSum,
 } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import { divide, partsOf } from './choose-applications.ts';
 import type { KnownNodes } from './plant/known-nodes.ts';
 import type { Recency } from './plant/recency.ts';
@@ -53,7 +53,7 @@ export async function readOutline(sources: OutlineSources): Promise<OutlineView>
     znodes,
     applications: applications.sort((a, b) => (a.path < b.path ? -1 : 1)),
     others: { ...others },
-    nodes: small?.nodes.filter(({ path }) => path !== '/' && !isWithin(path, root)) ?? null,
+    nodes: small?.nodes.filter(({ path }) => path !== '/' && !isWithin(root, path)) ?? null,
     busiest: busiestOf(sources, applications),
   };
 }

@@ -1,7 +1,6 @@
 import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, joinPath, nameOf, parentOf, parentOrNull } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below, nameOf, parentOf } from '../../base/paths.ts';
 import { OWN_NODES } from './choose-applications.ts';
 import { holders } from './plant/choose.ts';
 import type { Known, KnownNodes } from './plant/known-nodes.ts';
@@ -31,7 +30,7 @@ export async function readSmallTree(known: KnownNodes, recency: Recency): Promis
       if (each === undefined || each === null) continue;
       if (each.stat.numChildren > OUTLINE_NODES_MAX) return null;
       read.push({ path, found: each });
-      next.push(...[...(each.names ?? [])].sort().map((name) => below(path, name)));
+      next.push(...[...(each.names ?? [])].sort().map((name) => joinPath(path, name)));
     }
     level = next.filter((path) => !OWN_NODES.has(path));
   }
@@ -48,7 +47,7 @@ function nodeOf(
   recency: Recency,
 ): PlantNode {
   const isEphemeral = made.kind === 'ephemeral';
-  const siblings = isEphemeral ? namesOf(parentOf(path) ?? '/') : null;
+  const siblings = isEphemeral ? namesOf(parentOf(path)) : null;
   return {
     path,
     kind: made.kind,
@@ -72,7 +71,7 @@ function sourceOf(read: readonly { readonly path: string; readonly found: Known 
         ? [...(names ?? [])].filter((name) => !OWN_NODES.has(`/${name}`)).length
         : stat.numChildren;
     sizes.set(path, { path, ...own, children, isClosed: names === null });
-    for (let at: string | null = path; at !== null; at = parentOf(at)) {
+    for (let at: string | null = path; at !== null; at = parentOrNull(at)) {
       const size = sizes.get(at);
       if (size === undefined) continue;
       size.znodes += 1;
@@ -84,7 +83,7 @@ function sourceOf(read: readonly { readonly path: string; readonly found: Known 
     size: async (path) => sizes.get(path) ?? null,
     largestBelow: async (path, most) =>
       [...sizes.values()]
-        .filter((each) => each.path !== '/' && parentOf(each.path) === path)
+        .filter((each) => each.path !== '/' && parentOrNull(each.path) === path)
         .sort((a, b) => b.znodes - a.znodes || (a.path < b.path ? -1 : 1))
         .slice(0, most)
         .map((each) => each.path),

@@ -1,5 +1,5 @@
 import { OUTLINE_STEP_MS, type WriteSum, type ZnodeChange } from '@vivarium/contract';
-import { parentOf } from '../../base/paths.ts';
+import { parentOrNull } from '@vivarium/jute';
 
 /** Number of counting intervals in one minute. */
 const STEPS = 60_000 / OUTLINE_STEP_MS;
@@ -31,7 +31,7 @@ export class WriteRates {
   note(path: string, change: ZnodeChange, atMs: number): void {
     if (change !== 'created' && change !== 'deleted' && change !== 'changed') return;
     const ways: string[] = [];
-    for (let at: string | null = path; at !== null; at = parentOf(at)) ways.push(at);
+    for (let at: string | null = path; at !== null; at = parentOrNull(at)) ways.push(at);
     for (const [index, at] of ways.reverse().entries()) {
       if (index > (at === path ? SELF_DEPTH_MAX : DEPTH_MAX)) break;
       const entry = this.#entryOf(at, atMs);

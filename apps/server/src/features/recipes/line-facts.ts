@@ -4,7 +4,7 @@ import {
   RECIPE_ROWS_MAX,
   type RecipeParticipant,
 } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, joinPath } from '@vivarium/jute';
 import { accessOf, type LineName, lineName } from './line-name.ts';
 import { type NodeFacts, textOf } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
@@ -130,7 +130,7 @@ function participants(
       heldSinceKind: holding?.kind ?? null,
       token: hex64(stat.czxid),
       access,
-      watches: ahead === null ? null : `${path === '/' ? '' : path}/${ahead.name}`,
+      watches: ahead === null ? null : joinPath(path, ahead.name),
       watchesHow: ahead === null ? null : 'inferred',
       text: textOf(node.data),
     });

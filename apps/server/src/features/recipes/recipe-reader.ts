@@ -1,8 +1,8 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
+import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaSource } from '../../tree/replica.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
@@ -186,13 +186,13 @@ export class RecipeReader {
 
   async #nodes(path: string, names: readonly string[]): Promise<ReadonlyMap<string, NodeFacts>> {
     const listed = names.slice(0, RECIPE_ROWS_MAX);
-    const nodes = await inParallel(listed, READS_IN_FLIGHT, (name) => this.#node(below(path, name)));
+    const nodes = await inParallel(listed, READS_IN_FLIGHT, (name) => this.#node(joinPath(path, name)));
     return new Map(nodes.filter((node) => node !== null).map((node) => [node.name, node]));
   }
 
   async #stats(path: string, names: readonly string[]): Promise<ReadonlyMap<string, Stat>> {
     const stats = await inParallel(names, READS_IN_FLIGHT, (name) =>
-      attempt(() => this.#client().exists(below(path, name)), null),
+      attempt(() => this.#client().exists(joinPath(path, name)), null),
     );
     const found = new Map<string, Stat>();
     for (const [at, stat] of stats.entries()) if (stat !== null) found.set(names[at] as string, stat);

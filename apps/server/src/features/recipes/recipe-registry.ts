@@ -1,4 +1,3 @@
-import { isWithin } from '@vivarium/client';
 import {
   type Change,
   type FollowedRecipe,
@@ -9,10 +8,10 @@ import {
   type RecipeView,
   withSummary,
 } from '@vivarium/contract';
+import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { Cached } from '../../base/cached.ts';
 import { refuse } from '../../base/faults.ts';
-import { parentOf } from '../../base/paths.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
@@ -124,9 +123,8 @@ export class RecipeRegistry {
   /** Returns the last known state of each recognized recipe at and below a path. Sends no requests. */
   latestBelow(path: string): RecipeView[] {
     const views: RecipeView[] = [];
-    const top = path === '/' ? '' : path;
     for (const { recipe, view } of this.#memories.values())
-      if (recipe.as === null && view !== null && view.facts.kind !== 'none' && isWithin(top, recipe.path))
+      if (recipe.as === null && view !== null && view.facts.kind !== 'none' && isWithin(recipe.path, path))
         views.push(view);
     return views;
   }
@@ -260,7 +258,7 @@ export class RecipeRegistry {
  * znode is a consumer's claim on a queue item, the path of the queue is included too.
  */
 function concerned(changed: string): string[] {
-  const parent = parentOf(changed);
+  const parent = parentOrNull(changed);
   if (parent === null) return [changed];
   const suffix = CLAIM_SUFFIXES.find((each) => parent.endsWith(each));
   return suffix === undefined ? [changed, parent] : [changed, parent, parent.slice(0, -suffix.length)];

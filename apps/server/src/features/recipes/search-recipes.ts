@@ -1,8 +1,7 @@
-import { isWithin } from '@vivarium/client';
 import { type FoundRecipe, type FoundRecipes, RECIPE_SEARCH_NODES_MAX } from '@vivarium/contract';
+import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below, parentOf } from '../../base/paths.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { isIdleLine } from './claims-path.ts';
 import type { RecipeReader } from './recipe-reader.ts';
@@ -15,7 +14,7 @@ const LOOKS_IN_FLIGHT = 16;
 const WIDTH_MAX = 200;
 
 /** Internal znodes of ZooKeeper and of the dashboard, which the search skips. */
-const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH) ?? CANARY_PATH]);
+const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 /** Remembers recognised recipes from one search to the next. */
 export interface SearchMemory {
@@ -80,7 +79,7 @@ async function look(
   // Do not descend into a recognised recipe such as a lock or a queue, which contains only its items.
   const isEnd = recognised !== null && recognised.confidence !== 'possible';
   if (isEnd || isSession(stat.ephemeralOwner)) return { found, below: [], isCut: false };
-  const children = names.slice(0, widthMax).map((name) => below(path, name));
+  const children = names.slice(0, widthMax).map((name) => joinPath(path, name));
   return {
     found,
     below: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)),
@@ -95,5 +94,5 @@ async function look(
  */
 export function isInternal({ kind, size, path }: FoundRecipe, owned: readonly string[]): boolean {
   const isSmall = kind === 'configuration' || (kind === 'group' && size <= 1);
-  return isSmall && owned.some((root) => isWithin(root, path));
+  return isSmall && owned.some((root) => isWithin(path, root));
 }

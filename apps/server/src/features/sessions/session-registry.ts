@@ -1,4 +1,3 @@
-import { isWithin } from '@vivarium/client';
 import {
   type BlastRadius,
   type CloseSessionResult,
@@ -12,7 +11,7 @@ import {
   type WatchQuery,
   type ZnodeSessions,
 } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
@@ -125,7 +124,7 @@ export class SessionRegistry {
     if (path !== undefined) {
       const known = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
       for (const { id: owner, ephemerals } of known)
-        if (ephemerals?.some((each) => isWithin(path === '/' ? '' : path, each))) found.add(owner);
+        if (ephemerals?.some((each) => isWithin(each, path))) found.add(owner);
       // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
       const owner = known.length === 0 ? await ownerOf(path) : null;
       if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.add(BigInt.asUintN(64, owner));

@@ -1,5 +1,5 @@
 import type { AttentionItem } from '@vivarium/contract';
-import { below, nameOf } from '../../base/paths.ts';
+import { joinPath, nameOf } from '@vivarium/jute';
 import { replicatedTables } from '../../features/applications/clickhouse.ts';
 import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
@@ -47,6 +47,6 @@ export function clickhouseQueueCheck({ applications, sample, isFree }: Applicati
 
 /** Returns the table name from a table's znode path: the last component that is not a shard number. */
 function tableName(table: string, root: string): string {
-  const parts = table.slice(below(root, 'tables').length + 1).split('/');
+  const parts = table.slice(joinPath(root, 'tables').length + 1).split('/');
   return parts.findLast((part) => !/^\d+$/.test(part)) ?? nameOf(table);
 }

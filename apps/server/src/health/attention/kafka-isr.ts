@@ -1,6 +1,6 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { ApplicationView, AttentionItem } from '@vivarium/contract';
-import { below } from '../../base/paths.ts';
+import { joinPath } from '@vivarium/jute';
 import type { LimitedSample, TreeSample } from '../../tree/tree-sample.ts';
 import type { Check } from './check.ts';
 
@@ -110,7 +110,7 @@ class IsrScan {
 
   async #beginPass(roots: readonly string[], tree: Sample): Promise<void> {
     for (const root of roots) {
-      const topics = await tree.names(below(root, 'brokers/topics'));
+      const topics = await tree.names(joinPath(root, 'brokers/topics'));
       for (const topic of typeof topics === 'string' ? [] : topics) this.#pending.set({ root, topic }, 0);
     }
   }
@@ -129,7 +129,7 @@ class IsrScan {
 }
 
 function pathOf({ root, topic }: Topic): string {
-  return below(root, `brokers/topics/${topic}`);
+  return joinPath(root, `brokers/topics/${topic}`);
 }
 
 /** Returns a function that reads the assigned replicas of each partition of a topic. Results are cached per topic. */

@@ -1,5 +1,5 @@
 import type { ActivityKind, NoticeFacts } from '@vivarium/contract';
-import { isWithin } from '../../writes/guard/safe-mode.ts';
+import { isWithin } from '@vivarium/jute';
 import { isAt } from './client-registry.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
 import { joinOutages } from './join-outages.ts';

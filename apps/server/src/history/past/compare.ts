@@ -1,5 +1,5 @@
-import { isWithin } from '@vivarium/client';
 import { type ChildrenPage, DIFFERENCES_MAX, PAGE_ROWS, type PastChanges } from '@vivarium/contract';
+import { isWithin, joinPath } from '@vivarium/jute';
 import {
   type ComparedNode,
   childNames,
@@ -8,7 +8,6 @@ import {
   TreeDifference,
 } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
-import { below } from '../../base/paths.ts';
 import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 
@@ -68,12 +67,12 @@ export class Comparisons {
       since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids)),
       total: all.length,
       rows: names.map((name) => {
-        const child = comparedNode(then.tree, later.tree, below(path, name), ids);
+        const child = comparedNode(then.tree, later.tree, joinPath(path, name), ids);
         const stat = child.before ?? child.after;
         return {
           name,
           stat: stat === null || stat === 'hidden' ? null : statViewOf(stat),
-          since: sinceOf(below(path, name), child),
+          since: sinceOf(joinPath(path, name), child),
         };
       }),
       more: from >= 0 && from + names.length < all.length,
@@ -85,10 +84,11 @@ export class Comparisons {
   async changes({ then, later }: Both, path: string): Promise<PastChanges> {
     const difference = this.#of(then, later);
     const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities);
-    const top = path === '/' ? '' : path;
-    const inside = difference.list.filter((each) => isWithin(top, each.path));
+    const inside = difference.list.filter((each) => isWithin(each.path, path));
     // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
-    const around = difference.list.filter((each) => each.path !== path && isWithin(each.path, path));
+    const around = difference.list.filter(
+      ({ path: top }) => top !== '/' && top !== path && isWithin(path, top),
+    );
     const list = [...inside, ...around].slice(0, DIFFERENCES_MAX).map((each) => ({ ...each }));
     const counts = difference.countsAt(path);
     const { isCut } = difference;

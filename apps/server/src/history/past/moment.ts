@@ -1,5 +1,5 @@
-import { isWithin } from '@vivarium/client';
 import type { OutlineView } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
 import {
   type ApplicationRegistry,
@@ -64,7 +64,7 @@ export function readersOf(past: PastTree, aliasOf: (session: bigint) => string):
         return countedSource(counts);
       },
       isApplication: (path) => roots.has(path),
-      recipesBelow: (path) => views.filter((view) => isWithin(path === '/' ? '' : path, view.path)),
+      recipesBelow: (path) => views.filter((view) => isWithin(view.path, path)),
       writes: null,
     });
   };

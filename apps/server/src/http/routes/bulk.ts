@@ -17,14 +17,13 @@ import {
   uploadResult,
   type WriteGuard,
 } from '@vivarium/contract';
+import { isWithin, nameOf } from '@vivarium/jute';
 import type { FastifyRequest } from 'fastify';
 import { permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import { nameOf } from '../../base/paths.ts';
 import { TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
 import type { Deps } from '../../main/deps.ts';
 import { withHashes } from '../../writes/guard/lock-out.ts';
-import { isWithin } from '../../writes/guard/safe-mode.ts';
 import type { JobSpec } from '../../writes/jobs/job.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';

@@ -16,8 +16,8 @@ import {
   restorePlanQuery,
   TYPED_NAME_ABOVE,
 } from '@vivarium/contract';
+import { nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
-import { nameOf } from '../../base/paths.ts';
 import { PATIENT_TIMEOUT_MS } from '../../base/timeouts.ts';
 import type { Deps } from '../../main/deps.ts';
 import { authorOf } from './author-of.ts';

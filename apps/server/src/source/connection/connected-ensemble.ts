@@ -1,6 +1,7 @@
-import { isWithin, parseConnectString, withoutChroot } from '@vivarium/client';
+import { parseConnectString, withoutChroot } from '@vivarium/client';
 import type { SafeMode } from '@vivarium/contract';
 import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/host';
+import { isWithin } from '@vivarium/jute';
 import { EnsembleClients } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
@@ -122,6 +123,6 @@ export async function declaredEnsemble(
  * chroot could be meant as relative or as absolute, so it is returned both as written and with the chroot removed.
  */
 function below(chroot: string, paths: readonly string[]): string[] {
-  const own = paths.filter((path) => chroot !== '' && isWithin(chroot, path) && path !== chroot);
+  const own = paths.filter((path) => chroot !== '' && isWithin(path, chroot) && path !== chroot);
   return [...paths, ...own.map((path) => withoutChroot(chroot, path))];
 }

@@ -1,5 +1,6 @@
-import { isWithin, withoutChroot } from '@vivarium/client';
+import { withoutChroot } from '@vivarium/client';
 import type { BlindSpot, SessionSource } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import type { ReplicaSession } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
 import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
@@ -204,7 +205,7 @@ function pathsBelow(chroot: string, lists: ReadonlyMap<bigint, readonly string[]
   return new Map(
     [...lists].map(([id, paths]) => [
       id,
-      paths.filter((path) => isWithin(chroot, path)).map((path) => withoutChroot(chroot, path)),
+      paths.filter((path) => isWithin(path, chroot)).map((path) => withoutChroot(chroot, path)),
     ]),
   );
 }

@@ -1,4 +1,4 @@
-import { parentOf } from '../../base/paths.ts';
+import { parentOrNull } from '@vivarium/jute';
 
 /** Watches of a session on a path. */
 export interface HeldWatch {
@@ -42,7 +42,7 @@ export class WatchIndex {
    */
   toldOfEnd(path: string): Set<bigint> {
     const told = this.watching(path);
-    const parent = parentOf(path);
+    const parent = parentOrNull(path);
     for (const { session, ofChildren } of this.#at(parent)) if (ofChildren) told.add(session);
     return told;
   }
@@ -50,7 +50,7 @@ export class WatchIndex {
   /** Returns the sessions that watch a node, directly or through a recursive watch on an ancestor. */
   watching(path: string): Set<bigint> {
     const watching = new Set(this.#at(path).map(({ session }) => session));
-    for (let at = parentOf(path); at !== null; at = parentOf(at))
+    for (let at = parentOrNull(path); at !== null; at = parentOrNull(at))
       for (const { session, ofAllBelow } of this.#at(at)) if (ofAllBelow) watching.add(session);
     return watching;
   }

@@ -6,7 +6,7 @@ import {
   type AuditQuery,
   type AuditRecord,
 } from '@vivarium/contract';
-import { isWithin } from '../../writes/guard/safe-mode.ts';
+import { isWithin } from '@vivarium/jute';
 import { readBack, readOn } from '../files/whole-lines.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { findOutcomes, type Place } from './audit-outcomes.ts';

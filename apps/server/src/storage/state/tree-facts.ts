@@ -1,6 +1,6 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
-import { hex64, type Stat } from '@vivarium/jute';
+import { hex64, joinPath, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { isPassing } from '../../base/faults.ts';
 import { inParallel } from '../../base/in-parallel.ts';
@@ -63,7 +63,7 @@ export async function readTreeFacts(client: ZooKeeper, root: string): Promise<Tr
   const children = (await readable(client.getChildren('/'), null))?.children ?? null;
   const names = [...(children ?? [])].sort().slice(0, NODES_MAX);
   const stats = await inParallel(names, IN_FLIGHT, (name) => readable(client.exists(`/${name}`), null));
-  const nodes = names.flatMap((name, at) => factOf(root === '/' ? `/${name}` : `${root}/${name}`, stats[at]));
+  const nodes = names.flatMap((name, at) => factOf(joinPath(root, name), stats[at]));
   if (root !== '/') nodes.unshift(...factOf(root, top));
   const config = await readable(client.getConfig(), null);
   const text = Buffer.from(config?.data ?? []).toString('utf8');

@@ -1,4 +1,5 @@
 import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
 import { type GuardChoice, readGuard, strictest, writeGuard } from '../../storage/state/guard-file.ts';
@@ -191,11 +192,6 @@ export class SafeMode {
     this.#saving = this.#saving.catch(() => undefined).then(() => writeGuard(file, choice));
     return this.#saving;
   }
-}
-
-/** Whether `path` is `top` or below it; `/test2` is not below `/test`. */
-export function isWithin(path: string, top: string): boolean {
-  return path === top || top === '/' || path.startsWith(`${top}/`);
 }
 
 /**

@@ -1,9 +1,9 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
+import { joinPath } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { inParallel } from '../../base/in-parallel.ts';
-import { below } from '../../base/paths.ts';
 import { type NodeKind, nodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../tree/replica.ts';
 import type { Job } from './job.ts';
@@ -82,7 +82,7 @@ export async function* walk(
       if (each === null) continue;
       found.push(each.node);
       for (const name of each.children) {
-        const path = below(each.node.path, name);
+        const path = joinPath(each.node.path, name);
         if (wants.except?.includes(path) !== true) queue.push(path);
       }
     }

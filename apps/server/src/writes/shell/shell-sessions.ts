@@ -7,6 +7,7 @@ import {
   type ShellLine,
   type ShellResult,
 } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
 import { recordLook } from '../../auth/access/record-look.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
@@ -18,7 +19,6 @@ import { type AuditLog, sha256, type WriteEntry } from '../../storage/audit/audi
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { hideIdInLine } from '../../tree/hide-ids.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
-import { isWithin } from '../guard/safe-mode.ts';
 import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
 
 /** Maximum number of open shells; each has its own ZooKeeper client. */

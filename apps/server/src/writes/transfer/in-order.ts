@@ -1,5 +1,4 @@
-import { parentOf } from '../../base/paths.ts';
-import { isWithin } from '../guard/safe-mode.ts';
+import { isWithin, parentOrNull } from '@vivarium/jute';
 import type { Slice } from './intake.ts';
 
 /** A node to import, as `inOrder` yields it. `slice` is null if the file only implies that the node exists. */
@@ -20,7 +19,7 @@ export function* inOrder(
 ): Generator<Ordered> {
   const parents = new Set<string>();
   for (const path of [...slices.keys(), ...folders]) {
-    for (let up = parentOf(path); up !== null && !parents.has(up); up = parentOf(up)) parents.add(up);
+    for (let up = parentOrNull(path); up !== null && !parents.has(up); up = parentOrNull(up)) parents.add(up);
   }
   const done = new Set<string>();
   const ordered = (path: string): Ordered => {
@@ -31,9 +30,9 @@ export function* inOrder(
     if (done.has(path)) continue;
     const missing: string[] = [];
     for (
-      let up = parentOf(path);
+      let up = parentOrNull(path);
       up !== null && up !== '/' && isWithin(up, root) && !done.has(up);
-      up = parentOf(up)
+      up = parentOrNull(up)
     )
       missing.push(up);
     for (const parent of missing.reverse()) yield ordered(parent);
@@ -45,7 +44,7 @@ function sorted(paths: string[], slices: ReadonlyMap<string, Slice>): string[] {
   const seen = new Set<string>();
   const isSorted = paths.every((path) => {
     seen.add(path);
-    const parent = parentOf(path);
+    const parent = parentOrNull(path);
     return parent === null || seen.has(parent) || !slices.has(parent);
   });
   if (isSorted) return paths;

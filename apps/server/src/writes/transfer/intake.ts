@@ -1,9 +1,9 @@
 import type { FileHandle } from 'node:fs/promises';
 import { IMPORT_NOTES, type ImportFinding, type ImportFormat, JOB_ITEMS_MAX } from '@vivarium/contract';
+import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
 import { checkPath } from '@vivarium/shell';
 import { refuse } from '../../base/faults.ts';
-import { parentOf } from '../../base/paths.ts';
-import { ALWAYS_PROTECTED, isWithin } from '../guard/safe-mode.ts';
+import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
 import { NODES_MAX } from '../jobs/walk.ts';
 import type { FindingCode, Findings, FoundNode } from './found-node.ts';
 import { aclText, dataField } from './node-line.ts';
@@ -113,7 +113,7 @@ export class Intake implements Findings {
   settle(): void {
     if (this.#unknown.size === 0) return;
     for (const { path, line } of this.slices.values()) {
-      for (let up = parentOf(path); up !== null; up = parentOf(up)) {
+      for (let up = parentOrNull(path); up !== null; up = parentOrNull(up)) {
         if (!this.#unknown.has(up)) continue;
         this.slices.delete(path);
         this.found('PARENT', line, path);
@@ -127,9 +127,9 @@ export class Intake implements Findings {
     if (this.root !== null) return this.root;
     let top: string | null = null;
     for (const path of [...this.slices.keys(), ...this.folders]) {
-      const own: string = LEAVES.has(this.format) ? (parentOf(path) ?? '/') : path;
+      const own: string = LEAVES.has(this.format) ? parentOf(path) : path;
       top ??= own;
-      while (!isWithin(own, top)) top = parentOf(top) ?? '/';
+      while (!isWithin(own, top)) top = parentOf(top);
     }
     return top ?? '/';
   }

@@ -1,3 +1,4 @@
+import { joinPath } from '@vivarium/jute';
 import { type Findings, plainNode } from './found-node.ts';
 
 /** A parsed value of a JSON or YAML file. */
@@ -34,7 +35,7 @@ export function plantTree(path: string, value: Value, into: Findings): void {
 export function childPath(path: string, key: string): string {
   const name = key.replace(/^\/|(?<=.)\/$/g, '');
   if (name === '') return path;
-  return path === '/' ? `/${name}` : `${path}/${name}`;
+  return joinPath(path, name);
 }
 
 /** Converts a value to what `JSON.parse` would return. */

@@ -1,3 +1,4 @@
+import { joinPath } from '@vivarium/jute';
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 
@@ -27,7 +28,7 @@ export function zkuiLines(into: Findings): FormatReader {
     const [, parent, name, value] = PROPERTY.exec(text) ?? [];
     if (parent === undefined || name === undefined || value === undefined) into.found('SYNTAX', line);
     else {
-      const path = parent === '/' ? `/${name}` : `${parent}/${name}`;
+      const path = joinPath(parent, name);
       if (value === HIDDEN) into.found('HIDDEN_VALUE', line, path);
       else into.node(plainNode(path, value.replaceAll('\\n', '\n')), line);
     }

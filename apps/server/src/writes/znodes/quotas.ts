@@ -1,8 +1,8 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/contract';
+import { joinPath, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import { below, parentOf } from '../../base/paths.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Inverse } from '../guard/inverse.ts';
@@ -39,7 +39,7 @@ export class Quotas {
   async read(path: string): Promise<QuotaView> {
     if (this.#hasChroot) throw refuse('BELOW_CHROOT');
     const client = this.#client();
-    for (let at: string | null = path; at !== null && at !== '/'; at = parentOf(at)) {
+    for (let at: string | null = path; at !== null && at !== '/'; at = parentOrNull(at)) {
       const limits = await textOf(client, `${ROOT}${at}/${LIMITS}`);
       if (limits === null) continue;
       const stats = parseQuota((await textOf(client, `${ROOT}${at}/${STATS}`)) ?? '');
@@ -97,7 +97,7 @@ export class Quotas {
 
 async function put(client: ZooKeeper, path: string, text: string): Promise<void> {
   const places: string[] = [];
-  for (let at: string | null = path; at !== null && at !== '/'; at = parentOf(at))
+  for (let at: string | null = path; at !== null && at !== '/'; at = parentOrNull(at))
     places.unshift(`${ROOT}${at}`);
   for (const place of places) await unlessThere(client.create(place));
   const at = `${ROOT}${path}`;
@@ -114,7 +114,7 @@ async function remove(client: ZooKeeper, path: string): Promise<void> {
   const at = `${ROOT}${path}`;
   for (const name of [LIMITS, STATS]) await unlessGone(client.delete(`${at}/${name}`));
   // Also delete the parent nodes that are now empty, up to /zookeeper/quota.
-  for (let place: string | null = at; place !== null && place !== ROOT; place = parentOf(place)) {
+  for (let place: string | null = at; place !== null && place !== ROOT; place = parentOrNull(place)) {
     const children = await client.getChildren(place).catch(() => null);
     if (children === null || children.children.length > 0) return;
     await unlessGone(client.delete(place));
@@ -127,7 +127,7 @@ async function hasQuotaBelow(client: ZooKeeper, path: string): Promise<boolean> 
     const found = await orAbsent(client.getChildren(place));
     if (found === null) continue;
     if (found.children.includes(LIMITS)) return true;
-    queue.push(...found.children.map((name) => below(place, name)));
+    queue.push(...found.children.map((name) => joinPath(place, name)));
   }
   return false;
 }

@@ -8,10 +8,9 @@ import type {
   StatView,
   UndoOffer,
 } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import { parentOf } from '../../base/paths.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
@@ -241,7 +240,7 @@ export class ZnodeWriter {
  */
 async function missingParents(client: ZooKeeper, path: string): Promise<string[]> {
   const parents: string[] = [];
-  for (let at = parentOf(path); at !== null && at !== '/'; at = parentOf(at)) parents.push(at);
+  for (let at = parentOrNull(path); at !== null && at !== '/'; at = parentOrNull(at)) parents.push(at);
   parents.reverse();
   let first = 0;
   for (let end = parents.length; first < end; ) {

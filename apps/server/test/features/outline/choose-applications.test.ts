@@ -1,5 +1,5 @@
+import { parentOrNull } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { parentOf } from '../../../src/base/paths.ts';
 import { divide, partsOf } from '../../../src/features/outline/choose-applications.ts';
 import type { PartSize, TreeSource } from '../../../src/features/outline/tree-source.ts';
 
@@ -8,7 +8,7 @@ function treeOf(leaves: Readonly<Record<string, number>>): TreeSource {
   const nodes = new Map([['/', false]]);
   for (const [key, count] of Object.entries(leaves)) {
     const path = key.replace('*', '');
-    for (let at: string | null = path; at !== null; at = parentOf(at)) nodes.set(at, false);
+    for (let at: string | null = path; at !== null; at = parentOrNull(at)) nodes.set(at, false);
     for (let at = 0; at < count; at += 1) nodes.set(`${path}/leaf-${at}`, key !== path);
   }
   const isWithin = (path: string, top: string) =>
@@ -17,14 +17,14 @@ function treeOf(leaves: Readonly<Record<string, number>>): TreeSource {
   for (const path of nodes.keys()) {
     const inside = [...nodes].filter(([each]) => isWithin(each, path));
     const ephemerals = inside.filter(([, isEphemeral]) => isEphemeral).length;
-    const children = inside.filter(([each]) => each !== '/' && parentOf(each) === path).length;
+    const children = inside.filter(([each]) => each !== '/' && parentOrNull(each) === path).length;
     sizes.set(path, { path, znodes: inside.length, bytes: 0, ephemerals, children, isClosed: false });
   }
   return {
     size: async (path) => sizes.get(path) ?? null,
     largestBelow: async (path, most) =>
       [...sizes.values()]
-        .filter((each) => each.path !== '/' && parentOf(each.path) === path)
+        .filter((each) => each.path !== '/' && parentOrNull(each.path) === path)
         .sort((a, b) => (b.znodes ?? 0) - (a.znodes ?? 0))
         .slice(0, most)
         .map((each) => each.path),

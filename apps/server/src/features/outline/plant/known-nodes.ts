@@ -1,6 +1,5 @@
 import type { Change } from '@vivarium/contract';
-import { NO_SESSION, type Stat } from '@vivarium/jute';
-import { parentOf } from '../../../base/paths.ts';
+import { NO_SESSION, parentOrNull, type Stat } from '@vivarium/jute';
 import { type KindSource, type NodeKind, nodeKind } from '../../../tree/node-kind.ts';
 
 /** If a node has more children than this, their names are not read. */
@@ -62,7 +61,7 @@ export class KnownNodes {
   /** Evicts the cached znodes that a change makes stale. */
   take(change: Extract<Change, { kind: 'znode' }>): void {
     const { path } = change;
-    const parent = parentOf(path);
+    const parent = parentOrNull(path);
     if (change.change !== 'created') this.#nodes.delete(path);
     if ((change.change === 'created' || change.change === 'deleted') && parent !== null)
       this.#nodes.delete(parent);

@@ -1,8 +1,7 @@
 import { type Change, PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, joinPath, nameOf, parentOf, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { inParallel } from '../../../base/in-parallel.ts';
-import { below, nameOf, parentOf } from '../../../base/paths.ts';
 import type { Hub } from '../../../stream/hub.ts';
 import { chooseChildren, holders } from './choose.ts';
 import { type Known, KnownNodes, LISTED_CHILDREN_MAX, type NodeReader } from './known-nodes.ts';
@@ -118,16 +117,16 @@ export class Plant {
   #alive(): Set<string> {
     const alive = new Set<string>();
     for (const path of this.#recency.newest(LIVELY_MAX))
-      for (let at: string | null = path; at !== null && !alive.has(at); at = parentOf(at)) alive.add(at);
+      for (let at: string | null = path; at !== null && !alive.has(at); at = parentOrNull(at)) alive.add(at);
     return alive;
   }
 
   #branches(path: string, { stat, names }: Known, alive: ReadonlySet<string>): string[] {
     if (names === null) return [];
     if (stat.numChildren <= LISTED_CHILDREN_MAX)
-      return chooseChildren(path, [...names], this.#recency, alive).map((name) => below(path, name));
-    const lively = [...alive].filter((each) => parentOf(each) === path).map(nameOf);
-    return chooseChildren(path, lively, this.#recency, alive).map((name) => below(path, name));
+      return chooseChildren(path, [...names], this.#recency, alive).map((name) => joinPath(path, name));
+    const lively = [...alive].filter((each) => parentOrNull(each) === path).map(nameOf);
+    return chooseChildren(path, lively, this.#recency, alive).map((name) => joinPath(path, name));
   }
 
   #draw(path: string, { stat, made, names }: Known): PlantNode {
@@ -145,7 +144,7 @@ export class Plant {
   }
 
   #isFirst(path: string): boolean {
-    const siblings = this.#known.get(parentOf(path) ?? '/')?.names;
+    const siblings = this.#known.get(parentOf(path))?.names;
     return siblings !== null && siblings !== undefined && holders([...siblings]).has(nameOf(path));
   }
 }

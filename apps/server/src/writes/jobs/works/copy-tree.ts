@@ -1,6 +1,6 @@
 import { type CopyTreeBody, UNDO_BYTES_MAX } from '@vivarium/contract';
+import { movedPath } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
-import { moved } from '../../../base/paths.ts';
 import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
@@ -87,7 +87,7 @@ async function copyAll(
       job.item('failed', path, { detail: 'NOAUTH' });
     } else {
       const hasChildren = stat.numChildren > 0;
-      copies.push({ path: moved(path, from, target), data, acl, kind, ttlMs, hasChildren });
+      copies.push({ path: movedPath(path, from, target), data, acl, kind, ttlMs, hasChildren });
     }
   }
   const results = await maker.make(copies);

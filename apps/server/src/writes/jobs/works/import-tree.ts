@@ -1,8 +1,8 @@
 import { type ImportBody, type ImportPlanBody, importPlanBody } from '@vivarium/contract';
+import { movedPath, parentOrNull } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
 import { fits } from '../../../base/fits.ts';
 import { inParallel } from '../../../base/in-parallel.ts';
-import { moved, parentOf } from '../../../base/paths.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
@@ -80,7 +80,7 @@ async function* compareAll(
       }
     }
     const compared = await inParallel(nodes, IN_FLIGHT, (node) =>
-      compareTo(node, moved(node.path, root, target)),
+      compareTo(node, movedPath(node.path, root, target)),
     );
     yield compared.filter(isNews);
     job.advance(lines.length);
@@ -90,7 +90,7 @@ async function* compareAll(
 /** Returns the ancestors of `target`, top-level node first. The root is not included. */
 function ancestorsOf(target: string): UploadNode[] {
   const paths: string[] = [];
-  for (let up = parentOf(target); up !== null && up !== '/'; up = parentOf(up)) paths.unshift(up);
+  for (let up = parentOrNull(target); up !== null && up !== '/'; up = parentOrNull(up)) paths.unshift(up);
   return paths.map((path) => ({
     path,
     data: null,

@@ -1,5 +1,5 @@
+import { parentOrNull } from '@vivarium/jute';
 import type { PastTree, ReplicaReader } from '@vivarium/observe';
-import { parentOf } from '../../../base/paths.ts';
 import { nodeKind } from '../../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../../tree/replica.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
@@ -23,7 +23,7 @@ export async function* pastNodes(
   signal?: AbortSignal,
 ): AsyncGenerator<PastNode[]> {
   const above: PastNode[] = [];
-  for (let up = parentOf(path); up !== null && up !== '/'; up = parentOf(up))
+  for (let up = parentOrNull(path); up !== null && up !== '/'; up = parentOrNull(up))
     above.unshift({
       ...nodeOf(reader, reader.node(up)),
       isImplied: true,

@@ -1,5 +1,5 @@
 import type { SearchBody } from '@vivarium/contract';
-import { nameOf } from '../../../base/paths.ts';
+import { nameOf } from '@vivarium/jute';
 import type { Replica, SearchHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { type Matcher, matcherOf } from '../matcher.ts';

@@ -1,5 +1,5 @@
 import type { SizesBody } from '@vivarium/contract';
-import { parentOf } from '../../../base/paths.ts';
+import { parentOrNull } from '@vivarium/jute';
 import type { Job } from '../job.ts';
 import { walk } from '../walk.ts';
 import type { Tools } from './tools.ts';
@@ -32,7 +32,7 @@ export async function sizeTree(job: Job, tools: Tools): Promise<void> {
   for (const { path, bytes } of own) sums.set(path, { bytes, nodes: 1 });
   for (const { path } of own.toReversed()) {
     const sum = sums.get(path);
-    const parent = path === under ? null : parentOf(path);
+    const parent = path === under ? null : parentOrNull(path);
     const above = parent === null ? undefined : sums.get(parent);
     if (sum === undefined || above === undefined) continue;
     above.bytes += sum.bytes;

@@ -1,7 +1,6 @@
 import type { UndoBody } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
+import { hex64, parentOrNull } from '@vivarium/jute';
 import { inParallel } from '../../../base/in-parallel.ts';
-import { parentOf } from '../../../base/paths.ts';
 import { sha256 } from '../../../storage/audit/audit-log.ts';
 import { type Inverse, isUnheard, type NodeInverse } from '../../guard/inverse.ts';
 import type { UndoLedger } from '../../guard/undo-ledger.ts';
@@ -33,7 +32,9 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
   job.names('undone', 'same', 'failed');
   // Jobs never set quotas, so this filter only narrows the type.
   const steps = (await tools.undo.read(id)).filter((step) => step.op !== 'setQuota');
-  const parents = new Set(steps.flatMap(({ op, path }) => (op === 'create' ? (parentOf(path) ?? []) : [])));
+  const parents = new Set(
+    steps.flatMap(({ op, path }) => (op === 'create' ? (parentOrNull(path) ?? []) : [])),
+  );
   job.expect(steps.length);
   await catchUp(job, tools);
   const ledger = await tools.undo.begin(job.id);
@@ -52,7 +53,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
     // If some children of a node could not be recreated, leave the temporary ACL entry (`UnfinishedMark`) on that node.
     // Its final ACL might stop a retry from creating the children.
     const unfinished = new Set(
-      [...left].flatMap(({ op, path }) => (op === 'create' ? (parentOf(path) ?? []) : [])),
+      [...left].flatMap(({ op, path }) => (op === 'create' ? (parentOrNull(path) ?? []) : [])),
     );
     await maker.finish((path) => unfinished.has(path));
     if (left.size === 0) await tools.undo.forget(id);
