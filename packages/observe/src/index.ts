@@ -26,8 +26,10 @@ export { parseFaults } from './parse-faults.ts';
 export { parseConf, parseMntr, readNumber, wholeNumber } from './parse-key-values.ts';
 export { type Parsed, parseSrvr } from './parse-srvr.ts';
 export { ElectionProbe, PROBE_BUSY_MS, PROBE_IDLE_MS, type ProbedMember } from './probe/election-probe.ts';
-export { ReplicaReader } from './replica/replica-reader.ts';
+export type { ChildrenAsked } from './replica/child-lists.ts';
+export { ReplicaReader, type TextHit } from './replica/replica-reader.ts';
 export type { ReplicaSession } from './replica/replica-sessions.ts';
+export type { WalkedNode } from './replica/replica-walk.ts';
 export { type LargeNode, type SubtreeCount, SubtreeCounts } from './replica/subtree-counts.ts';
 export {
   type ComparedNode,

@@ -2,7 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { ChildrenPage, NodeView } from '@vivarium/contract';
 import { ErrorCode } from '@vivarium/jute';
 import { nodeKind } from './node-kind.ts';
-import type { AgedReplica, ChildrenWanted, Replica, ReplicaNode } from './replica.ts';
+import type { AgedReplica, ChildrenAsked, Replica, ReplicaNode } from './replica.ts';
 import { statViewOf } from './stat-view.ts';
 
 /**
@@ -42,7 +42,7 @@ export function contentOf(
 export function lastKnownChildren(
   { replica, inSyncAtMs }: AgedReplica,
   path: string,
-  wanted: ChildrenWanted,
+  wanted: ChildrenAsked,
 ): ChildrenPage {
   const { stat, total, rows, more } = replica.children(path, wanted);
   return {

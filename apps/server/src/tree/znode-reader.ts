@@ -15,7 +15,7 @@ import { isPassing, refuse } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
 import { lastKnownChildren, lastKnownNode } from './last-known.ts';
 import { type KindSource, kindsOf, type NodeKind } from './node-kind.ts';
-import type { AgedReplica, ChildrenWanted, LastKnownSource, ReplicaSource } from './replica.ts';
+import type { AgedReplica, ChildrenAsked, LastKnownSource, ReplicaSource } from './replica.ts';
 import { statViewOf } from './stat-view.ts';
 import { LimitedSample } from './tree-sample.ts';
 
@@ -126,7 +126,7 @@ export class ZnodeReader {
   async children(
     path: string,
     after: string | undefined,
-    { order = 'name', isDescending = false }: Partial<Pick<ChildrenWanted, 'order' | 'isDescending'>> = {},
+    { order = 'name', isDescending = false }: Partial<Pick<ChildrenAsked, 'order' | 'isDescending'>> = {},
   ): Promise<ChildrenPage> {
     const wanted = { after: after ?? null, limit: PAGE_ROWS, order, isDescending };
     const now = this.#fromReplica(path, wanted).then((page) => page ?? this.#fromConnection(path, after));
@@ -153,7 +153,7 @@ export class ZnodeReader {
    * Reads a page of children from the local replica of the tree. Returns null if there is no replica, or if the replica
    * is older than the state that the client connection sees.
    */
-  async #fromReplica(path: string, wanted: ChildrenWanted): Promise<ChildrenPage | null> {
+  async #fromReplica(path: string, wanted: ChildrenAsked): Promise<ChildrenPage | null> {
     // Before ZooKeeper 3.6, children must be listed through `TreeObserver`, which sets the one-shot watches.
     if (this.#replica() === null || this.#observer.watching === 'one-shot') return null;
     // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.

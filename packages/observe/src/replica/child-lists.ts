@@ -1,8 +1,10 @@
 import { type DataTree, NO_NODE, type NodeId } from '@vivarium/engine';
 
 export interface ChildrenAsked {
+  /** Last name on the previous page; null for the first page. That child need not exist any more. */
   readonly after: string | null;
   readonly limit: number;
+  /** Names are compared by UTF-16 code units; equal times are sorted by name. */
   readonly order: 'name' | 'ctime' | 'mtime';
   readonly isDescending: boolean;
 }

@@ -24,10 +24,12 @@ const COUNTED_AT_ONCE = 20_000;
 const ROOT: NodeId = 0;
 
 export interface TextSearch {
+  /** Must not be empty. ASCII letters match in either case unless `isCaseSensitive`. */
   readonly text: string;
   readonly where: 'names' | 'data' | 'both';
   readonly under: string;
   readonly isCaseSensitive: boolean;
+  /** Maximum number of hits. A node whose name and data both match counts as two hits. */
   readonly limit: number;
 }
 
@@ -36,8 +38,11 @@ export interface TextHit {
   readonly where: 'name' | 'data';
   /** Total size of the node's data. */
   readonly bytes: number;
+  /** Byte offset of the first match in the data; 0 if the match is in the node's name. */
   readonly offset: number;
+  /** Bytes of the data around the match; empty if the match is in the node's name. */
   readonly excerpt: Uint8Array;
+  /** Offset of the match in `excerpt`. */
   readonly excerptOffset: number;
 }
 
@@ -79,7 +84,7 @@ export class ReplicaReader {
     return this.tree.nodeCount;
   }
 
-  /** Returns one page of a znode's children with their stats. Throws ZooKeeperError: NONODE, NOAUTH. */
+  /** Returns one page of a znode's children with their stats (null if unreadable). Throws NONODE, NOAUTH. */
   children(path: string, asked: ChildrenAsked) {
     const { tree } = this;
     const node = this.readableAt(path);
@@ -118,6 +123,10 @@ export class ReplicaReader {
     return { ...tally, isBlurred: !isWhole || from !== this.replica.zxid };
   }
 
+  /**
+   * Calls `onHit` for each match, in no particular order, and `onProgress` about ten times a second with the completed
+   * fraction (0 to 1). If `signal` aborts the search, resolves with the result so far.
+   */
   async search(
     wanted: TextSearch,
     onHit: (hit: TextHit) => void,
@@ -162,6 +171,7 @@ export class ReplicaReader {
     return { searched, hits, isCutShort: !isWhole, zxid: this.replica.zxid };
   }
 
+  /** Returns the `most` nodes below `path` with the largest data, largest first. */
   async biggest(path: string, most: number, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
@@ -201,9 +211,9 @@ export class ReplicaReader {
     return { kind: kind === 'none' ? 'persistent' : 'ephemeral', ttlMs: null, owner };
   }
 
-  /** Returns a node, including its data if the ACL allows reading. Throws NONODE if the node does not exist. */
-  node(path: string): WalkedNode {
-    const node = look(this.tree, path, this.ids(), true);
+  /** Returns a node, with its data if they are wanted and may be read. Throws NONODE if the node does not exist. */
+  node(path: string, wantsData = true): WalkedNode {
+    const node = look(this.tree, path, this.ids(), wantsData);
     if (node === null) throw new ZooKeeperError(ErrorCode.noNode, path);
     return node;
   }

@@ -6,6 +6,8 @@ import type { EnsembleView, TimelineEvent } from '@vivarium/timeline';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { Hub } from '../../stream/hub.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
+import { preferReplica } from '../../tree/replica-tree.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { AdminPorts } from '../four-letter/admin-server.ts';
@@ -79,6 +81,10 @@ export interface EnsembleWatch {
   readonly serverIds: ServerIds;
   readonly hub: Hub;
   readonly viewModel: EnsembleViewModel;
+  /** Reads from the replica while it is fresh, otherwise from the ensemble. */
+  readonly tree: TreeReader;
+  /** Always reads from the ensemble: for writes, and after a watch event, which the replica may not have yet. */
+  readonly ensembleTree: TreeReader;
   readonly reader: ZnodeReader;
   /** Returns the ZooKeeper client. Throws CONNECTIONLOSS if it is not connected, so that pages do not have to wait. */
   readonly client: () => ZooKeeper;
@@ -198,6 +204,8 @@ export function watchEnsemble(
     connection: () => connectionView(observer.view, connected, quorumObserver, (id) => observer.mntr(id)),
     hub,
     viewModel,
+    tree: preferReplica(() => quorumObserver.replica(), tree.ensembleTree),
+    ensembleTree: tree.ensembleTree,
     reader: tree.reader,
     client: tree.client,
     linkSessions: () => observer.sessions,

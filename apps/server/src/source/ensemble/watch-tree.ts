@@ -4,7 +4,9 @@ import { ErrorCode } from '@vivarium/jute';
 import { type TreeChange, TreeObserver } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
 import { askedNodes, tappedNodes } from '../../tree/changed-nodes.ts';
+import { clientTree } from '../../tree/client-tree.ts';
 import type { LastKnownSource, ReplicaSource } from '../../tree/replica.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
 import { ZnodeReader } from '../../tree/znode-reader.ts';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { ProblemWatch } from '../connection/problem-watch.ts';
@@ -16,6 +18,7 @@ const SESSION_TIMEOUT_MS = 15_000;
 const REQUEST_DEADLINE_MS = 8_000;
 
 export interface WatchedTree {
+  readonly ensembleTree: TreeReader;
   readonly reader: ZnodeReader;
   readonly client: () => ZooKeeper;
   stop(): Promise<void>;
@@ -53,6 +56,7 @@ export function watchTree(
       throw new ZooKeeperError(ErrorCode.connectionLoss);
     return tree.session;
   };
+  const ensembleTree = clientTree(client);
   const reader = new ZnodeReader(client, tree, wallMs, replica, lastKnown);
   const feed = new TreeFeed(hub, [tappedNodes(replica), askedNodes((path) => reader.stat(path))]);
   const takeChange = (change: TreeChange): void => {
@@ -76,6 +80,7 @@ export function watchTree(
   });
   tree.start();
   return {
+    ensembleTree,
     reader,
     client,
     async stop() {

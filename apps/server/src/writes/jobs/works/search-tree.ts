@@ -1,6 +1,6 @@
 import type { SearchBody } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import type { Replica, SearchHit } from '../../../tree/replica.ts';
+import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { type Matcher, matcherOf } from '../matcher.ts';
 import { upToDate, walk } from '../walk.ts';
@@ -61,7 +61,7 @@ async function searchReplica(
     isCaseSensitive: body.matchCase,
     limit: HITS_MAX,
   } as const;
-  const take = ({ where: place, path, excerpt, bytes }: SearchHit): void => {
+  const take = ({ where: place, path, excerpt, bytes }: TextHit): void => {
     if (place !== 'name' && isHidden(path)) return;
     job.add(place === 'name' ? 'names' : 'data');
     const detail = place === 'name' ? {} : { detail: Buffer.from(excerpt).toString('utf8') };

@@ -1,0 +1,49 @@
+import type { Acl } from '@vivarium/jute';
+import type { Replica, ReplicaNode, ReplicaSource } from './replica.ts';
+import { orNull, orRefusal, type Refusal, type TreeReader } from './tree-reader.ts';
+
+/**
+ * Reads a copy of the tree, present or past, without any request.
+ * @param showsAllStats whether `stat` needs no read permission, as in ZooKeeper before 3.9.2
+ */
+export function replicaTree(replica: () => Replica, { showsAllStats = false } = {}): TreeReader {
+  const read = <T>(path: string, wantsData: boolean, from: (node: ReplicaNode) => T): Promise<T | Refusal> =>
+    orRefusal(() => {
+      const node = replica().node(path, wantsData);
+      return node.isReadable ? from(node) : 'NOAUTH';
+    });
+  return {
+    stat: (path) =>
+      showsAllStats
+        ? orRefusal(() => replica().node(path, false).stat)
+        : read(path, false, ({ stat }) => stat),
+    data: (path) => read(path, true, ({ data = null, stat }) => ({ data, stat })),
+    children: (path) => read(path, false, ({ stat }) => ({ children: replica().names(path), stat })),
+    acl: (path) => read(path, false, ({ stat }) => ({ acl: maskDigests(replica().acl(path) ?? []), stat })),
+  };
+}
+
+/**
+ * Reads from the replica while there is one, otherwise from the ensemble. What the replica refuses is read from the
+ * ensemble too, which may have newer znodes, and checks logins that the replica cannot check.
+ */
+export function preferReplica(source: ReplicaSource, ensemble: TreeReader): TreeReader {
+  const read = async <T extends object>(from: (tree: TreeReader) => Promise<T | Refusal>) => {
+    const replica = source();
+    return (replica && orNull(await from(replicaTree(() => replica)))) ?? from(ensemble);
+  };
+  return {
+    stat: (path) => read((tree) => tree.stat(path)),
+    data: (path) => read((tree) => tree.data(path)),
+    children: (path) => read((tree) => tree.children(path)),
+    // Only the ensemble shows the hashes of digest ids to a session with the admin permission.
+    acl: (path) => ensemble.acl(path),
+  };
+}
+
+/** Replaces the hash of each digest id with `x`, as ZooKeeper does for clients without the admin permission. */
+export function maskDigests(acl: readonly Acl[]): Acl[] {
+  return acl.map((entry) =>
+    entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*$/, ':x') } : { ...entry },
+  );
+}
