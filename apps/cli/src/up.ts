@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
-import { ConfigError, checkChosenSettings } from '@vivarium/host';
+import { ConfigError } from '@vivarium/config';
+import { checkChosenSettings } from '@vivarium/host';
 import { type DashboardOptions, startDashboard } from '@vivarium/server';
 import { keptByNpm } from './npm-options.ts';
 import { openPage } from './open-page.ts';

@@ -1,14 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { DeclaredAlerts } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
-import {
-  type DeclaredAlerts,
-  lineLogger,
-  type RunningServer,
-  startServer,
-  zooConfigFrom,
-} from '@vivarium/host';
+import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { type Serving, serve } from '../src/main/server.ts';
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';

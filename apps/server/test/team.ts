@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { DeclaredSignIn, DeclaredTeam } from '@vivarium/host';
+import type { DeclaredSignIn, DeclaredTeam } from '@vivarium/config';
 import { DashboardServer } from '../src/main/server.ts';
 
 export interface TeamServer {

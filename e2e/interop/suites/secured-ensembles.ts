@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseConnectString, ZooKeeper } from '@vivarium/client';
+import { connectionOf, loadEnsemble } from '@vivarium/config';
 import type { ProblemKind } from '@vivarium/contract';
-import { connectionOf, loadEnsemble } from '@vivarium/host';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   freePort,

@@ -1,3 +1,28 @@
+// Kept for compatibility: import these from `@vivarium/config`.
+export {
+  ConfigError,
+  connectionOf,
+  type DeclaredAccess,
+  type DeclaredAlerts,
+  type DeclaredDestination,
+  type DeclaredEnsemble,
+  type DeclaredLogin,
+  type DeclaredRule,
+  type DeclaredServer,
+  type DeclaredSignIn,
+  type DeclaredTeam,
+  type DeclaredTls,
+  type DestinationKind,
+  destinationAddress,
+  type EnsembleConnection,
+  loadAlerts,
+  loadEnsemble,
+  loadTeam,
+  type Role,
+  readSecret,
+  type SecretSource,
+  TEAM_SCHEMA,
+} from '@vivarium/config';
 export {
   type ClientConfig,
   loadClientConfig,
@@ -5,33 +30,7 @@ export {
   readClientConfig,
   readClientTls,
 } from './config/client-config.ts';
-export { ConfigError } from './config/config-error.ts';
-export type {
-  DeclaredAlerts,
-  DeclaredDestination,
-  DeclaredRule,
-  DestinationKind,
-} from './config/declared-alerts.ts';
-export type {
-  DeclaredEnsemble,
-  DeclaredLogin,
-  DeclaredTls,
-  SecretSource,
-} from './config/declared-ensemble.ts';
-export type {
-  DeclaredAccess,
-  DeclaredServer,
-  DeclaredSignIn,
-  DeclaredTeam,
-  Role,
-} from './config/declared-team.ts';
-export { connectionOf, type EnsembleConnection } from './config/ensemble-connection.ts';
-export { destinationAddress, loadAlerts } from './config/load-alerts.ts';
-export { loadEnsemble } from './config/load-ensemble.ts';
-export { loadTeam } from './config/load-team.ts';
-export { readSecret } from './config/read-secret.ts';
 export { readZooConfig, zooConfigFrom } from './config/read-zoo-config.ts';
-export { TEAM_SCHEMA } from './config/team-schema.ts';
 export type {
   ListenAddress,
   MetricsConfig,

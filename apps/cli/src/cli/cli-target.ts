@@ -1,5 +1,6 @@
 import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
-import { connectionOf, loadClientConfig, loadEnsemble } from '@vivarium/host';
+import { connectionOf, loadEnsemble } from '@vivarium/config';
+import { loadClientConfig } from '@vivarium/host';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
 

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ConfigError, FULL_VERSION, readZooConfig } from '@vivarium/host';
+import { ConfigError } from '@vivarium/config';
+import { FULL_VERSION, readZooConfig } from '@vivarium/host';
 import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
 import { findClientAddress, setting } from './client-address.ts';

@@ -1,4 +1,4 @@
-import { TEAM_SCHEMA } from '@vivarium/host';
+import { TEAM_SCHEMA } from '@vivarium/config';
 import { UsageError } from '../usage-error.ts';
 
 /** Runs `vivarium schema`. */

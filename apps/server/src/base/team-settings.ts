@@ -1,4 +1,4 @@
-import type { DeclaredTeam } from '@vivarium/host';
+import type { DeclaredTeam } from '@vivarium/config';
 
 /** The team's configuration file, which is reloaded while the server runs. */
 export interface TeamSettings {

@@ -1,4 +1,4 @@
-import type { DeclaredAlerts } from '@vivarium/host';
+import type { DeclaredAlerts } from '@vivarium/config';
 import { rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import { refuse } from '../base/faults.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatEndpoint } from '@vivarium/client';
-import type { DeclaredAlerts } from '@vivarium/host';
+import type { DeclaredAlerts } from '@vivarium/config';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { type OpenedState, openConnectedState, openSeparateState } from '../storage/state/open-state.ts';

@@ -1,4 +1,4 @@
-import type { DeclaredAlerts } from '@vivarium/host';
+import type { DeclaredAlerts } from '@vivarium/config';
 import type { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import type { SessionRegistry } from '../features/sessions/session-registry.ts';
 import type { Alerts } from '../health/alerts/open-alerts.ts';

@@ -1,7 +1,8 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { claimPort } from '@vivarium/client';
-import { type DeclaredAlerts, EmbeddedEnsemble, lineLogger, loadAlerts } from '@vivarium/host';
+import { type DeclaredAlerts, loadAlerts } from '@vivarium/config';
+import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { KNOWN_RULES } from '../health/alerts/alert-evaluator.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';

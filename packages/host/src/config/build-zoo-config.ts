@@ -1,8 +1,8 @@
 import { isIP, SocketAddress } from 'node:net';
 import { resolve } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import { FOUR_LETTER_COMMANDS } from '@vivarium/engine';
 import { readAdminConfig } from './admin-settings.ts';
-import { ConfigError } from './config-error.ts';
 import { readEnsembleConfig } from './ensemble-settings.ts';
 import { IGNORED_KEYS } from './ignored-keys.ts';
 import { readSaslConfig } from './login-settings.ts';

@@ -1,12 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { ConfigError } from './config-error.ts';
+import { ConfigError, KeyStores, type StoreContents } from '@vivarium/config';
 import { systemProperties } from './java-flags.ts';
-import { KeyStores } from './key-store.ts';
 import { readPropertiesFile, withoutPrefix } from './read-zoo-config.ts';
 import { HIDDEN, type Setting, Settings } from './settings.ts';
-import type { StoreContents } from './store-contents.ts';
 import { readVersions, storePassword } from './tls-settings.ts';
 
 const STORES = ['ssl.keyStore', 'ssl.trustStore'] as const;

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import type { MemberAddress, Membership, QuorumTimes } from '@vivarium/engine';
-import { ConfigError } from './config-error.ts';
 import { readQuorumSaslConfig } from './login-settings.ts';
 import { type MemberTls, readMemberTls } from './member-tls-settings.ts';
 import type { ServerLine, ServerList } from './server-list.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 
 /** One login module in a section of a JAAS file. */
 export interface JaasModule {

@@ -1,4 +1,4 @@
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 import { type JaasModule, readJaasFile } from './jaas-file.ts';
 import type { Settings } from './settings.ts';
 import type { QuorumSaslConfig, SaslConfig } from './zoo-config.ts';

@@ -1,5 +1,5 @@
+import { ConfigError } from '@vivarium/config';
 import type { MemberConfig } from '@vivarium/engine';
-import { ConfigError } from './config-error.ts';
 import { readAuthProviders, readEnforcedAuth } from './login-settings.ts';
 import type { Settings } from './settings.ts';
 

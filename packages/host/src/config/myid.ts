@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 import { readPlainText } from './plain-text.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 
 /**
  * The bytes of UTF-8's byte-order mark decoded as ISO 8859-1, the encoding in which Java reads properties.

@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import { buildZooConfig } from './build-zoo-config.ts';
-import { ConfigError } from './config-error.ts';
 import { systemProperties } from './java-flags.ts';
 import { JAAS_FILE } from './login-settings.ts';
 import { type PlainText, readPlainText } from './plain-text.ts';

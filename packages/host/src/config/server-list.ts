@@ -1,4 +1,4 @@
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 import type { Setting } from './settings.ts';
 
 interface HostPort {

@@ -1,4 +1,4 @@
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 import { javaInteger } from './java-integer.ts';
 import { SAVE_PLAIN } from './plain-text.ts';
 

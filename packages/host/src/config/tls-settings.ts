@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { ConfigError } from './config-error.ts';
+import { ConfigError } from '@vivarium/config';
 import type { Settings } from './settings.ts';
 import type { TlsConfig, TlsKeys } from './zoo-config.ts';
 

@@ -1,5 +1,5 @@
+import { ConfigError } from '@vivarium/config';
 import { buildZooConfig } from '../config/build-zoo-config.ts';
-import { ConfigError } from '../config/config-error.ts';
 import { readMemberConfig } from '../config/member-settings.ts';
 import { withoutPrefix } from '../config/read-zoo-config.ts';
 import { type Setting, Settings } from '../config/settings.ts';

@@ -1,8 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
+import { isLoopback } from '@vivarium/config';
 import type { TlsConfig } from '../config/zoo-config.ts';
 import type { Logger } from '../server/logger.ts';
 import type { AcceptLimits } from './accept-limits.ts';
-import { isLoopback, plainAddress } from './address.ts';
+import { plainAddress } from './address.ts';
 import { withSharedReads } from './shared-reads.ts';
 import { TlsHandshakes } from './tls-handshakes.ts';
 

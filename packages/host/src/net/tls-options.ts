@@ -1,6 +1,5 @@
 import { createSecureContext, type SecureContextOptions, type TlsOptions } from 'node:tls';
-import { ConfigError } from '../config/config-error.ts';
-import { KeyStores, stateOf } from '../config/key-store.ts';
+import { ConfigError, KeyStores, stateOf } from '@vivarium/config';
 import { passwordIn } from '../config/tls-settings.ts';
 import type { TlsKeys } from '../config/zoo-config.ts';
 import type { Logger } from '../server/logger.ts';

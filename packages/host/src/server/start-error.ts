@@ -1,5 +1,5 @@
+import { ConfigError } from '@vivarium/config';
 import { LogError, type Reason, SnapshotError } from '@vivarium/engine';
-import { ConfigError } from '../config/config-error.ts';
 import { StorageError } from '../storage/storage-error.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readClientConfig, readClientTls } from '../../src/config/client-config.ts';
-import { ConfigError } from '../../src/config/config-error.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'client-config-'));
 afterAll(() => rmSync(folder, { recursive: true }));

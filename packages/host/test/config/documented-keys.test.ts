@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import { afterAll, describe, expect, it } from 'vitest';
 import { buildZooConfig } from '../../src/config/build-zoo-config.ts';
-import { ConfigError } from '../../src/config/config-error.ts';
 import { zooConfigFrom } from '../../src/config/read-zoo-config.ts';
 import { type Setting, Settings } from '../../src/config/settings.ts';
 

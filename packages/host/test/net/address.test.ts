@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isLoopback, javaSocketAddress, plainAddress } from '../../src/net/address.ts';
+import { javaSocketAddress, plainAddress } from '../../src/net/address.ts';
 
 it.each([
   ['127.0.0.1', '127.0.0.1'],
@@ -18,16 +18,4 @@ it.each([
   ['fe80::', '/[fe80:0:0:0:0:0:0:0]:1'],
 ])('formats the address %s like Java: %s', (address, printed) => {
   expect(javaSocketAddress(address, 1)).toBe(printed);
-});
-
-it.each([
-  ['127.0.0.1', true],
-  ['127.9.9.9', true],
-  ['::1', true],
-  ['localhost', true],
-  ['10.0.0.7', false],
-  ['0.0.0.0', false],
-  ['fe80::1', false],
-])('knows whether only this machine can reach %s: %s', (address, expected) => {
-  expect(isLoopback(address)).toBe(expected);
 });

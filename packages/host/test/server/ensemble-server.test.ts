@@ -1,9 +1,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { ConfigError } from '@vivarium/config';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { freePort } from '../../../../e2e/harness/free-port.ts';
-import { ConfigError } from '../../src/config/config-error.ts';
 import { type Authority, makeAuthority } from '../net/certificates.ts';
 import { dial, readToEnd } from '../net/port-fixture.ts';
 import { EnsembleFixture } from './ensemble-fixture.ts';

@@ -1,3 +1,4 @@
+import type { DeclaredAccess, DeclaredTeam } from '@vivarium/config';
 import type {
   AccessAnswer,
   AccessHelper,
@@ -6,7 +7,6 @@ import type {
   AccessStep,
   Right,
 } from '@vivarium/contract';
-import type { DeclaredAccess, DeclaredTeam } from '@vivarium/host';
 import { isWrite, type Person } from '../../base/principal.ts';
 import { RIGHTS } from '../../http/guard-for.ts';
 import { isAllowed, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';

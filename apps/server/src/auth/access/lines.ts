@@ -1,5 +1,5 @@
+import type { DeclaredAccess, DeclaredTeam } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
-import type { DeclaredAccess, DeclaredTeam } from '@vivarium/host';
 import { isWithin } from '@vivarium/jute';
 import type { May, Person } from '../../base/principal.ts';
 import { mayBySession } from '../../base/principal.ts';

@@ -1,5 +1,5 @@
+import type { DeclaredEnsemble } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import type { DeclaredEnsemble } from '@vivarium/host';
 import { isWithin } from '@vivarium/jute';
 import type { TeamSettings } from '../../base/team-settings.ts';
 

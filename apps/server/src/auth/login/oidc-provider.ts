@@ -1,4 +1,4 @@
-import { type DeclaredSignIn, readSecret } from '@vivarium/host';
+import { type DeclaredSignIn, readSecret } from '@vivarium/config';
 import type { ClientAuth, Configuration } from 'openid-client';
 import type { TeamSettings } from '../../base/team-settings.ts';
 

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { type DeclaredDestination, destinationAddress } from '@vivarium/config';
 import type { AlertDelivery, DeliveryReason } from '@vivarium/contract';
-import { type DeclaredDestination, destinationAddress } from '@vivarium/host';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { postOnce } from './post-once.ts';
 

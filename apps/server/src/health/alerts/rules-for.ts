@@ -1,4 +1,4 @@
-import type { DeclaredAlerts } from '@vivarium/host';
+import type { DeclaredAlerts } from '@vivarium/config';
 import { type ActiveRule, DEFAULT_RULES } from './alert-evaluator.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { readSecret } from '@vivarium/host';
+import { readSecret } from '@vivarium/config';
 import type { FastifyRequest } from 'fastify';
 import { digest } from '../../auth/draw.ts';
 import { isWithinNetworks } from '../../auth/login/networks.ts';

@@ -1,4 +1,4 @@
-import type { DeclaredTeam } from '@vivarium/host';
+import type { DeclaredTeam } from '@vivarium/config';
 import { Certificate } from '../../http/front/certificate.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { readTeamFile } from './team-file.ts';

@@ -1,5 +1,5 @@
+import type { DeclaredTeam } from '@vivarium/config';
 import type { AccessStep, Right } from '@vivarium/contract';
-import type { DeclaredTeam } from '@vivarium/host';
 import { answer, rowsOf } from '../../auth/access/explain.ts';
 import { type KnownPerson, readPeople } from '../../auth/access/people.ts';
 import type { Person } from '../../base/principal.ts';

@@ -1,5 +1,5 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
-import type { DeclaredServer } from '@vivarium/host';
+import type { DeclaredServer } from '@vivarium/config';
 import { ensembleFamilies } from '../../http/metrics/ensemble-families.ts';
 import { dashboardFamilies, gauge, processFamilies } from '../../http/metrics/own-families.ts';
 import { type Family, joined, prometheusText } from '../../http/metrics/prometheus.ts';

@@ -1,4 +1,4 @@
-import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/host';
+import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';

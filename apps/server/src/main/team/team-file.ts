@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseConnectString } from '@vivarium/client';
-import { type DeclaredTeam, loadTeam } from '@vivarium/host';
+import { type DeclaredTeam, loadTeam } from '@vivarium/config';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { KNOWN_RULES } from '../../health/alerts/alert-evaluator.ts';
 

@@ -1,6 +1,6 @@
 import { parseConnectString, withoutChroot } from '@vivarium/client';
+import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/host';
 import { isWithin } from '@vivarium/jute';
 import { EnsembleClients } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';

@@ -16,7 +16,7 @@ import { digestIdsIn, ShellClient } from './shell-client.ts';
 const OPENED_MAX = 1_000;
 
 /**
- * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/host`
+ * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/config`
  * returns these settings.
  */
 export interface EnsembleConnection {

@@ -1,4 +1,4 @@
-import type { DeclaredAccess, DeclaredEnsemble, DeclaredTeam } from '@vivarium/host';
+import type { DeclaredAccess, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
 import type { Person, Principal } from '../../../src/base/principal.ts';
 import type { TeamSettings } from '../../../src/base/team-settings.ts';
 

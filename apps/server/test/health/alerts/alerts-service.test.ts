@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { DeclaredAlerts } from '@vivarium/config';
 import type { AlertsView } from '@vivarium/contract';
-import type { DeclaredAlerts } from '@vivarium/host';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { enter, startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';

@@ -1,5 +1,5 @@
+import type { DestinationKind } from '@vivarium/config';
 import type { AlertDelivery } from '@vivarium/contract';
-import type { DestinationKind } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Channel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TEAM_SCHEMA } from '@vivarium/host';
+import { TEAM_SCHEMA } from '@vivarium/config';
 import type { TSchema } from 'typebox';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fits } from '../../../src/base/fits.ts';

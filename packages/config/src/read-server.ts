@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
-import { isLoopback } from '../net/address.ts';
 import type { DeclaredServer } from './declared-team.ts';
+import { isLoopback } from './loopback.ts';
 import { isWebAddress } from './web-address.ts';
 import type { YamlFields } from './yaml-fields.ts';
 

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { ConfigError } from '../../src/config/config-error.ts';
-import { KeyStores } from '../../src/config/key-store.ts';
+import { ConfigError } from '../src/config-error.ts';
+import { KeyStores } from '../src/key-store.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'key-store-'));
 const at = (name: string) => join(folder, name);

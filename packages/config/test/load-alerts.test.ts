@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { ConfigError, type DeclaredAlerts, destinationAddress, loadAlerts } from '../../src/index.ts';
+import { ConfigError, type DeclaredAlerts, destinationAddress, loadAlerts } from '../src/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'load-alerts-'));
 afterAll(() => rmSync(folder, { recursive: true }));

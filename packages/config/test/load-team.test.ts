@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { ConfigError, type DeclaredTeam, loadTeam } from '../../src/index.ts';
+import { ConfigError, type DeclaredTeam, loadTeam } from '../src/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'load-team-'));
 const file = join(folder, 'vivarium.yaml');
