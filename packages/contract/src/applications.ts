@@ -12,91 +12,62 @@ export const roleHolder = Type.Union([
 ]);
 export type RoleHolder = Static<typeof roleHolder>;
 
-/** State of an application, as far as its znodes show it. The page renders it as a sentence. */
-export const applicationFacts = Type.Union([
-  Type.Object({ kind: Type.Literal('kafka'), brokers: known, controller: roleHolder, topics: known }, closed),
-  Type.Object(
-    {
-      kind: Type.Literal('clickhouse'),
-      /** Number of ClickHouse servers, counted as the number of sessions that have an active table replica. */
-      servers: known,
-      tables: Type.Integer({ minimum: 0 }),
-      replicas: Type.Integer({ minimum: 0 }),
-      /** Number of table replicas whose ClickHouse server is not connected. */
-      inactive: known,
-      /** Whether some tables were not read, so that the counts may be too low. */
-      isPartial: Type.Boolean(),
-    },
-    closed,
-  ),
-  Type.Object({ kind: Type.Literal('solr'), nodes: known, overseer: roleHolder, collections: known }, closed),
-  Type.Object(
-    { kind: Type.Literal('hbase'), regionServers: known, master: roleHolder, standbys: known },
-    closed,
-  ),
-  /** A name service of HDFS. Standby name nodes have no znodes. */
-  Type.Object({ kind: Type.Literal('hdfs'), active: roleHolder }, closed),
-  /** A YARN cluster. Standby resource managers have no znodes. */
-  Type.Object({ kind: Type.Literal('yarn'), active: roleHolder }, closed),
-  Type.Object(
-    { kind: Type.Literal('druid'), servers: known, coordinator: roleHolder, overlord: roleHolder },
-    closed,
-  ),
-  Type.Object({ kind: Type.Literal('flink'), jobManagers: known, leader: roleHolder, jobs: known }, closed),
-  /** A Pulsar cluster. `bookies` is null if the count is unreadable or BookKeeper keeps its znodes elsewhere. */
-  Type.Object({ kind: Type.Literal('pulsar'), brokers: known, leader: roleHolder, bookies: known }, closed),
-  Type.Object({ kind: Type.Literal('bookkeeper'), bookies: known, readOnly: known }, closed),
-  Type.Object(
-    {
-      kind: Type.Literal('dubbo'),
-      services: Type.Integer({ minimum: 0 }),
-      providers: Type.Integer({ minimum: 0 }),
-      /** Number of consumers; null with Dubbo 3's application-level registration, where consumers have no znodes. */
-      consumers: known,
-      /** Whether some services were not read, so that the counts may be too low. */
-      isPartial: Type.Boolean(),
-    },
-    closed,
-  ),
-  /** Curator's service discovery. */
-  Type.Object(
-    {
-      kind: Type.Literal('discovery'),
-      services: Type.Integer({ minimum: 0 }),
-      instances: Type.Integer({ minimum: 0 }),
-      isPartial: Type.Boolean(),
-    },
-    closed,
-  ),
-  /** A group: a znode whose children are ephemeral nodes of several clients. */
-  Type.Object({ kind: Type.Literal('group'), members: Type.Integer({ minimum: 0 }) }, closed),
-]);
-export type ApplicationFacts = Static<typeof applicationFacts>;
-export type ApplicationKind = ApplicationFacts['kind'];
+/** A value that an application's znodes show: a count, a flag, or the holder of a role. */
+const factValue = Type.Union([known, Type.Boolean(), roleHolder]);
 
-export const clientRole = Type.Union([
-  Type.Literal('broker'),
-  Type.Literal('replica'),
-  Type.Literal('node'),
-  Type.Literal('master'),
-  Type.Literal('standby'),
-  Type.Literal('regionServer'),
-  Type.Literal('nameNode'),
-  Type.Literal('resourceManager'),
-  Type.Literal('coordinator'),
-  Type.Literal('overlord'),
-  Type.Literal('historical'),
-  Type.Literal('middleManager'),
-  Type.Literal('router'),
-  Type.Literal('server'),
-  Type.Literal('jobManager'),
-  Type.Literal('standbyJobManager'),
-  Type.Literal('bookie'),
-  Type.Literal('provider'),
-  Type.Literal('consumer'),
-  Type.Literal('instance'),
-  Type.Literal('member'),
-]);
+const count = Type.Optional(known);
+const holder = Type.Optional(roleHolder);
+
+/** The values that the API promises by name. A recogniser can send others without declaring them. */
+const declaredFacts = Type.Object(
+  {
+    /** Id of the application, such as `kafka`. The page finds the application's texts by it. */
+    kind: Type.String(),
+    /** Whether some znodes were not read, so that the counts may be too low. */
+    isPartial: Type.Optional(Type.Boolean()),
+    /** For Pulsar, also null if BookKeeper keeps its znodes elsewhere. */
+    bookies: count,
+    brokers: count,
+    collections: count,
+    /** Null with Dubbo 3's application-level registration, where consumers have no znodes. */
+    consumers: count,
+    /** Table replicas whose ClickHouse server is not connected. */
+    inactive: count,
+    instances: count,
+    jobManagers: count,
+    jobs: count,
+    members: count,
+    nodes: count,
+    providers: count,
+    readOnly: count,
+    regionServers: count,
+    replicas: count,
+    /** For ClickHouse, the number of sessions that have an active table replica. */
+    servers: count,
+    services: count,
+    standbys: count,
+    tables: count,
+    topics: count,
+    /** Active server of an HDFS name service or a YARN cluster. Standbys have no znodes. */
+    active: holder,
+    controller: holder,
+    coordinator: holder,
+    leader: holder,
+    master: holder,
+    overlord: holder,
+    overseer: holder,
+  },
+  { additionalProperties: factValue },
+);
+
+/** State of an application, as far as its znodes show it. The page renders it as a sentence. */
+export type ApplicationFacts = Static<typeof declaredFacts> &
+  Readonly<Record<string, Static<typeof factValue> | string>>;
+export type ApplicationKind = ApplicationFacts['kind'];
+const applicationFacts = Type.Unsafe<ApplicationFacts>(declaredFacts);
+
+/** Id of a session's role in an application, such as `broker`. The page finds the role's texts by it. */
+export const clientRole = Type.String();
 export type ClientRole = Static<typeof clientRole>;
 
 /** A session and its role in an application, such as broker 3 or region server rs2. `name` may be empty. */

@@ -13,7 +13,7 @@ import { serviceDiscovery } from './service-discovery.ts';
 import { solr } from './solr.ts';
 
 /** Recognisers that detect an application by the names of a znode's children. Several can match the same znode. */
-export const RECOGNISERS: readonly Recogniser[] = [
+export const RECOGNISERS = [
   kafka,
   clickhouse,
   solr,
@@ -23,7 +23,7 @@ export const RECOGNISERS: readonly Recogniser[] = [
   flink,
   pulsar,
   bookkeeper,
-];
+] satisfies Recogniser[];
 
 /** Fallback recognisers, which read a few nodes below the candidate root. Each runs only if no earlier one matched. */
-export const GENERAL_RECOGNISERS: readonly Recogniser[] = [dubbo, serviceDiscovery, group];
+export const GENERAL_RECOGNISERS = [dubbo, serviceDiscovery, group] satisfies Recogniser[];

@@ -215,7 +215,7 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
   const applications: ApplicationView[] = [];
   const found: Recogniser[] = [];
   for (const recogniser of [...RECOGNISERS, ...GENERAL_RECOGNISERS]) {
-    if (found.length > 0 && GENERAL_RECOGNISERS.includes(recogniser)) break;
+    if (found.length > 0 && GENERAL_RECOGNISERS.some((each) => each === recogniser)) break;
     const recognised = await recogniser.recognise(root, all, tree);
     if (recognised === null) continue;
     found.push(recogniser);
@@ -226,7 +226,7 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
     }));
     applications.push({ root, certainty, facts, clients: named });
   }
-  const isGeneral = found.some((recogniser) => GENERAL_RECOGNISERS.includes(recogniser));
+  const isGeneral = GENERAL_RECOGNISERS.some((recogniser) => found.includes(recogniser));
   // Several applications (such as Kafka and HBase) can keep their znodes directly under `/`. Any other root belongs to
   // one application, so do not search below it.
   if (found.length > 0 && root !== '/')

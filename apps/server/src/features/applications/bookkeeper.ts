@@ -6,7 +6,7 @@ import { clientsBelow, countBelow, type NamedClient, type Recogniser } from './r
  * BookKeeper, usually at `/ledgers`. BookKeeperConstants.java defines the names: each bookie owns an ephemeral node in
  * `available`, or in `available/readonly` while it accepts no writes.
  */
-export const bookkeeper: Recogniser = {
+export const bookkeeper: Recogniser<'bookkeeper', 'bookie'> = {
   parts: ['INSTANCEID', 'LAYOUT', 'available', 'cookies', 'idgen', 'underreplication'],
   async recognise(root, names, tree) {
     if (!names.has('available') || !names.has('LAYOUT')) return null;
@@ -19,7 +19,7 @@ export const bookkeeper: Recogniser = {
 export interface Bookies {
   readonly writable: number | null;
   readonly readOnly: number | null;
-  readonly clients: readonly NamedClient[];
+  readonly clients: readonly NamedClient<'bookie'>[];
 }
 
 /** Returns the bookies that are registered below the root of the ledgers. */

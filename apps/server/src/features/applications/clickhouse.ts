@@ -22,13 +22,13 @@ const TABLE_PARTS = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'r
  * Recognises ClickHouse with replicated tables. Each replica of a table is a persistent node below `replicas`. The
  * replica's server owns its ephemeral child `is_active`. Source: ReplicatedMergeTreeRestartingThread.cpp.
  */
-export const clickhouse: Recogniser = {
+export const clickhouse: Recogniser<'clickhouse', 'replica'> = {
   parts: ['tables', 'task_queue'],
   async recognise(root, names, tree) {
     if (!names.has('tables')) return null;
     const { tables, isPartial } = await replicatedTables(root, tree, FEW);
     if (tables.length === 0) return null;
-    const clients = new Map<bigint, NamedClient>();
+    const clients = new Map<bigint, NamedClient<'replica'>>();
     let replicas = 0;
     let inactive: number | null = 0;
     let isCut = isPartial;

@@ -1,10 +1,12 @@
-import type { ClientRole, RoleHolder } from '@vivarium/contract';
+import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { clientsBelow, countBelow, latchLeader, type Recogniser } from './recogniser.ts';
 
+type Role = 'broker' | 'coordinator' | 'historical' | 'middleManager' | 'overlord' | 'router';
+
 /** Names of built-in roles from NodeRole.java. Extensions can add others. */
-const ROLES: Readonly<Record<string, ClientRole>> = {
+const ROLES: Readonly<Record<string, Role>> = {
   BROKER: 'broker',
   COORDINATOR: 'coordinator',
   HISTORICAL: 'historical',
@@ -18,7 +20,7 @@ const ROLES: Readonly<Record<string, ClientRole>> = {
  * `internal-discovery/ROLE/HOST:PORT` (CuratorDruidNodeAnnouncer.java). Coordinators and overlords elect their leaders at
  * `_COORDINATOR` and `_OVERLORD` (DiscoveryModule.java), where each participant's data are its URL.
  */
-export const druid: Recogniser = {
+export const druid: Recogniser<'druid', Role | 'server'> = {
   parts: [
     'announcements',
     'coordinator',

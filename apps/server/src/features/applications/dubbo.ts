@@ -4,6 +4,8 @@ import type { TreeSample } from '../../tree/tree-sample.ts';
 import { type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
 import { servicesAt } from './service-discovery.ts';
 
+type Role = 'provider' | 'consumer';
+
 /** Maximum number of service interfaces whose providers and consumers are read. */
 const INTERFACES_MAX = 50;
 const TRIED_MAX = 3;
@@ -17,7 +19,7 @@ const OTHERS = new Set(['config', 'mapping', 'metadata']);
  * `/dubbo/INTERFACE/providers/URL` (toUrlPath in ZookeeperRegistry.java). Dubbo 3 also registers applications, at
  * `/services` or in the registry's group, with Curator's service discovery (ZookeeperServiceDiscovery.java).
  */
-export const dubbo: Recogniser = {
+export const dubbo: Recogniser<'dubbo', Role> = {
   parts: ['dubbo', 'services'],
   async recognise(root, names, tree) {
     const all = [...names].filter((name) => !OTHERS.has(name));
@@ -72,9 +74,9 @@ async function clientsIn(
   tree: TreeSample,
   root: string,
   interfaces: readonly string[],
-  role: 'provider' | 'consumer',
-): Promise<Omit<NamedClient, 'session'>[]> {
-  const clients = new Map<string, Omit<NamedClient, 'session'>>();
+  role: Role,
+): Promise<Omit<NamedClient<Role>, 'session'>[]> {
+  const clients = new Map<string, Omit<NamedClient<Role>, 'session'>>();
   await inParallel(interfaces, READS_IN_FLIGHT, async (name) => {
     const path = joinPath(joinPath(root, name), `${role}s`);
     const urls = await tree.names(path);

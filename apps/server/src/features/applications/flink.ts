@@ -1,5 +1,5 @@
 import { joinPath } from '@vivarium/jute';
-import { countBelow, holderAt, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
+import { countBelow, holderAt, ownersOf, type Recogniser } from './recogniser.ts';
 
 /**
  * Recognises Flink with high availability. Its root is `high-availability.zookeeper.path.root` plus the cluster id,
@@ -7,7 +7,7 @@ import { countBelow, holderAt, type NamedClient, ownersOf, type Recogniser } fro
  * leader writes its addresses to `connection_info` nodes as serialized Java objects. Each running job has a node in
  * `execution-plans` (in `jobgraphs` before Flink 2.0).
  */
-export const flink: Recogniser = {
+export const flink: Recogniser<'flink', 'jobManager' | 'standbyJobManager'> = {
   parts: ['execution-plans', 'jobgraphs', 'jobs', 'leader'],
   async recognise(root, names, tree) {
     const jobs = ['execution-plans', 'jobgraphs'].find((name) => names.has(name));
@@ -23,7 +23,7 @@ export const flink: Recogniser = {
     const name = leader.is === 'held' ? leader.by : '';
     const first = await ownersOf(tree, [{ path: leaderPath, role: 'jobManager', name }]);
     const standbys = typeof participants === 'string' ? [] : participants;
-    const others: NamedClient[] = await ownersOf(
+    const others = await ownersOf<'standbyJobManager'>(
       tree,
       standbys.map((each) => ({ path: joinPath(latch, each), role: 'standbyJobManager', name: '' })),
     );

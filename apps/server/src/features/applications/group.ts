@@ -10,7 +10,7 @@ const MEMBERS_MIN = 3;
  * not count, because they indicate a lock, election or queue, which have their own pages. This recogniser runs last, on
  * nodes where no other recogniser found known software.
  */
-export const group: Recogniser = {
+export const group: Recogniser<'group', 'member'> = {
   parts: [],
   async recognise(root, names, tree) {
     if (root === '/' || names.size < MEMBERS_MIN) return null;

@@ -16,7 +16,7 @@ const BREADCRUMB = 'ActiveBreadCrumb';
  * ActiveNodeInfo (HAZKInfo.proto) for HDFS, or an ActiveRMInfoProto (yarn_server_common_protos.proto) for YARN. Standby
  * servers own no znodes.
  */
-export const hadoop: Recogniser = {
+export const hadoop: Recogniser<'hdfs' | 'yarn', 'nameNode' | 'resourceManager'> = {
   parts: [],
   async recognise(root, names, tree) {
     if (!names.has(LOCK) && !names.has(BREADCRUMB)) return null;

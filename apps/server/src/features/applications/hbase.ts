@@ -1,13 +1,12 @@
 import { joinPath } from '@vivarium/jute';
-import type { TreeSample } from '../../tree/tree-sample.ts';
 import { protobufFields } from './protobuf.ts';
-import { clientsBelow, countBelow, holderAt, type NamedClient, type Recogniser } from './recogniser.ts';
+import { clientsBelow, countBelow, holderAt, ownersOf, type Recogniser } from './recogniser.ts';
 
 /**
  * HBase. Paths are defined in ZNodePaths.java. Servers are named `HOST,PORT,START_TIME`. The active master owns the
  * ephemeral node `master`, whose data are the protobuf message Master of ZooKeeper.proto.
  */
-export const hbase: Recogniser = {
+export const hbase: Recogniser<'hbase', 'master' | 'standby' | 'regionServer'> = {
   parts: ['hbaseid', 'rs', 'master', 'backup-masters', 'meta-region-server', 'splitWAL', 'table', 'running'],
   async recognise(root, names, tree) {
     if (!names.has('hbaseid') || !names.has('rs')) return null;
@@ -21,7 +20,10 @@ export const hbase: Recogniser = {
       clientsBelow(tree, serversPath, 'regionServer', hostOf),
       clientsBelow(tree, standbysPath, 'standby', hostOf),
     ]);
-    const active = master.is === 'held' ? await clientAt(tree, masterPath, master.by) : [];
+    const active =
+      master.is === 'held'
+        ? await ownersOf(tree, [{ path: masterPath, role: 'master', name: master.by }])
+        : [];
     return {
       certainty: 'certain',
       facts: { kind: 'hbase', regionServers, master, standbys },
@@ -29,12 +31,6 @@ export const hbase: Recogniser = {
     };
   },
 };
-
-async function clientAt(tree: TreeSample, path: string, name: string): Promise<NamedClient[]> {
-  const node = await tree.node(path);
-  if (typeof node === 'string' || node.session === null) return [];
-  return [{ session: node.session, role: 'master', name, path }];
-}
 
 function hostOf(server: string): string {
   return server.split(',', 1)[0] ?? server;

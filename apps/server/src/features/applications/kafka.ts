@@ -5,7 +5,7 @@ import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from '
  * Kafka with ZooKeeper, up to 3.9. Paths and data are defined in core/src/main/scala/kafka/zk/ZkData.scala. A broker
  * registers as an ephemeral node below brokers/ids, and the controller owns the ephemeral node `controller`.
  */
-export const kafka: Recogniser = {
+export const kafka: Recogniser<'kafka', 'broker'> = {
   parts: [
     'admin',
     'brokers',

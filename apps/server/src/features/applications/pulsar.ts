@@ -7,7 +7,7 @@ import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from '
  * (LoadManager.java). The leading broker owns `loadbalance/leader` (LeaderElectionService.java). That node holds JSON
  * in the format of LeaderBroker.java.
  */
-export const pulsar: Recogniser = {
+export const pulsar: Recogniser<'pulsar', 'broker' | 'bookie'> = {
   parts: [
     'admin',
     'bookies',

@@ -8,29 +8,29 @@ import { lineName } from '../recipes/line-name.ts';
 const NAMED_MAX = 50;
 const READS_IN_FLIGHT = 8;
 
-export interface NamedClient {
+export interface NamedClient<Role extends ClientRole = ClientRole> {
   readonly session: bigint;
-  readonly role: ClientRole;
+  readonly role: Role;
   readonly name: string;
   readonly path: string;
 }
 
-export interface Recognised {
+interface Match<Kind, Role extends ClientRole> {
   /** How sure the detection is. It is only `probable` if other software could create the same znodes. */
   readonly certainty: 'certain' | 'probable';
-  readonly facts: ApplicationFacts;
-  readonly clients: readonly NamedClient[];
+  readonly facts: ApplicationFacts & { readonly kind: Kind };
+  readonly clients: readonly NamedClient<Role>[];
 }
 
-/** Detects one kind of application, such as Kafka, from the layout of its znodes. */
-export interface Recogniser {
+/** Detects an application, such as Kafka, by its znodes. Each `Kind` and `Role` must have texts in the page. */
+export interface Recogniser<Kind = string, Role extends ClientRole = ClientRole> {
   /** Children of the root that belong to this application. The search for other applications skips them. */
   readonly parts: readonly string[];
   /**
    * Returns the application whose root znode is `root`, or null. This is called for many znodes, so check `names`, the
    * children of `root`, before reading anything from `tree`.
    */
-  recognise(root: string, names: ReadonlySet<string>, tree: TreeSample): Promise<Recognised | null>;
+  recognise(root: string, names: ReadonlySet<string>, tree: TreeSample): Promise<Match<Kind, Role> | null>;
 }
 
 /** Returns the number of children of a znode: 0 if the znode does not exist, null if the number is unknown. */
@@ -56,12 +56,12 @@ export async function holderAt(
 }
 
 /** Returns the clients that own the ephemeral children of a node. */
-export async function clientsBelow(
+export async function clientsBelow<Role extends ClientRole>(
   tree: TreeSample,
   path: string,
-  role: ClientRole,
+  role: Role,
   nameOf: (child: string) => string = (child) => child,
-): Promise<NamedClient[]> {
+): Promise<NamedClient<Role>[]> {
   const names = await tree.names(path);
   if (typeof names === 'string') return [];
   return ownersOf(
@@ -71,10 +71,10 @@ export async function clientsBelow(
 }
 
 /** Returns the given znodes, each with the session that owns it. Znodes that are not ephemeral are left out. */
-export async function ownersOf(
+export async function ownersOf<Role extends ClientRole>(
   tree: TreeSample,
-  nodes: readonly Omit<NamedClient, 'session'>[],
-): Promise<NamedClient[]> {
+  nodes: readonly Omit<NamedClient<Role>, 'session'>[],
+): Promise<NamedClient<Role>[]> {
   const clients = await inParallel(nodes.slice(0, NAMED_MAX), READS_IN_FLIGHT, async (each) => {
     const node = await tree.node(each.path);
     return typeof node === 'string' || node.session === null ? null : { session: node.session, ...each };

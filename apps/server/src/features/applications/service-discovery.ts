@@ -16,7 +16,7 @@ const READS_IN_FLIGHT = 8;
  * Recognises Curator's service discovery, which Spring Cloud also uses. Each instance is an ephemeral node `SERVICE/ID`
  * (see pathForInstance in ServiceDiscoveryImpl.java). Its data is JSON with the fields of ServiceInstance.java.
  */
-export const serviceDiscovery: Recogniser = {
+export const serviceDiscovery: Recogniser<'discovery', 'instance'> = {
   parts: [],
   async recognise(root, names, tree) {
     const found = await servicesAt(tree, root, [...names]);
@@ -32,7 +32,7 @@ export interface Services {
   readonly isPartial: boolean;
   /** Whether the services were registered by Dubbo. */
   readonly isDubbo: boolean;
-  readonly clients: readonly NamedClient[];
+  readonly clients: readonly NamedClient<'instance'>[];
 }
 
 /** Returns the services among the children of a node; null if there are none. */
@@ -49,7 +49,7 @@ export async function servicesAt(
     return typeof ids === 'string' ? null : ids.map((id) => ({ service, id }));
   });
   const all = lists.flatMap((each) => each ?? []);
-  const clients = await ownersOf(
+  const clients = await ownersOf<'instance'>(
     tree,
     all.map(({ service, id }) => ({
       path: joinPath(joinPath(root, service), id),

@@ -5,7 +5,7 @@ import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from '
  * Recognises SolrCloud. Its paths are defined in solrj's ZkStateReader.java. Solr's coordinating node (the overseer)
  * writes its election id to overseer_elect/leader. LeaderElector.java formats that id as `SESSION-NODE-n_NUMBER`.
  */
-export const solr: Recogniser = {
+export const solr: Recogniser<'solr', 'node'> = {
   parts: [
     'aliases.json',
     'autoscaling',

@@ -1,5 +1,6 @@
 import { Link, useSearch } from '@tanstack/react-router';
 import { useRef } from 'react';
+import { applicationText } from '../../shared/applications/application-text.ts';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { useEnsembles, useHours } from '../../shared/ensembles/use-ensembles.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -33,7 +34,7 @@ export function EnsemblesPage() {
   // Freeze all durations while the list cannot be fetched, because the current state is unknown.
   const nowMs = (list?.nowMs ?? 0) + Math.max(0, isError ? 0 : clockMs - dataUpdatedAt);
   const order = useHeldOrder(list?.ensembles ?? []);
-  const nameOf = (use: string) => ut(`kind.${use}` as 'kind.kafka');
+  const nameOf = (use: string) => applicationText(`kind.${use}`, ut);
   const shown = filtered(order.cards, search, nameOf);
   return (
     <div className={css.page}>

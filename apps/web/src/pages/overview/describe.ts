@@ -1,10 +1,10 @@
 import type { ApplicationView, OutlineApplication, RecipeState } from '@vivarium/contract';
 import type { LucideIcon } from 'lucide-react';
+import { applicationSentence, applicationText } from '../../shared/applications/application-text.ts';
 import type { ApplicationTranslate } from '../../shared/applications/en.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
 import { iconOfApplication, iconOfRecipe } from './application-kind.ts';
-import { applicationSentence } from './application-sentence.ts';
 import type { OverviewTranslate } from './en.ts';
 
 /** Kind and current state of an application, which is a top-level subtree on the Overview page. */
@@ -32,7 +32,7 @@ export function describe(
   const [first] = known;
   if (first !== undefined) {
     const { kind } = first.facts;
-    const full = at(`kind.${kind}`);
+    const full = applicationText(`kind.${kind}`, at);
     const name = isSimulated ? ct('app.simulated', { name: full }) : full;
     // If the path holds several kinds of software, return no kind rather than picking one of them.
     const isMixed = known.some(({ facts }) => facts.kind !== kind);
@@ -44,7 +44,7 @@ export function describe(
             icon: iconOfApplication(first.facts.kind),
           },
       sentence: known
-        .map(({ facts }) => ct('app.sentence', { text: applicationSentence(facts, ct, t) }))
+        .map(({ facts }) => ct('app.sentence', { text: applicationSentence(facts, at) }))
         .join(t('between.sentences')),
     };
   }

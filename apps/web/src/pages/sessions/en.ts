@@ -1,4 +1,3 @@
-import { capital } from '../../shared/i18n/capital.ts';
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { many } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
@@ -84,41 +83,6 @@ export const en = {
   gone: ({ alias }) => `${alias} no longer exists: it was closed or has expired.`,
   detail: 'Impact if this session ends',
   detailCaption: 'if this session ends',
-  'impact.guess': ({ text }) => `Probably: ${text}`,
-  'impact.broker': ({ who }) =>
-    `${capital(who)} leaves the cluster. Its partitions are taken over by brokers that have a replica.`,
-  'impact.controller': ' It is the controller, so another broker takes over that role.',
-  'impact.pulsar': ({ who }) => `${capital(who)} leaves the cluster. Its topics move to other brokers.`,
-  'impact.replica': ({ who, n }) =>
-    `${capital(who)} becomes read-only${Number(n) === 0 ? '' : ` for ${many(n, 'table', 'tables')}`} until it reconnects.`,
-  'impact.node': ({ who }) =>
-    `${capital(who)} leaves the cluster (it is removed from live_nodes). Other replicas take over the shards that it leads.`,
-  'impact.master': ({ who }) => `${capital(who)} is no longer the active master.`,
-  'impact.standbyLeads': ' A standby takes over.',
-  'impact.noStandby': ' There is no standby to take over.',
-  'impact.standby': ({ who }) =>
-    `${capital(who)} can no longer take over. The active master is not affected.`,
-  'impact.regionServer': ({ who }) =>
-    `${capital(who)} counts as dead. The master moves its regions to other servers.`,
-  'impact.nameNode': ({ who }) => `${capital(who)} is no longer active. A standby NameNode takes over.`,
-  'impact.resourceManager': ({ who }) =>
-    `${capital(who)} is no longer active. A standby ResourceManager takes over.`,
-  'impact.coordinator': ({ who }) =>
-    `${capital(who)} leaves Druid. Another coordinator takes over if there is one.`,
-  'impact.overlord': ({ who }) =>
-    `${capital(who)} leaves Druid. Another overlord takes over if there is one.`,
-  'impact.historical': ({ who }) => `${capital(who)} leaves Druid. Other servers load its segments.`,
-  'impact.middleManager': ({ who }) => `${capital(who)} gets no more tasks.`,
-  'impact.router': ({ who }) => `Clients no longer find ${who}.`,
-  'impact.server': ({ who }) => `Clients no longer find ${who}.`,
-  'impact.jobManager': ({ who }) => `${capital(who)} is no longer the active JobManager.`,
-  'impact.standbyJobManager':
-    'This standby JobManager can no longer take over. Running jobs are not affected.',
-  'impact.bookie': ({ who }) => `${capital(who)} counts as failed. Writers choose other bookies.`,
-  'impact.provider': ({ who }) => `Consumers no longer call ${who}.`,
-  'impact.consumer': ({ who }) => `${capital(who)} is no longer registered. Providers are not affected.`,
-  'impact.instance': ({ who }) => `Clients no longer find this ${who}.`,
-  'impact.member': ({ who }) => `${capital(who)} leaves the group.`,
   asking: 'Asking the members what this session holds…',
   since: 'Connected at',
   lastOp: 'Last operation',

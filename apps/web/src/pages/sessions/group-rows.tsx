@@ -1,6 +1,7 @@
 import type { SessionView } from '@vivarium/contract';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { applicationText } from '../../shared/applications/application-text.ts';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { visible } from '../../shared/path.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
@@ -101,7 +102,7 @@ function Title({ title }: { readonly title: GroupTitle }) {
   if (title.of === 'application')
     return (
       <>
-        <b>{at(`kind.${title.kind}`)}</b>
+        <b>{applicationText(`kind.${title.kind}`, at)}</b>
         <span className={`mono ${css.root}`}>{visible(title.root)}</span>
       </>
     );

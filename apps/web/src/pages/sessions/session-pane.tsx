@@ -75,7 +75,7 @@ export function SessionPane({ alias, name, role, blast, fault, onClose, onAgain,
           <>
             {role === undefined ? null : (
               <p className={css.impact} data-testid="impact">
-                {impactOf(role, blast.vanishing, st, at)}
+                {impactOf(role, blast.vanishing, at)}
               </p>
             )}
             <Facts blast={blast} />

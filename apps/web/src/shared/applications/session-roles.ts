@@ -1,6 +1,7 @@
 import type { ApplicationClient, ApplicationList, ApplicationView, EndedSession } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { visible } from '../path.ts';
+import { applicationText } from './application-text.ts';
 import { type ApplicationTranslate, useApplicationTexts } from './en.ts';
 import { useApplications } from './use-applications.ts';
 
@@ -49,6 +50,6 @@ export function roleText(
   { role, name, certainty }: NonNullable<EndedSession['client']>,
   at: ApplicationTranslate,
 ): string {
-  const text = at(`role.${role}`, { name: visible(name) }).trim();
+  const text = applicationText(`role.${role}`, at, { name: visible(name) }).trim();
   return certainty === 'certain' ? text : at('probably', { role: text });
 }

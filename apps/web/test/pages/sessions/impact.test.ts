@@ -1,12 +1,10 @@
 import type { ApplicationFacts, ApplicationView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { en as sessionTexts } from '../../../src/pages/sessions/en.ts';
 import { impactOf } from '../../../src/pages/sessions/impact.ts';
 import { en as applicationTexts } from '../../../src/shared/applications/en.ts';
 import type { SessionRole } from '../../../src/shared/applications/session-roles.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 
-const st = translate(sessionTexts);
 const at = translate(applicationTexts);
 
 const impact = (
@@ -19,7 +17,6 @@ const impact = (
   impactOf(
     { text: '', role, name, application: { root: '/', certainty, facts } },
     vanishing.map((path) => ({ path, watchedBy: [] })),
-    st,
     at,
   );
 

@@ -1,4 +1,5 @@
 import { type AttentionItem, hostOf } from '@vivarium/contract';
+import { applicationText } from '../../../shared/applications/application-text.ts';
 import type { ApplicationTranslate } from '../../../shared/applications/en.ts';
 import { capital } from '../../../shared/i18n/capital.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
@@ -91,7 +92,7 @@ function whoIs(
   roles: ApplicationTranslate,
 ): string {
   if (role === null) return at('role.other', { name: address === null ? alias : hostOf(address) });
-  const text = roles(`role.${role.role}`, { name: visible(role.name) });
+  const text = applicationText(`role.${role.role}`, roles, { name: visible(role.name) });
   return capital(text);
 }
 

@@ -1,11 +1,9 @@
 import type { ApplicationFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { applicationSentence } from '../../../src/pages/overview/application-sentence.ts';
-import { en } from '../../../src/pages/overview/en.ts';
-import { zh } from '../../../src/pages/overview/zh.ts';
-import { en as sharedEn } from '../../../src/shared/i18n/en.ts';
+import { applicationSentence } from '../../../src/shared/applications/application-text.ts';
+import { en } from '../../../src/shared/applications/en.ts';
+import { zh } from '../../../src/shared/applications/zh.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
-import { zh as sharedZh } from '../../../src/shared/i18n/zh.ts';
 
 const by = (name: string) => ({ is: 'held', by: name }) as const;
 
@@ -51,8 +49,23 @@ it.each<[ApplicationFacts, string, string]>([
     '2 services, 3 instances online',
     '2 个服务，3 个实例在线',
   ],
+  [
+    { kind: 'solr', nodes: null, overseer: { is: 'vacant' }, collections: 0 },
+    'number of Solr nodes unknown, no overseer, 0 collections',
+    'Solr 节点数量未知，没有 overseer，0 个 collection',
+  ],
+  [
+    { kind: 'hbase', regionServers: 1, master: by('0'), standbys: null },
+    '1 region server online, 0 is the active master, number of standby masters unknown',
+    '1 台 region server 在线，0 是 active master，备用 master 数量未知',
+  ],
+  [
+    { kind: 'clickhouse', servers: 2, tables: 20, replicas: 40, inactive: 1, isPartial: true },
+    '2 servers online, 1 of 40 replicas inactive in the first 20 replicated tables',
+    '2 台服务器在线，前 20 张复制表的 40 个副本中有 1 个离线',
+  ],
   [{ kind: 'group', members: 4 }, '4 group members online', '4 个组成员在线'],
 ])('says in one sentence what %j does', (facts, english, chinese) => {
-  expect(applicationSentence(facts, translate(en), translate(sharedEn))).toBe(english);
-  expect(applicationSentence(facts, translate(zh), translate(sharedZh))).toBe(chinese);
+  expect(applicationSentence(facts, translate(en))).toBe(english);
+  expect(applicationSentence(facts, translate(zh))).toBe(chinese);
 });

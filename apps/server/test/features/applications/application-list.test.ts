@@ -1,0 +1,28 @@
+import { type ApplicationList, applicationList } from '@vivarium/contract';
+import Fastify from 'fastify';
+import { expect, it } from 'vitest';
+
+it('sends kinds, values and roles of applications that the contract does not declare', async () => {
+  const list: ApplicationList = {
+    atMs: 1,
+    isPartial: false,
+    applications: [
+      {
+        root: '/mill',
+        certainty: 'certain',
+        facts: {
+          kind: 'mill',
+          workers: 0,
+          spares: null,
+          isPaused: false,
+          chief: { is: 'held', by: '7' },
+          deputy: { is: 'vacant' },
+        },
+        clients: [{ session: 's-1', role: 'worker', name: '7', path: '/mill/workers/7' }],
+      },
+    ],
+  };
+  const app = Fastify().get('/', { schema: { response: { 200: applicationList } } }, () => list);
+  expect((await app.inject('/')).json()).toEqual(list);
+  await app.close();
+});
