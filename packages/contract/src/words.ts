@@ -6,7 +6,11 @@ import { closed, orNull, wallMs } from './scalars.ts';
 export const word = Type.Union(WORDS.map((each) => Type.Literal(each)));
 export type Word = (typeof WORDS)[number];
 
-export const wordQuery = Type.Object({ member: Type.String({ pattern: '^[0-9]{1,3}$' }), word }, closed);
+export const wordQuery = Type.Object(
+  // TypeBox infers `never` for a union that is built from an array, so state the type.
+  { member: Type.String({ pattern: '^[0-9]{1,3}$' }), word: Type.Unsafe<Word>(word) },
+  closed,
+);
 
 /** The answer of one member to one four-letter command. */
 export const wordView = Type.Object(

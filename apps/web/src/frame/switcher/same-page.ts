@@ -39,7 +39,7 @@ export async function openThere(name: string, address: string): Promise<void> {
 
 async function isMissing(name: string, path: string): Promise<boolean> {
   try {
-    await get(`/api/c/${encodeURIComponent(name)}/tree/node?path=${encodeURIComponent(path)}`);
+    await get('/api/tree/node', { path }, undefined, name);
     return false;
   } catch (error) {
     return error instanceof ApiFault && error.fault.code === 'NONODE';

@@ -1,6 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { AccessPage as View } from '@vivarium/contract';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -17,10 +16,9 @@ export function AccessPage() {
   const t = useAccessTexts();
   const search = validateAccessSearch(useSearch({ strict: false }));
   const navigate = useNavigate();
-  const query = `/api/server/access?${new URLSearchParams(search as Record<string, string>)}`;
   const { data, error } = useQuery({
-    queryKey: ['access-page', query],
-    queryFn: ({ signal }) => get<View>(query, signal),
+    queryKey: ['access-page', search],
+    queryFn: ({ signal }) => get('/api/server/access', search, signal),
     placeholderData: keepPreviousData,
   });
   usePageTitle(t('title'));

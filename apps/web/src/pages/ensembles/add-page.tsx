@@ -50,7 +50,7 @@ function AddForm() {
     setFault(null);
     setResult(null);
     try {
-      const answer = await post<AddEnsembleResult>('/api/server/ensembles/add', {
+      const answer = await post('/api/server/ensembles/add', {
         servers,
         title,
         tag: tag === '' ? null : tag,

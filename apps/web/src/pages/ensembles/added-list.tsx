@@ -21,7 +21,7 @@ export function AddedList({ ensembles }: { readonly ensembles: readonly Ensemble
   if (ensembles.length === 0) return null;
   const remove = async ({ name }: EnsembleCard) => {
     try {
-      await post<object>('/api/server/ensembles/remove', { name });
+      await post('/api/server/ensembles/remove', { name });
       setLeaving(null);
       await queries.invalidateQueries({ queryKey: ['ensembles'] });
     } catch (error) {

@@ -1,6 +1,6 @@
 import { DATA_PATHS_MAX, type NodeView } from '@vivarium/contract';
 import { joinPath } from '../../shared/path.ts';
-import { api, atQuery } from '../../shared/wire/api.ts';
+import { api } from '../../shared/wire/api.ts';
 import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
 import { ApiFault } from '../../shared/wire/call.ts';
 import {
@@ -182,7 +182,7 @@ async function nodeAt(path: string, at: string | null): Promise<NodeView | null>
 
 async function namesAt(path: string, at: string | null): Promise<{ names: string[]; total: number }> {
   try {
-    const page = await api.children(path, undefined, atQuery(at));
+    const page = await api.children(path, undefined, { at });
     return { names: page.rows.map(({ name }) => name), total: page.total };
   } catch (error) {
     if (error instanceof ApiFault && error.fault.code === 'NONODE') return { names: [], total: 0 };
@@ -194,7 +194,7 @@ async function namesAt(path: string, at: string | null): Promise<{ names: string
 async function allNamesAt(path: string, at: string | null): Promise<string[]> {
   const { names, total } = await namesAt(path, at);
   while (names.length < total) {
-    const { rows } = await api.children(path, names.at(-1), atQuery(at));
+    const { rows } = await api.children(path, names.at(-1), { at });
     if (rows.length === 0) break;
     names.push(...rows.map(({ name }) => name));
   }

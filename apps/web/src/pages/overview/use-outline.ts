@@ -14,7 +14,7 @@ export function usePastOutline(): OutlineView | null {
   const at = usePastMoment()?.zxid ?? null;
   const { data } = useQuery({
     queryKey: ['past outline', at],
-    queryFn: ({ signal }) => get<OutlineView>(`/api/past/outline?at=${at ?? ''}`, signal),
+    queryFn: ({ signal }) => get('/api/past/outline', { at: at ?? '' }, signal),
     enabled: at !== null,
   });
   return data ?? null;

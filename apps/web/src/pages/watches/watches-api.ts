@@ -9,9 +9,5 @@ export interface WatchAsk {
 
 /** Fetches the watch totals and, if `by` is set, the watches grouped by path or session. Rejects with `ApiFault`. */
 export function readWatches({ by, path }: WatchAsk, signal?: AbortSignal): Promise<WatchList> {
-  const asked = [
-    ...(by === null ? [] : [`rows=${by}`]),
-    ...(path === null ? [] : [`path=${encodeURIComponent(path)}`]),
-  ];
-  return get<WatchList>(`/api/watches${asked.length === 0 ? '' : `?${asked.join('&')}`}`, signal);
+  return get('/api/watches', { rows: by, path }, signal);
 }

@@ -16,8 +16,7 @@ export function useApplications(isLive = false, isEnabled = true): ApplicationLi
   const at = usePastMoment()?.zxid ?? null;
   const { data } = useQuery({
     queryKey: at === null ? ['applications'] : ['applications', at],
-    queryFn: ({ signal }) =>
-      get<ApplicationList>(at === null ? '/api/applications' : `/api/applications?at=${at}`, signal),
+    queryFn: ({ signal }) => get('/api/applications', { at }, signal),
     enabled: isEnabled,
     staleTime: at === null ? FRESH_MS : Number.POSITIVE_INFINITY,
     refetchInterval: isLive && at === null && FRESH_MS,

@@ -15,7 +15,7 @@ export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
   const t = useTranslate();
   return useQuery({
     queryKey: ['ensembles'],
-    queryFn: ({ signal }) => get<EnsembleList>('/api/server/ensembles', signal),
+    queryFn: ({ signal }) => get('/api/server/ensembles', {}, signal),
     select: (list) => ({
       ...list,
       ensembles: list.ensembles.map((card) =>
@@ -33,7 +33,7 @@ export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
 export function useHours(): EnsembleHours | undefined {
   return useQuery({
     queryKey: ['ensembles', 'hours'],
-    queryFn: ({ signal }) => get<EnsembleHours>('/api/server/ensembles/hours', signal),
+    queryFn: ({ signal }) => get('/api/server/ensembles/hours', {}, signal),
     staleTime: HOURS_MS,
     refetchInterval: HOURS_MS,
   }).data;

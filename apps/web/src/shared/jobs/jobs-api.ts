@@ -7,39 +7,39 @@ import type {
   ExportBody,
   ImportBody,
   ImportPlanBody,
-  JobItems,
-  JobResult,
   JobView,
+  jobResult,
   ResumeBody,
+  RouteBody,
+  RoutePath,
   SearchBody,
   SizesBody,
 } from '@vivarium/contract';
 import { noteJob } from '../stores/live.ts';
 import { saveFrom } from '../ui/save-file.ts';
-import { apiAddress } from '../wire/address.ts';
+import { getAddress } from '../wire/address.ts';
 import { api } from '../wire/api.ts';
 import { get, post } from '../wire/call.ts';
 
+type JobPath = RoutePath<'POST', { response: typeof jobResult }>;
+
 /** Posts a job request and adds the returned job to the store at once, before the WebSocket reports it. */
-async function started(path: string, body: unknown): Promise<JobView> {
-  const { job } = await post<JobResult>(path, body);
+async function started<Path extends JobPath>(path: Path, body: RouteBody<`POST ${Path}`>): Promise<JobView> {
+  const { job } = await post<JobPath>(path, body);
   noteJob(job);
   return job;
 }
 
 export const jobsApi = {
   items: (id: string, from: number, signal?: AbortSignal) =>
-    get<JobItems>(`/api/jobs/items?id=${encodeURIComponent(id)}&from=${from}`, signal),
+    get('/api/jobs/items', { id, from: String(from) }, signal),
   /**
    * Downloads a job's file. A download link cannot send the authentication header, so a single-use ticket in the URL
    * authenticates the request.
    */
   async download(id: string): Promise<void> {
     const { ticket } = await api.ticket();
-    saveFrom(
-      apiAddress(`/api/jobs/file?id=${encodeURIComponent(id)}&ticket=${ticket}`),
-      `znodes-${id}.jsonl`,
-    );
+    saveFrom(getAddress('/api/jobs/file', { id, ticket }), `znodes-${id}.jsonl`);
   },
   cancel: (id: string) => started('/api/jobs/cancel', { id }),
   approve: (body: ApproveBody) => started('/api/jobs/approve', body),

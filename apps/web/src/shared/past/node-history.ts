@@ -5,7 +5,7 @@ import { ApiFault, get } from '../wire/call.ts';
 
 /** Fetches the recorded versions of a znode. Rejects with `ApiFault`. */
 export function fetchHistory(path: string, signal?: AbortSignal): Promise<NodeHistory> {
-  return get<NodeHistory>(`/api/history?path=${encodeURIComponent(path)}`, signal);
+  return get('/api/history', { path }, signal);
 }
 
 /** Returns the zxid just before this one. Reading the tree there gives the state before the transaction. */

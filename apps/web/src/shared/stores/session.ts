@@ -1,6 +1,6 @@
 import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS, OPEN_PATHS_MAX } from '@vivarium/contract';
-import { apiAddress } from '../wire/address.ts';
+import { getAddress } from '../wire/address.ts';
 import { api } from '../wire/api.ts';
 import { ApiFault } from '../wire/call.ts';
 import { changes } from './changes.ts';
@@ -85,7 +85,7 @@ export class Session {
     if (this.#closed) return;
     this.#entered?.postMessage(null);
     const socket = new WebSocket(
-      `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${apiAddress('/api/stream')}`,
+      `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${getAddress('/api/stream')}`,
     );
     this.#socket = socket;
     socket.onopen = () => {

@@ -1,5 +1,12 @@
 import type { QueryClient } from '@tanstack/react-query';
-import type { Change, ChildrenPage, NodeView, StatView, ZnodeChange } from '@vivarium/contract';
+import type {
+  Change,
+  ChildrenPage,
+  ChildrenQuery,
+  NodeView,
+  StatView,
+  ZnodeChange,
+} from '@vivarium/contract';
 import { lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { api } from '../wire/api.ts';
@@ -11,11 +18,11 @@ import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 
 /** Query parameters that request each sort order from the server. */
-const ORDERS: Readonly<Record<ChildrenOrder, string>> = {
-  name: '',
-  newest: '&order=ctime&descending=true',
-  oldest: '&order=ctime',
-  changed: '&order=mtime&descending=true',
+const ORDERS: Readonly<Record<ChildrenOrder, Pick<ChildrenQuery, 'order' | 'descending'>>> = {
+  name: {},
+  newest: { order: 'ctime', descending: 'true' },
+  oldest: { order: 'ctime' },
+  changed: { order: 'mtime', descending: 'true' },
 };
 const FLASH_MS = 900;
 const STRIKE_MS = 1_200;

@@ -1,3 +1,5 @@
+import type { RoutePath, RouteQuery } from '@vivarium/contract';
+
 /** Default ensemble name. Earlier releases used it in URLs for the first ensemble. */
 const FIRST = 'local';
 
@@ -31,13 +33,46 @@ export function pageAddress(path: string): string {
   return base + path.slice(1);
 }
 
+/** The query of a GET route as a caller writes it: an optional parameter may also be null or undefined. */
+export type Query<Path extends string, Declared = RouteQuery<`GET ${Path}`>> = {
+  readonly [Name in keyof Declared]: undefined extends Declared[Name]
+    ? Declared[Name] | null | undefined
+    : Declared[Name];
+};
+
+/** The arguments after a route's path. The query may be omitted if the route requires no parameter. */
+export type QueryArguments<Path extends string, Rest extends unknown[] = []> =
+  Record<string, never> extends Query<Path>
+    ? [query?: Query<Path>, ...Partial<Rest>]
+    : [query: Query<Path>, ...Partial<Rest>];
+
 /**
- * Returns the URL for an API path as written in the OpenAPI document (`/api/…`). On an ensemble's page, `/api` becomes
- * `/api/c/NAME`. Paths below `/api/server/` or `/api/c/`, and `/api/leave`, get no ensemble name.
+ * Returns the URL of a GET route, such as a download. On an ensemble's page, `/api` becomes `/api/c/NAME`.
+ * `ensemble` selects another ensemble than that of the page.
  */
-export function apiAddress(path: string): string {
-  const isOfServer = isHome || /^\/api\/(server\/|c\/|leave$)/.test(path);
-  return pageAddress(isOfServer ? path : `/api/c/${encodeURIComponent(here)}${path.slice('/api'.length)}`);
+export function getAddress<Path extends RoutePath<'GET'>>(
+  path: Path,
+  ...[query, ensemble]: QueryArguments<Path, [ensemble: string]>
+): string {
+  return apiAddress(path, ensemble) + queryText(query ?? {});
+}
+
+/** Returns the URL of a POST route, such as an upload. */
+export function postAddress(path: RoutePath<'POST'>): string {
+  return apiAddress(path);
+}
+
+/** Paths below `/api/server/`, and `/api/leave`, get no ensemble name. */
+function apiAddress(path: string, ensemble: string | null = shown): string {
+  if (ensemble === null || /^\/api\/(server\/|leave$)/.test(path)) return pageAddress(path);
+  return pageAddress(path.replace(/^\/api/, () => `/api/c/${encodeURIComponent(ensemble)}`));
+}
+
+/** Returns the query string with its `?`, without null and undefined values; '' if no parameter has a value. */
+function queryText(query: object): string {
+  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null);
+  const pairs = given.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`);
+  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
 function pathOf(href: string): string {

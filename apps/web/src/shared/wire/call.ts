@@ -1,5 +1,11 @@
-import { FAULT_TEXTS, type Fault } from '@vivarium/contract';
-import { apiAddress } from './address.ts';
+import {
+  FAULT_TEXTS,
+  type Fault,
+  type RouteBody,
+  type RoutePath,
+  type RouteResponse,
+} from '@vivarium/contract';
+import { getAddress, postAddress, type QueryArguments } from './address.ts';
 import { keyHeaders } from './key.ts';
 
 /** A failed API call. `fault` explains the error and what the user can do about it. */
@@ -24,10 +30,10 @@ interface Ask extends RequestInit {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-async function call<T>(path: string, init: Ask): Promise<T> {
+async function call<T>(address: string, init: Ask): Promise<T> {
   let response: Response;
   try {
-    response = await fetch(apiAddress(path), {
+    response = await fetch(address, {
       ...init,
       headers: { ...init.headers, ...keyHeaders() },
       credentials: 'same-origin',
@@ -47,20 +53,30 @@ function isFault(body: unknown): body is Fault {
   return typeof body === 'object' && body !== null && 'code' in body && 'meaning' in body && 'next' in body;
 }
 
-/** Sends a GET request. Rejects with `ApiFault`. */
-export const get = <T>(path: string, signal?: AbortSignal) =>
-  call<T>(path, { method: 'GET', ...(signal ? { signal } : {}) });
+/** Paths of the GET routes that answer with JSON. */
+export type GetPath = RoutePath<'GET', { response: object }>;
+/** Paths of the POST routes that accept and return JSON. */
+export type PostPath = Exclude<RoutePath<'POST'>, RoutePath<'POST', { takes: string }>>;
+
+/** Sends a GET request. `ensemble` selects another ensemble than that of the page. Rejects with `ApiFault`. */
+export function get<Path extends GetPath>(
+  path: Path,
+  ...[query, signal, ensemble]: QueryArguments<Path, [signal: AbortSignal | undefined, ensemble: string]>
+): Promise<RouteResponse<`GET ${Path}`>> {
+  const address = getAddress(path, ...([query, ensemble] as QueryArguments<Path, [ensemble: string]>));
+  return call(address, { method: 'GET', signal: signal ?? null });
+}
+
 /** Sends a POST request, for changes and for queries that are too long for a URL. Rejects with `ApiFault`. */
-export const post = <T>(path: string, body: unknown) =>
-  call<T>(path, {
+export function post<Path extends PostPath>(
+  path: Path,
+  body: RouteBody<`POST ${Path}`>,
+  signal?: AbortSignal,
+): Promise<RouteResponse<`POST ${Path}`>> {
+  return call(postAddress(path), {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),
+    signal: signal ?? null,
   });
-
-/** Returns the query string of a request, with its `?`; '' if no parameter has a value. */
-export function queryText(query: object): string {
-  const given = Object.entries(query).filter(([, value]) => value !== undefined);
-  const pairs = given.map(([key, value]) => `${key}=${encodeURIComponent(String(value))}`);
-  return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }

@@ -1,5 +1,5 @@
 import { FAULT_TEXTS, type Fault, UPLOAD_TYPE, type UploadResult } from '@vivarium/contract';
-import { apiAddress } from '../../../shared/wire/address.ts';
+import { postAddress } from '../../../shared/wire/address.ts';
 import { ApiFault } from '../../../shared/wire/call.ts';
 import { keyHeaders } from '../../../shared/wire/key.ts';
 
@@ -8,7 +8,7 @@ export function upload(file: Blob, onShare: (share: number) => void): Promise<Up
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     const fail = (fault: Fault, status?: number) => reject(new ApiFault(fault, status));
-    request.open('POST', apiAddress('/api/transfer/upload'));
+    request.open('POST', postAddress('/api/transfer/upload'));
     request.setRequestHeader('content-type', UPLOAD_TYPE);
     for (const [name, value] of Object.entries(keyHeaders())) request.setRequestHeader(name, value);
     request.responseType = 'json';

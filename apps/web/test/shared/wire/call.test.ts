@@ -1,0 +1,71 @@
+import type { NodeView, SetResult } from '@vivarium/contract';
+import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
+import { getAddress, postAddress } from '../../../src/shared/wire/address.ts';
+import { get, post } from '../../../src/shared/wire/call.ts';
+
+vi.mock('../../../src/shared/wire/key.ts', () => ({ keyHeaders: () => ({}) }));
+afterEach(() => vi.unstubAllGlobals());
+
+const SET = { path: '/a', data: '', version: 0, czxid: '0x1' };
+
+function stubFetch() {
+  const fetch = vi.fn(async (_address: string, _init: RequestInit) => Response.json({ ok: true }));
+  vi.stubGlobal('fetch', fetch);
+  return fetch;
+}
+
+describe('the API client', () => {
+  it('encodes the query, and leaves out null and undefined', () => {
+    expect(
+      getAddress('/api/tree/children', { path: '/a b&c=中', after: '', at: null, order: undefined }),
+    ).toBe('/api/tree/children?path=%2Fa%20b%26c%3D%E4%B8%AD&after=');
+    expect(getAddress('/api/watches', { rows: null })).toBe('/api/watches');
+  });
+
+  it('adds the name of an ensemble, except to routes of the server', () => {
+    expect(getAddress('/api/tree/node', { path: '/' }, 'pay')).toBe('/api/c/pay/tree/node?path=%2F');
+    expect(getAddress('/api/server/me', {}, 'pay')).toBe('/api/server/me');
+  });
+
+  it('sends the method, the body and the signal', async () => {
+    const fetch = stubFetch();
+    const { signal } = new AbortController();
+    expect(await get('/api/tree/node', { path: '/a' }, signal)).toEqual({ ok: true });
+    await post('/api/tree/set', SET, signal);
+    expect(fetch.mock.calls).toMatchObject([
+      ['/api/tree/node?path=%2Fa', { method: 'GET', signal }],
+      ['/api/tree/set', { method: 'POST', body: JSON.stringify(SET), signal }],
+    ]);
+  });
+
+  // `npm run check` compiles this file, and fails if a line below an `@ts-expect-error` compiles.
+  it('compiles only calls that match a route', async () => {
+    stubFetch();
+    expectTypeOf(await get('/api/tree/node', { path: '/' })).toEqualTypeOf<NodeView>();
+    expectTypeOf(await post('/api/tree/set', SET)).toEqualTypeOf<SetResult>();
+    // @ts-expect-error wrong URL
+    await get('/api/tree/nodes', { path: '/' });
+    // @ts-expect-error wrong method
+    await get('/api/tree/set');
+    // @ts-expect-error the route does not answer with JSON
+    await get('/api/jobs/file', { id: 'a' });
+    // @ts-expect-error missing query
+    await get('/api/tree/node');
+    // @ts-expect-error missing parameter
+    await get('/api/tree/node', { at: '0x1' });
+    // @ts-expect-error a required parameter cannot be null
+    await get('/api/tree/node', { path: null });
+    // @ts-expect-error misspelt parameter
+    await get('/api/tree/node', { path: '/', revael: 'true' });
+    // @ts-expect-error the route has no parameters
+    await get('/api/sessions', { path: '/' });
+    // @ts-expect-error wrong body
+    await post('/api/tree/set', { ...SET, version: '0' });
+    // @ts-expect-error the route does not accept JSON
+    await post('/api/transfer/upload', {});
+    // @ts-expect-error wrong result
+    (await get('/api/tree/node', { path: '/' })) satisfies SetResult['stat'];
+    // @ts-expect-error wrong URL of an upload
+    postAddress('/api/transfer/uploads');
+  });
+});

@@ -1,0 +1,26 @@
+import {
+  activityPage,
+  activityQuery,
+  activityWrites,
+  aliasBody,
+  aliasResult,
+  foldGroups,
+  foldQuery,
+  writesQuery,
+} from '../activity.ts';
+import type { RouteTable } from './route.ts';
+
+/** What happened, and who did it. */
+export const activityRoutes = {
+  'GET /api/activity': {
+    right: 'view',
+    query: activityQuery,
+    response: activityPage,
+    allowsTrailingSlash: true,
+  },
+  'GET /api/activity/fold': { right: 'view', query: foldQuery, response: foldGroups },
+  'GET /api/activity/writes': { right: 'view', query: writesQuery, response: activityWrites },
+  // Converts a session id, in the format of client logs, to the alias that the dashboard shows in its place. The
+  // route is a POST to keep the id out of URLs.
+  'POST /api/activity/alias': { right: 'view', body: aliasBody, response: aliasResult },
+} satisfies RouteTable;

@@ -1,0 +1,13 @@
+import { reachBody, reachResult } from '../connection.ts';
+import { connectionView } from '../data-sources.ts';
+import { storageView } from '../storage.ts';
+import type { RouteTable } from './route.ts';
+
+/** The dashboard's data sources. */
+export const connectionsRoutes = {
+  'GET /api/connections': { right: 'view', response: connectionView },
+  // The disk space of the data folder.
+  'GET /api/connections/storage': { right: 'view', response: storageView },
+  // Tests step by step whether ZooKeeper can be used at the given addresses.
+  'POST /api/connections/reach': { right: 'connections', body: reachBody, response: reachResult },
+} satisfies RouteTable;

@@ -1,0 +1,18 @@
+import { canaryBody, controlBody, controlResult, membersBody, membersView } from '../control.ts';
+import { standingView } from '../ensemble.ts';
+import { failoverQuery, failoverView } from '../failover.ts';
+import type { RouteTable } from './route.ts';
+
+/** Recorded elections, and actions on members. */
+export const ensembleRoutes = {
+  'GET /api/ensemble/failover': { right: 'view', query: failoverQuery, response: failoverView },
+  'POST /api/ensemble/control': {
+    right: 'operate',
+    body: controlBody,
+    response: controlResult,
+    timeout: 'patient',
+  },
+  'GET /api/ensemble/members': { right: 'view', response: membersView },
+  'POST /api/ensemble/members': { right: 'operate', body: membersBody, response: membersView },
+  'POST /api/ensemble/canary': { right: 'maintain', body: canaryBody, response: standingView },
+} satisfies RouteTable;

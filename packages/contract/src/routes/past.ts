@@ -1,0 +1,44 @@
+import { jobResult } from '../job.ts';
+import { childrenPage } from '../node.ts';
+import { outlineView } from '../outline.ts';
+import {
+  momentQuery,
+  momentView,
+  pastChanges,
+  pastChangesQuery,
+  pastChildrenQuery,
+  pastMembers,
+  pastNodeQuery,
+  pastSteps,
+  restoreBody,
+  restorePlan,
+  restorePlanQuery,
+} from '../past.ts';
+import type { RouteTable } from './route.ts';
+
+/** The tree as it was at earlier moments. Loading a large past tree can be slow. */
+export const pastRoutes = {
+  'GET /api/past/moment': { right: 'view', query: momentQuery, response: momentView, timeout: 'patient' },
+  'GET /api/past/members': { right: 'view', query: momentQuery, response: pastMembers, timeout: 'patient' },
+  'GET /api/past/outline': { right: 'view', query: momentQuery, response: outlineView, timeout: 'patient' },
+  'GET /api/past/children': {
+    right: 'view',
+    query: pastChildrenQuery,
+    response: childrenPage,
+    timeout: 'patient',
+  },
+  'GET /api/past/changes': {
+    right: 'view',
+    query: pastChangesQuery,
+    response: pastChanges,
+    timeout: 'patient',
+  },
+  'GET /api/past/steps': { right: 'view', query: pastNodeQuery, response: pastSteps, timeout: 'patient' },
+  'GET /api/past/restore-plan': {
+    right: 'view',
+    query: restorePlanQuery,
+    response: restorePlan,
+    timeout: 'patient',
+  },
+  'POST /api/past/restore': { right: 'edit', body: restoreBody, response: jobResult, timeout: 'patient' },
+} satisfies RouteTable;

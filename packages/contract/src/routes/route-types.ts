@@ -1,0 +1,33 @@
+import type { Static, TSchema } from 'typebox';
+import type * as ROUTES from './all-routes.ts';
+
+type Tables = (typeof ROUTES)[keyof typeof ROUTES];
+type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (
+  all: infer All,
+) => void
+  ? All
+  : never;
+type Routes = Intersection<Tables>;
+
+/** Method and path of a route, such as `GET /api/tree/node`. */
+export type RouteKey = keyof Routes;
+
+/** Paths of the routes that have the given method and whose declaration matches `Having`. */
+export type RoutePath<Method extends 'GET' | 'POST', Having = unknown> = {
+  [Key in RouteKey]: Key extends `${Method} ${infer Path}`
+    ? Routes[Key] extends Having
+      ? Path
+      : never
+    : never;
+}[RouteKey];
+
+type Part<Key, Name extends string, Otherwise> = Key extends RouteKey
+  ? Routes[Key] extends Readonly<Record<Name, infer Schema extends TSchema>>
+    ? Static<Schema>
+    : Otherwise
+  : never;
+
+export type RouteQuery<Key> = Part<Key, 'query', Record<string, never>>;
+export type RouteBody<Key> = Part<Key, 'body', Record<string, never>>;
+/** The JSON response of a route; `never` if the route sends something else. */
+export type RouteResponse<Key> = Part<Key, 'response', never>;

@@ -1,0 +1,30 @@
+import type { TSchema } from 'typebox';
+import type { Right } from '../right.ts';
+
+/** Everything about an HTTP route except its handler. */
+export interface Route {
+  /** Right that the route needs; `open` for routes that work without a session. */
+  readonly right: Right | 'open';
+  readonly query?: TSchema;
+  readonly body?: TSchema;
+  /** Schema of the JSON response with status 200. */
+  readonly response?: TSchema;
+  /** Media type of a request body that is not JSON. */
+  readonly takes?: string;
+  /** Media type of the response, for routes that have no response schema. */
+  readonly gives?: string;
+  readonly websocket?: true;
+  /** Replaces the key header: `cookie` needs nothing but the session cookie, `ticket` a single-use ticket. */
+  readonly proof?: 'cookie' | 'ticket';
+  /** Marks a health probe, which accepts any Host header. */
+  readonly isForProbes?: true;
+  /** Selects a longer time limit than the server's default. */
+  readonly timeout?: 'patient' | 'shell' | 'transfer';
+  /** Largest request body in bytes, if it may exceed the server's default. */
+  readonly bodyLimit?: number;
+  /** Also answers with `/` at the end of the path, which released clients may send. */
+  readonly allowsTrailingSlash?: true;
+}
+
+/** The routes of one resource, by method and path. */
+export type RouteTable = Readonly<Record<`${'GET' | 'POST'} /${string}`, Route>>;

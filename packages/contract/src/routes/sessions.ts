@@ -1,0 +1,24 @@
+import { nodeQuery } from '../node.ts';
+import {
+  blastRadius,
+  closeSessionBody,
+  closeSessionResult,
+  findSessionsBody,
+  foundSessions,
+  sessionList,
+  sessionQuery,
+} from '../session.ts';
+import { watchList, watchQuery, znodeSessions } from '../watch.ts';
+import { wordQuery, wordView } from '../words.ts';
+import type { RouteTable } from './route.ts';
+
+/** What the members report about their clients and themselves: sessions, watches and four-letter commands. */
+export const sessionsRoutes = {
+  'GET /api/sessions': { right: 'view', response: sessionList },
+  'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },
+  'GET /api/sessions/of': { right: 'view', query: nodeQuery, response: znodeSessions },
+  'POST /api/sessions/find': { right: 'view', body: findSessionsBody, response: foundSessions },
+  'POST /api/sessions/close': { right: 'operate', body: closeSessionBody, response: closeSessionResult },
+  'GET /api/watches': { right: 'view', query: watchQuery, response: watchList },
+  'GET /api/words': { right: 'view', query: wordQuery, response: wordView },
+} satisfies RouteTable;

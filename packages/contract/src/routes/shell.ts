@@ -1,0 +1,31 @@
+import {
+  shellBody,
+  shellCompleteBody,
+  shellCompletions,
+  shellEvents,
+  shellEventsBody,
+  shellResult,
+} from '../shell.ts';
+import type { RouteTable } from './route.ts';
+
+/** Request body limit: a command line with 1 MB of znode data, plus headroom. */
+const BODY_BYTES = 2 * 1_048_576;
+
+/** Commands of zkCli.sh. The routes need only the `view` right, but each command declares the right that it needs. */
+export const shellRoutes = {
+  'POST /api/shell': {
+    right: 'view',
+    body: shellBody,
+    response: shellResult,
+    bodyLimit: BODY_BYTES,
+    timeout: 'shell',
+    allowsTrailingSlash: true,
+  },
+  'POST /api/shell/complete': { right: 'view', body: shellCompleteBody, response: shellCompletions },
+  'POST /api/shell/events': {
+    right: 'view',
+    body: shellEventsBody,
+    response: shellEvents,
+    timeout: 'patient',
+  },
+} satisfies RouteTable;

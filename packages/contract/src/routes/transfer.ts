@@ -1,0 +1,18 @@
+import { jobResult } from '../job.ts';
+import { UPLOAD_TYPE } from '../limits.ts';
+import { exportBody, importBody, importPlanBody, uploadResult } from '../transfer.ts';
+import type { RouteTable } from './route.ts';
+
+/** Export and import of subtrees. */
+export const transferRoutes = {
+  'POST /api/transfer/export': { right: 'export', body: exportBody, response: jobResult },
+  'POST /api/transfer/upload': {
+    right: 'edit',
+    response: uploadResult,
+    takes: UPLOAD_TYPE,
+    bodyLimit: 268_435_456,
+    timeout: 'transfer',
+  },
+  'POST /api/transfer/import-plan': { right: 'view', body: importPlanBody, response: jobResult },
+  'POST /api/transfer/import': { right: 'edit', body: importBody, response: jobResult },
+} satisfies RouteTable;

@@ -1,0 +1,43 @@
+import { aclBody, aclResult } from '../acl.ts';
+import {
+  accessView,
+  childrenPage,
+  childrenQuery,
+  findNodesQuery,
+  foundNodes,
+  largestNodes,
+  nodeQuery,
+  nodeView,
+  readDataBody,
+  readDataResult,
+  readNodeQuery,
+} from '../node.ts';
+import { createBody, createResult, deleteBody, deleteResult, setBody, setResult } from '../write.ts';
+import type { RouteTable } from './route.ts';
+
+/** Request body limit: 1 MB of znode data as base64, its path, and headroom. */
+const BODY_BYTES = 2 * 1_048_576;
+
+/**
+ * Reading and writing znodes. A znode path is passed in the query string or the request body, never as part of the URL
+ * path.
+ */
+export const treeRoutes = {
+  'GET /api/tree/children': { right: 'view', query: childrenQuery, response: childrenPage },
+  'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
+  'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
+  'POST /api/tree/data': { right: 'view', body: readDataBody, response: readDataResult },
+  'GET /api/tree/largest': { right: 'view', response: largestNodes },
+  'GET /api/tree/access': { right: 'view', query: nodeQuery, response: accessView },
+  // Thousands of missing parents may have to be created.
+  'POST /api/tree/create': {
+    right: 'edit',
+    body: createBody,
+    response: createResult,
+    bodyLimit: BODY_BYTES,
+    timeout: 'patient',
+  },
+  'POST /api/tree/set': { right: 'edit', body: setBody, response: setResult, bodyLimit: BODY_BYTES },
+  'POST /api/tree/delete': { right: 'edit', body: deleteBody, response: deleteResult },
+  'POST /api/tree/acl': { right: 'edit', body: aclBody, response: aclResult },
+} satisfies RouteTable;
