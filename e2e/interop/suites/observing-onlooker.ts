@@ -13,12 +13,16 @@ const pollMs = 20;
 export class Onlooker {
   readonly watch: EnsembleWatch;
 
-  constructor(address: string, dataDir: string) {
+  private constructor(watch: EnsembleWatch) {
+    this.watch = watch;
+  }
+
+  static async open(address: string, dataDir: string): Promise<Onlooker> {
     const members = address.split(',').map((name, at) => {
       const port = Number(name.slice(name.lastIndexOf(':') + 1));
       return { id: at + 1, name, host: '127.0.0.1', port };
     });
-    this.watch = watchEnsemble(
+    const watch = await watchEnsemble(
       {
         members,
         label: address,
@@ -29,6 +33,7 @@ export class Onlooker {
       },
       Date.now,
     );
+    return new Onlooker(watch);
   }
 
   get view(): EnsembleView {

@@ -28,7 +28,7 @@ async function observe(report: SuiteReport, kind: ServerKind): Promise<void> {
   const dataDir = freshDirectory(`onlooker-${kind}`);
   const check = (what: string, body: () => Promise<void>): Promise<void> =>
     report.check(`three ${kind}: ${what}`, body);
-  let onlooker = new Onlooker(ensemble.address, dataDir);
+  let onlooker = await Onlooker.open(ensemble.address, dataDir);
   try {
     await check('probe and tap work with nothing configured', () => onlooker.untilSeen());
     await check('modes are those of zkServer.sh status', () => sameModes(ensemble, onlooker));
@@ -44,7 +44,7 @@ async function observe(report: SuiteReport, kind: ServerKind): Promise<void> {
       if (replica === null || replica.copies > 1) throw new Error(`${replica?.copies} whole copies`);
     });
     await onlooker.close();
-    onlooker = new Onlooker(ensemble.address, dataDir);
+    onlooker = await Onlooker.open(ensemble.address, dataDir);
     await check('it resumes from its own history, without a copy', async () => {
       await onlooker.untilSeen();
       const { replica } = await onlooker.watch.connection();

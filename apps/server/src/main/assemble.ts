@@ -62,7 +62,7 @@ export async function assemble(options: AssembleOptions, shared: Shared): Promis
   const { name = options.state.name } = options;
   const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
   const rules = () => rulesNow(shared.team, name, options.tag ?? null);
-  const { watch, sources } = openSources(options.watched, wallMs, port);
+  const { watch, sources } = await openSources(options.watched, wallMs, port);
   const { label: connection, ensemble } = options.watched;
   const plant = new Plant(watch.hub, nodeReaderOf(watch.client, watch.reader.kindOf));
   const members = new MemberNotices(watch);

@@ -108,15 +108,15 @@ export interface EnsembleWatch {
  * Observes an ensemble by polling its members' status and through a ZooKeeper client. Embedded members also report
  * their events directly.
  */
-export function watchEnsemble(
+export async function watchEnsemble(
   watched: WatchedEnsemble,
   wallMs: () => number,
   ask: Ask = askFourLetterWord,
-): EnsembleWatch {
+): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble } = watched;
   const members = [...watched.members];
   const clients = watched.clients ?? EnsembleClients.plain(members);
-  const kept = new FailoverLog(watched.quorumObserver?.directory ?? null, wallMs);
+  const kept = await FailoverLog.open(watched.quorumObserver?.directory ?? null, wallMs);
   const viewModel = new EnsembleViewModel(watched, wallMs(), kept.earlier);
   const hub = new Hub(viewModel, wallMs);
   const observer = observeMembers(watched, members, clients, ask, kept.earlier);
@@ -150,7 +150,7 @@ export function watchEnsemble(
   let wasLed = false;
   observer.subscribe(({ event }, view) => {
     viewModel.take(view);
-    kept.look(view);
+    kept.update(view);
     news.look(event, view);
     quorumObserver.look(view);
     const isFailingOver = view.gap !== null || view.failovers.at(-1)?.state === 'running';

@@ -8,16 +8,16 @@ import { NamedHosts } from '../four-letter/named-hosts.ts';
 import { SessionSources } from './session-sources.ts';
 
 /** Creates the data sources for sessions: the members, their AdminServers, and the observer tap. */
-export function openSources(
+export async function openSources(
   watched: WatchedEnsemble,
   wallMs: () => number,
   port: () => number,
-): { readonly watch: EnsembleWatch; readonly sources: SessionSources } {
+): Promise<{ readonly watch: EnsembleWatch; readonly sources: SessionSources }> {
   const { adminPorts, members: named, ensemble } = watched;
   const hosts = new NamedHosts({ named, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
   const ask = admin === null ? askFourLetterWord : askOrAdmin(askFourLetterWord, admin);
-  const watch = watchEnsemble(watched, wallMs, ask);
+  const watch = await watchEnsemble(watched, wallMs, ask);
   const versionOf = (id: number) => watch.viewModel.current.members.find((each) => each.id === id)?.version;
   const isKeeper = (id: number) => versionOf(id)?.startsWith('ClickHouse Keeper') === true;
   const endKeepers =

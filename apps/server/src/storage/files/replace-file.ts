@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { makeFolder } from './make-folder.ts';
 
 /** Writes a file completely or not at all, readable by its owner only. */
-export async function replaceFile(file: string, text: string): Promise<void> {
+export async function replaceFile(file: string, text: string | Buffer): Promise<void> {
   await makeFolder(dirname(file));
   const part = `${file}.part`;
   const handle = await open(part, 'w', 0o600);

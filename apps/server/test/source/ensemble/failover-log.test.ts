@@ -1,9 +1,10 @@
-import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, readlink, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { EMPTY_VIEW, FAILOVERS_KEPT, type FailoverRecord } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { FailoverLog } from '../../../src/source/ensemble/failover-log.ts';
+import { openServerLog } from '../../../src/storage/files/server-log.ts';
 
 let directory: string;
 beforeEach(async () => {
@@ -25,10 +26,10 @@ function ended(id: number, state: FailoverRecord['state'] = 'ended') {
 
 /** Simulates one run of the dashboard that stores `records`. Returns the failovers that earlier runs stored. */
 async function run(...records: readonly FailoverRecord[]): Promise<readonly FailoverRecord[]> {
-  const kept = new FailoverLog(directory, Date.now);
-  kept.look({ ...EMPTY_VIEW, failovers: [...kept.earlier, ...records] });
-  await kept.close();
-  return kept.earlier;
+  const log = await FailoverLog.open(directory, Date.now);
+  log.update({ ...EMPTY_VIEW, failovers: [...log.earlier, ...records] });
+  await log.close();
+  return log.earlier;
 }
 
 it('keeps the records of elections that have ended over restarts, each once', async () => {
@@ -55,4 +56,34 @@ it('keeps as many as the page shows', async () => {
   const lines = (await readFile(join(directory, 'elections.jsonl'), 'utf8')).split('\n');
   expect(lines.length).toBeLessThanOrEqual(2 * FAILOVERS_KEPT + 1);
   expect([ids.length, ids.at(-1)]).toEqual([FAILOVERS_KEPT, 3 * FAILOVERS_KEPT]);
+});
+
+it('keeps lines of a newer version when it shortens the file', async () => {
+  const newer = '{"v":2,"election":{"id":1}}\n';
+  await appendFile(join(directory, 'elections.jsonl'), newer);
+  for (let id = 1; id <= 3 * FAILOVERS_KEPT; id += 1) await run(ended(id));
+  const text = await readFile(join(directory, 'elections.jsonl'), 'utf8');
+  expect(text).toContain(newer);
+  expect(text).not.toContain('"record":{"id":1,');
+});
+
+it('keeps the first record after a line that a crash cut off', async () => {
+  await appendFile(join(directory, 'elections.jsonl'), '{"v":1,"rec');
+  await run(ended(1));
+  expect((await run()).map(({ id }) => id)).toEqual([1]);
+});
+
+it('logs that it can neither read nor write its file, and does not replace it', async () => {
+  const file = join(directory, 'elections.jsonl');
+  // Not even root can read a link to itself, but a write could still replace it.
+  await symlink(file, file);
+  const serverLog = openServerLog(directory);
+  await run(...Array.from({ length: 3 * FAILOVERS_KEPT }, (_, at) => ended(at + 1)));
+  await serverLog.close();
+  expect(await readlink(file)).toBe(file);
+  expect((await readFile(join(directory, 'vivarium.log'), 'utf8')).split('\n')).toEqual([
+    expect.stringContaining(`${file} cannot be read (ELOOP)`),
+    `${file} cannot be written (ELOOP)`,
+    '',
+  ]);
 });

@@ -15,7 +15,7 @@ it('names the kill as the cause of a failover, even if a poll of the leader fail
   const logger = lineLogger(() => undefined);
   const ensemble = await EmbeddedEnsemble.prepare({ dataDir, size, anyPorts: true, logger });
   let doomed: number | null = null;
-  const watch = watchEnsemble(
+  const watch = await watchEnsemble(
     embeddedWatch(ensemble, join(dataDir, 'history')),
     Date.now,
     async (at, word) => {
