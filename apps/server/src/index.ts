@@ -1,7 +1,7 @@
 export { Accounts, accountName } from './auth/login/accounts.ts';
 export { ApiTokens, isTokenName } from './auth/login/api-tokens.ts';
 export { PASSWORD_MIN } from './auth/login/passwords.ts';
-export { RIGHTS } from './http/guard-for.ts';
+export { RIGHTS } from './base/principal.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';
 export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import type { DeclaredAlerts } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
-import { type Serving, serve } from '../src/main/server.ts';
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';
+import { type Serving, serve } from './serve.ts';
 import { SlowLink } from './slow-link.ts';
 
 export interface TestDashboard {
@@ -56,7 +56,6 @@ export async function startTestDashboard({
   const link = delayMs === 0 ? null : await SlowLink.before(port, delayMs);
   const serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {

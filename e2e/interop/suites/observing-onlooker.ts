@@ -4,6 +4,7 @@ import {
   type EnsembleWatch,
   watchEnsemble,
 } from '../../../apps/server/src/source/ensemble/watch-ensemble.ts';
+import { Hub } from '../../../apps/server/src/stream/hub.ts';
 import { fourLetterWord } from '../../harness/index.ts';
 
 const patienceMs = 60_000;
@@ -31,17 +32,18 @@ export class Onlooker {
         embedded: false,
         quorumObserver: { probe: true, tap: true, directory: dataDir },
       },
+      new Hub(Date.now),
       Date.now,
     );
     return new Onlooker(watch);
   }
 
   get view(): EnsembleView {
-    return this.watch.viewModel.current;
+    return this.watch.status.viewModel.current;
   }
 
   get tree(): DataTree {
-    const { tree } = this.watch.quorumObserver;
+    const { tree } = this.watch.transactions;
     if (tree === null) throw new Error('there is no replica');
     return tree;
   }
@@ -59,7 +61,7 @@ export class Onlooker {
     await this.until('probe and tap', () => {
       const { means, verdict } = this.view;
       const isOn = means['election-probe'].name === 'on' && means['observer-tap'].name === 'on';
-      return isOn && this.watch.quorumObserver.isStreaming && verdict.kind === 'led';
+      return isOn && this.watch.transactions.isStreaming && verdict.kind === 'led';
     }).catch((error: unknown) => {
       throw new Error(`${String(error)}: ${JSON.stringify({ before: view.means, after: this.view.means })}`);
     });
@@ -77,7 +79,7 @@ export class Onlooker {
   /** Returns each member's own count of the elections that it has entered (`zk_looking_count` in `mntr`). */
   async looks(): Promise<(string | undefined)[]> {
     const answers = await Promise.all(
-      this.watch.members.map(({ port }) => fourLetterWord(port, 'mntr', 5_000)),
+      this.watch.status.members.map(({ port }) => fourLetterWord(port, 'mntr', 5_000)),
     );
     return answers.map((text) => /^zk_looking_count\t(\d+)/m.exec(text)?.[1]);
   }

@@ -40,14 +40,14 @@ async function observe(report: SuiteReport, kind: ServerKind): Promise<void> {
     await check('a tree is written after it', () => makeTree(ensemble.address, '/after', 100));
     await check('the replica is the tree after it', () => compareReplica(ensemble, onlooker));
     await check('one whole copy at most', async () => {
-      const { replica } = await onlooker.watch.connection();
+      const { replica } = await onlooker.watch.status.connection();
       if (replica === null || replica.copies > 1) throw new Error(`${replica?.copies} whole copies`);
     });
     await onlooker.close();
     onlooker = await Onlooker.open(ensemble.address, dataDir);
     await check('it resumes from its own history, without a copy', async () => {
       await onlooker.untilSeen();
-      const { replica } = await onlooker.watch.connection();
+      const { replica } = await onlooker.watch.status.connection();
       if (replica?.copies !== 0) throw new Error(`${replica?.copies} whole copies`);
       await compareReplica(ensemble, onlooker);
     });
@@ -76,7 +76,7 @@ async function votesStay(ensemble: Ensemble, onlooker: Onlooker): Promise<void> 
   const before = await onlooker.looks();
   const { verdict, epoch } = onlooker.view;
   for (let turn = 0; turn < 20; turn += 1) {
-    onlooker.watch.quorumObserver.hurry();
+    onlooker.watch.transactions.hurry();
     await delay(100);
   }
   const after = await onlooker.looks();

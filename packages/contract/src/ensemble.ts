@@ -268,11 +268,32 @@ export type StandingView = Static<typeof standingView>;
 /** Number of voters and observers of the embedded ensemble. The page uses them to translate the English `label`. */
 export const embeddedSize = Type.Object({ voters: Type.Integer(), observers: Type.Integer() }, closed);
 
+/**
+ * Something that only some ensembles allow.
+ * - `controls`: members can be killed, paused and cut off.
+ * - `reconfig`: members can be added and removed.
+ * - `closeSessions`: sessions of other clients can be closed.
+ * - `sandbox`: the tree is for experiments, so the demo may write to it.
+ * - `memberEvents`: members report their own events and faults.
+ * - `freeQueries`: requests cost the members nothing, so pages may repeat them without asking the user.
+ */
+const capability = Type.Union([
+  Type.Literal('controls'),
+  Type.Literal('reconfig'),
+  Type.Literal('closeSessions'),
+  Type.Literal('sandbox'),
+  Type.Literal('memberEvents'),
+  Type.Literal('freeQueries'),
+]);
+export type Capability = Static<typeof capability>;
+
 export const ensembleView = Type.Object(
   {
     label: Type.String(),
     embeddedSize: Type.Optional(embeddedSize),
     embedded: Type.Boolean(),
+    /** Present in the stream's reset message. */
+    capabilities: Type.Optional(Type.Array(capability)),
     /**
      * How and how often the members are polled, which limits the precision of their metrics. `stratumMs` is the time
      * that one bar of the transaction timeline covers. It is present only if it differs from `intervalMs`.

@@ -152,6 +152,7 @@ export {
 } from './demo.ts';
 export { isHashedDigest, isPlainDigest } from './digest-id.ts';
 export {
+  type Capability,
   type ClientView,
   type CutLink,
   clientView,

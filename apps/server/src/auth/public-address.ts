@@ -1,15 +1,21 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type FaultError, refuse } from '../base/faults.ts';
-import type { Shared } from '../main/shared.ts';
+import type { TeamSettings } from '../base/team-settings.ts';
 
-type Served = Pick<Shared, 'team' | 'port'>;
+/** The settings from which the server's address follows. */
+export interface Served {
+  /** Team configuration; null for a single-user dashboard, whose printed sign-in URL grants all rights. */
+  readonly team: TeamSettings | null;
+  /** The port of the server; known once it listens. */
+  readonly port: () => number;
+}
 
 /** Loopback hosts, which no other site can use. Any port is accepted, because an SSH tunnel may change it. */
 const LOOPBACK = /^(?:127\.0\.0\.1|localhost|\[::1\]):\d{1,5}$/i;
 const LOOPBACK_NAMES = ['127.0.0.1', 'localhost', '[::1]'];
 
 /** Returns the configured public URL of a team server; null with `vivarium up`, which listens only on loopback. */
-function publicUrlOf({ team }: Pick<Shared, 'team'>): URL | null {
+function publicUrlOf({ team }: Pick<Served, 'team'>): URL | null {
   return team?.current().server.publicUrl ?? null;
 }
 
@@ -22,7 +28,7 @@ export function addressOf(served: Served): string {
 }
 
 /** Returns the base path of the dashboard's URL, with a slash at both ends. */
-export function basePathOf(served: Pick<Shared, 'team'>): string {
+export function basePathOf(served: Pick<Served, 'team'>): string {
   return publicUrlOf(served)?.pathname ?? '/';
 }
 

@@ -1,4 +1,6 @@
-import type { Right } from '@vivarium/contract';
+import { type Right, right } from '@vivarium/contract';
+
+export const RIGHTS: readonly Right[] = right.anyOf.map((each) => each.const);
 
 /** The person or session on whose behalf a request is made. */
 export interface Principal {

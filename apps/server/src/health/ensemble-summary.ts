@@ -1,7 +1,7 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import type { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import type { Series } from '../history/series/open-series.ts';
-import type { EnsembleWatch } from '../source/ensemble/watch-ensemble.ts';
+import type { EnsembleViewModel } from '../source/ensemble/view-model.ts';
 import type { Alerts } from './alerts/open-alerts.ts';
 import { cardState } from './ensemble-card.ts';
 import { LastHour } from './last-hour.ts';
@@ -20,7 +20,7 @@ export interface SummaryDeps {
   readonly name: string;
   readonly title: string;
   readonly tag: string | null;
-  readonly watch: Pick<EnsembleWatch, 'viewModel'>;
+  readonly viewModel: EnsembleViewModel;
   readonly applications: ApplicationRegistry;
   readonly series: Series;
   readonly alerts: Alerts;
@@ -45,10 +45,13 @@ export class EnsembleSummary {
 
   /** Returns the ensemble's card for the list of ensembles. The caller adds `openBy` and `isAdded`. */
   card(): Omit<EnsembleCard, 'openBy' | 'isAdded'> {
-    const { name, title, tag, watch, alerts, wallMs } = this.#deps;
-    const { viewModel } = watch;
+    const { name, title, tag, viewModel, alerts, wallMs } = this.#deps;
     this.#search();
-    const facts = { nowMs: wallMs(), txnBuckets: viewModel.txnBuckets(RATE_BUCKETS), alerts: alerts.view().firing };
+    const facts = {
+      nowMs: wallMs(),
+      txnBuckets: viewModel.txnBuckets(RATE_BUCKETS),
+      alerts: alerts.view().firing,
+    };
     const ensemble = viewModel.view();
     const { embeddedSize } = ensemble;
     return {

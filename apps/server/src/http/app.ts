@@ -86,7 +86,7 @@ function logRefusal(
   const { method, ip, principal } = request;
   // Do not log the query string, which may contain tokens and znode paths.
   const path = request.url.split('?', 1)[0] ?? '';
-  deps.tell('refused', { code, status, method, path, who: principal.person?.id ?? principal.who, ip });
+  deps.logEvent('refused', { code, status, method, path, who: principal.person?.id ?? principal.who, ip });
 }
 
 /** The dashboard of one ensemble as a Fastify plugin. The server serves it over HTTP; tests use Fastify's `inject`. */

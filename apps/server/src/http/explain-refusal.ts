@@ -1,13 +1,14 @@
 import { type Fault, type Right, right } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { helpersFor, pathOf } from '../auth/access/explain.ts';
+import type { People } from '../auth/access/people.ts';
 import { roleFor } from '../auth/access/roles.ts';
 import { fits } from '../base/fits.ts';
-import type { ServerDeps } from '../main/deps.ts';
+import type { TeamSettings } from '../base/team-settings.ts';
 
 /** Adds the required role, and the people who have that role, to a NO_RIGHT error. */
 export function explainRefusal(
-  { team, people }: ServerDeps,
+  { team, people }: { readonly team: TeamSettings | null; readonly people: People | null },
   ensemble: string | null,
   request: FastifyRequest,
   fault: Fault,

@@ -1,28 +1,29 @@
-import { type AccessHere, type GuardView, type Right, type Role, right } from '@vivarium/contract';
+import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
 import { highest } from '../auth/access/roles.ts';
 import { wholePath } from '../auth/access/rules.ts';
-import type { Person, Principal } from '../base/principal.ts';
-import type { Deps } from '../main/deps.ts';
+import { type MayHere, type Person, type Principal, RIGHTS } from '../base/principal.ts';
+import type { TeamSettings } from '../base/team-settings.ts';
+import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import { seenFrom } from '../writes/guard/safe-mode.ts';
 
-export const RIGHTS: readonly Right[] = right.anyOf.map((each) => each.const);
-
-type OwnDeps = Pick<Deps, 'may' | 'team' | 'name' | 'writes'>;
+export interface GuardViewDeps {
+  /** Name of the ensemble. */
+  readonly name: string;
+  readonly team: TeamSettings | null;
+  readonly may: MayHere;
+  readonly writes: GuardedWrites;
+}
 
 /** Returns the safe-mode state to show to one user. If the user has signed in, it includes their access rights. */
-export function guardFor(deps: OwnDeps, principal: Principal): GuardView {
+export function guardFor(deps: GuardViewDeps, principal: Principal): GuardView {
   const view = deps.writes.safeMode.viewFor(principal);
   return principal.person === undefined
     ? view
     : { ...view, access: accessHere(deps, principal, principal.person) };
 }
 
-function accessHere(
-  { may, team, name }: Omit<OwnDeps, 'writes'>,
-  principal: Principal,
-  person: Person,
-): AccessHere {
+function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, person: Person): AccessHere {
   const rights = RIGHTS.filter((each) => may(principal, each));
   const now = team?.current();
   const declared = now?.ensembles.find((each) => each.name === name);

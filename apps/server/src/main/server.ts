@@ -3,14 +3,15 @@ import type { Right } from '@vivarium/contract';
 import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
+import { CloseStack } from '../base/close-stack.ts';
 import { STRICT } from '../base/fits.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
 import { lazyCompilers } from '../http/lazy-compilers.ts';
 import { type AssembleOptions, assemble } from './assemble.ts';
-import type { Deps, HomeDeps } from './deps.ts';
-import type { AddedEnsembles } from './ensembles/added-ensembles.ts';
+import type { Deps } from './deps.ts';
+import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
 
 export interface EnsembleOptions extends AssembleOptions {
@@ -28,60 +29,60 @@ interface Running extends ServedEnsemble {
   close(): Promise<void>;
 }
 
+export interface ServerOptions extends Omit<SharedOptions, 'port'> {
+  /** Whether users may add ensembles on the page. Default: false. */
+  readonly canAdd?: boolean;
+}
+
 /** Serves the pages of one or more ensembles at one address. */
 export class DashboardServer {
   readonly shared: Shared;
   /** Manages the ensembles that users add in the web UI; null if adding is not allowed. */
-  added: AddedEnsembles | null = null;
+  readonly added: AddedEnsembles | null;
   readonly #front: Front;
-  readonly #home: FastifyInstance;
+  readonly #stack: CloseStack;
   /** The served ensembles by name, in start order unless `arrange` has reordered them. */
   readonly #running = new Map<string, Running>();
-  readonly #trustedProxies: readonly string[];
   #port = 0;
   /** Promise chain that makes ensembles start and stop one at a time. */
   #turn: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  private constructor(
-    shared: Shared,
-    front: Front,
-    ownApp: FastifyInstance,
-    trustedProxies: readonly string[],
-  ) {
-    this.#trustedProxies = trustedProxies;
+  private constructor(options: ServerOptions, shared: Shared, front: Front, stack: CloseStack) {
+    const { canAdd = false, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
     this.#front = front;
-    this.#home = ownApp;
-  }
-
-  static async open(options: Omit<SharedOptions, 'port'>): Promise<DashboardServer> {
-    await mkdir(options.dataDir, { recursive: true });
-    const shared = await openShared({ ...options, port: () => server.port });
-    const declared = shared.team?.current().server;
-    const trusted = declared?.trustedProxies ?? [];
-    const own: HomeDeps = {
-      ...shared,
-      may: (principal, right) => shared.may(principal, right, null),
-      ensembles: () => server.ensembles,
-      added: () => server.added,
-    };
-    const ownApp = await appOf(home(own), trusted);
+    this.#stack = stack;
+    stack.defer(() => this.#removeAll());
+    this.added = canAdd ? stack.use(new AddedEnsembles({ server: this, dataDir, print, log })) : null;
     // When the configuration changes, push the write guard's state to open pages, so that they update immediately.
     shared.team?.onChange(() => {
-      for (const { deps } of server.ensembles)
+      for (const { deps } of this.ensembles)
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
     });
-    const front = new Front(ownApp, {
-      basePath: basePathOf(shared),
-      tls: declared?.tls ?? null,
-      onRenewed: (fault) =>
-        fault === null
-          ? shared.tell('certificate-renewed', {})
-          : shared.tell('certificate-refused', { fault }),
+  }
+
+  static open(options: ServerOptions): Promise<DashboardServer> {
+    return CloseStack.open(async (stack) => {
+      await mkdir(options.dataDir, { recursive: true });
+      const shared = await openShared({ ...options, port: () => server.port }, stack);
+      const routes = home({
+        ...shared,
+        may: (principal, right) => shared.may(principal, right, null),
+        ensembles: () => server.ensembles,
+        added: () => server.added,
+      });
+      const front = new Front(stack.use(await appOf(routes, shared)), {
+        basePath: basePathOf(shared),
+        tls: shared.team?.current().server.tls ?? null,
+        onRenewed: (fault) =>
+          fault === null
+            ? shared.logEvent('certificate-renewed', {})
+            : shared.logEvent('certificate-refused', { fault }),
+      });
+      const server: DashboardServer = new DashboardServer(options, shared, stack.use(front), stack);
+      return server;
     });
-    const server: DashboardServer = new DashboardServer(shared, front, ownApp, trusted);
-    return server;
   }
 
   get port(): number {
@@ -136,38 +137,28 @@ export class DashboardServer {
     return entryUrl(this.shared.secrets, addressOf(this.shared), rights);
   }
 
-  async close(): Promise<void> {
+  close(): Promise<void> {
     this.#isClosed = true;
-    this.added?.close();
     this.#front.refuse();
-    await this.#inTurn(async () => {
-      for (const name of [...this.#running.keys()]) await this.#remove(name);
-    });
-    await this.#home.close();
-    this.#front.close();
-    await this.shared.people?.close();
-    await this.shared.audit.close();
+    return this.#stack.close();
   }
 
-  async #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {
-    const { deps, close } = await assemble(options, this.shared);
-    const { name } = deps;
-    const app = await appOf(dashboard(deps), this.#trustedProxies).catch(async (error: unknown) => {
-      await close();
-      throw error;
+  #add({ demo = false, ...options }: EnsembleOptions): Promise<ServedEnsemble> {
+    return CloseStack.open(async (stack) => {
+      const deps = await assemble(options, this.shared, stack);
+      const app = stack.use(await appOf(dashboard(deps), this.shared));
+      const running = { name: deps.name, deps, close: () => stack.close() };
+      this.#running.set(deps.name, running);
+      this.#front.set(deps.name, app);
+      if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);
+      return running;
     });
-    const running = {
-      name,
-      deps,
-      async close() {
-        await app.close();
-        await close();
-      },
-    };
-    this.#running.set(name, running);
-    this.#front.set(name, app);
-    if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);
-    return running;
+  }
+
+  #removeAll(): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const name of [...this.#running.keys()]) await this.#remove(name);
+    });
   }
 
   async #remove(name: string): Promise<void> {
@@ -183,13 +174,10 @@ export class DashboardServer {
   }
 }
 
-/**
- * Creates a Fastify app that is ready for requests but does not listen on a port. `trusted` lists the proxies whose
- * forwarded client addresses are accepted.
- */
-async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Promise<FastifyInstance> {
+/** Creates a Fastify app that is ready for requests but does not listen on a port. */
+async function appOf(plugin: FastifyPluginAsync, { trustedProxies }: Shared): Promise<FastifyInstance> {
   const app = Fastify({
-    trustProxy: trusted.length === 0 ? false : [...trusted],
+    trustProxy: trustedProxies.length === 0 ? false : [...trustedProxies],
     schemaController: { compilersFactory: lazyCompilers },
     bodyLimit: 131_072,
     ajv: { customOptions: STRICT },
@@ -199,48 +187,4 @@ async function appOf(plugin: FastifyPluginAsync, trusted: readonly string[]): Pr
   await app.register(plugin);
   await app.ready();
   return app;
-}
-
-export interface ServeOptions extends EnsembleOptions, Pick<SharedOptions, 'print'> {
-  /** Port to listen on; 0 for any free port. */
-  readonly port: number;
-  /**
-   * Listens on 0.0.0.0 instead of 127.0.0.1. Use it only in a container whose port is published on the host's loopback
-   * address.
-   */
-  readonly isPublishedOnLoopback: boolean;
-}
-
-/** A dashboard that is being served. */
-export interface Serving {
-  /** Sign-in URL with a single-use token. */
-  readonly url: string;
-  readonly port: number;
-  /** Returns a new single-use sign-in URL, for another browser. It grants `rights`, by default all. */
-  newUrl(rights?: ReadonlySet<Right>): string;
-  close(): Promise<void>;
-}
-
-/** Serves the page of one ensemble. */
-export async function serve({
-  port,
-  isPublishedOnLoopback,
-  print,
-  ...ensemble
-}: ServeOptions): Promise<Serving> {
-  const { dataDir, log } = ensemble;
-  const server = await DashboardServer.open({ dataDir, log, ...(print === undefined ? {} : { print }) });
-  try {
-    await server.add(ensemble);
-    await server.listen(port, isPublishedOnLoopback ? '0.0.0.0' : '127.0.0.1');
-  } catch (error) {
-    await server.close();
-    throw error;
-  }
-  return {
-    url: server.newUrl(),
-    port: server.port,
-    newUrl: (rights) => server.newUrl(rights),
-    close: () => server.close(),
-  };
 }

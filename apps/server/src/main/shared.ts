@@ -4,8 +4,10 @@ import { mayByLines } from '../auth/access/lines.ts';
 import { People } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
-import { addressOf } from '../auth/public-address.ts';
+import { addressOf, type Served } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
+import type { CloseStack } from '../base/close-stack.ts';
+import type { LogEvent } from '../base/log-event.ts';
 import { type May, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import type { DeclaredRoute } from '../http/openapi.ts';
@@ -15,14 +17,10 @@ import { SessionAliases } from '../storage/session-aliases.ts';
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 
 /** Parts that all ensembles of a server share. */
-export interface Shared {
-  /** The port of the server; known once it listens. */
-  readonly port: () => number;
+export interface Shared extends Served {
   readonly wallMs: () => number;
   readonly secrets: Secrets;
   readonly may: May;
-  /** Team configuration; null for a single-user dashboard, whose printed sign-in URL grants all rights. */
-  readonly team: TeamSettings | null;
   /** The sign-in methods; null for a single-user dashboard. */
   readonly login: TeamLogin | null;
   /** People who have signed in; null for a single-user dashboard. */
@@ -33,32 +31,34 @@ export interface Shared {
   readonly printNewUrl: () => void;
   /** Routes that belong to no ensemble. Collected at startup, and added to each ensemble's OpenAPI document. */
   readonly serverRoutes: DeclaredRoute[];
+  /** The proxies whose forwarded client addresses are accepted, as configured at the start. */
+  readonly trustedProxies: readonly string[];
   /** Folder of the built web app; null if no web app is served, as in API tests. */
   readonly webRoot: string | null;
   /** Logs errors of this program. */
   readonly log: (text: string) => void;
   /** Logs events for operators: sign-ins, refused requests and configuration changes. */
-  readonly tell: Tell;
+  readonly logEvent: LogEvent;
 }
-
-/** Logs an event. Each entry of `facts` becomes a field of the JSON log line. */
-export type Tell = (event: string, facts: Readonly<Record<string, unknown>>) => void;
 
 export interface SharedOptions {
   readonly dataDir: string;
   readonly port: () => number;
   readonly log: (text: string) => void;
   readonly team?: TeamSettings;
-  readonly tell?: Tell;
+  readonly logEvent?: LogEvent;
   /** Prints lines for the person who runs the server. */
   readonly print?: (line: string) => void;
 }
 
-export async function openShared({ dataDir, port, log, print, team, tell }: SharedOptions): Promise<Shared> {
+export async function openShared(
+  { dataDir, port, log, print, team, logEvent }: SharedOptions,
+  stack: CloseStack,
+): Promise<Shared> {
   const wallMs = Date.now;
   const login = team === undefined ? null : openTeamLogin(dataDir, team, wallMs);
   const secrets = new Secrets(wallMs, login?.secrets);
-  const people = team === undefined ? null : await People.open(dataDir, wallMs);
+  const people = team === undefined ? null : stack.use(await People.open(dataDir, wallMs));
   return {
     port,
     wallMs,
@@ -67,7 +67,7 @@ export async function openShared({ dataDir, port, log, print, team, tell }: Shar
     team: team ?? null,
     login,
     people,
-    audit: await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs),
+    audit: stack.use(await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs)),
     aliases: await SessionAliases.open(join(dataDir, 'alias.key')),
     printNewUrl: newUrlPrinter(
       secrets,
@@ -76,8 +76,9 @@ export async function openShared({ dataDir, port, log, print, team, tell }: Shar
       wallMs,
     ),
     serverRoutes: [],
+    trustedProxies: team?.current().server.trustedProxies ?? [],
     webRoot: WEB_ROOT,
     log,
-    tell: tell ?? (() => undefined),
+    logEvent: logEvent ?? (() => undefined),
   };
 }

@@ -1,19 +1,18 @@
-import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { claimPort } from '@vivarium/client';
 import { type DeclaredAlerts, loadAlerts } from '@vivarium/config';
+import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
+import { CloseStack } from '../base/close-stack.ts';
 import { KNOWN_RULES } from '../health/alerts/alert-evaluator.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';
-import { refuseNewer } from '../storage/files/refuse-newer.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
-import { FolderLock } from '../storage/state/folder-lock.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
-import { AddedEnsembles } from './ensembles/added-ensembles.ts';
+import { openDataFolder } from './data-folder.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
-import { DashboardServer, type Serving } from './server.ts';
+import { DashboardServer } from './server.ts';
 
 const DEFAULT_PORT = 8080;
 const DEFAULT_DATA_DIR = '.vivarium';
@@ -21,9 +20,15 @@ const PORTS_TRIED = 100;
 /** Longest wait for the members to start before the page's URL is printed anyway, ms. */
 const SLOW_START_MS = 3_000;
 
-export interface Dashboard extends Pick<Serving, 'url' | 'port' | 'newUrl' | 'close'> {
+export interface Dashboard {
+  /** Sign-in URL with a single-use token. */
+  readonly url: string;
+  readonly port: number;
   /** The connect string for ZooKeeper clients: `host:port` of every member. */
   readonly member: string;
+  /** Returns a new single-use sign-in URL, for another browser. It grants `rights`, by default all. */
+  newUrl(rights?: ReadonlySet<Right>): string;
+  close(): Promise<void>;
 }
 
 /**
@@ -36,86 +41,51 @@ export async function startDashboard(options: DashboardOptions = {}): Promise<Da
   const external = await connectedEnsemble(options);
   const { alertsFile } = options;
   const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
-  await mkdir(dataDir, { recursive: true, mode: 0o700 });
-  const lock = await FolderLock.take(dataDir);
-  const claims: (() => void)[] = [];
-  const release = async (): Promise<void> => {
-    for (const giveUp of claims) giveUp();
-    await lock.release();
-  };
-  try {
-    await refuseNewer(dataDir);
-    const dashboard = await startIn(dataDir, lock, claims, external, { ...options, ...alerts });
-    const close = async (): Promise<void> => {
-      await dashboard.close().finally(release);
-    };
-    return { ...dashboard, close };
-  } catch (error) {
-    await release();
-    throw error;
-  }
+  return CloseStack.open((stack) => start(stack, dataDir, external, { ...options, ...alerts }));
 }
 
-/**
- * Starts the dashboard in a data folder that the caller has locked. Appends to `claims` the functions that unregister
- * the members' client ports; see `claimsOf`.
- */
-async function startIn(
+async function start(
+  stack: CloseStack,
   dataDir: string,
-  lock: FolderLock,
-  claims: (() => void)[],
   external: ConnectedEnsemble | null,
   options: DashboardOptions & { readonly alerts?: DeclaredAlerts },
 ): Promise<Dashboard> {
   const print = options.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
+  const lock = await openDataFolder(dataDir, stack);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
-  const { add: log, close: closeLog } = openServerLog(dataDir);
-  const server = await DashboardServer.open({ dataDir, log, print });
-  let ensemble: EmbeddedEnsemble | null = null;
+  const { add: log } = stack.use(openServerLog(dataDir));
   const taken: number[] = [];
-  try {
-    if (external === null) {
-      ensemble = await prepare(options, dataDir, log, taken);
-      claims.push(...claimsOf(ensemble));
-      await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
-    } else await openConnected(server, external, { ...options, dataDir, log, print });
-    server.added = new AddedEnsembles({ server, dataDir, print, log });
-    await listen(server, options, taken);
-    server.added.start();
-    await lock.serves(`http://127.0.0.1:${server.port}`);
-    const url = server.newUrl();
-    const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);
-    await ensemble?.start().finally(() => clearTimeout(early));
-    clearTimeout(early);
-    const member = external?.clients.connectString ?? connectStringOf(ensemble);
-    if (taken.length > 0)
-      print(`Other programs use port ${taken.join(', ')}; --port and --client-port choose others`);
-    print(`ZooKeeper clients connect to ${member}; data are in ${dataDir}`);
-    for (const line of remarks(external, options)) print(line);
-    print(`Vivarium is at ${url}`);
-    return {
-      url,
-      port: server.port,
-      member,
-      newUrl: (rights) => server.newUrl(rights),
-      async close() {
-        await server.close();
-        await ensemble?.stop();
-        await closeLog();
-      },
-    };
-  } catch (error) {
-    await server.close();
-    throw error;
+  const ensemble = external === null ? await prepare(options, dataDir, log, taken) : null;
+  if (ensemble !== null) {
+    // Register the client ports, so that clients in this process never talk to another program that binds the port of
+    // a stopped member.
+    for (const { clientPort } of ensemble.members)
+      stack.defer(claimPort(clientPort, () => ensemble.holds(clientPort)));
+    stack.defer(() => ensemble.stop());
   }
-}
-
-/**
- * Registers the members' client ports, so that clients in this process never talk to another program that binds the
- * port of a stopped member. Returns the functions that unregister the ports.
- */
-function claimsOf(ensemble: EmbeddedEnsemble): (() => void)[] {
-  return ensemble.members.map(({ clientPort }) => claimPort(clientPort, () => ensemble.holds(clientPort)));
+  const server = stack.use(await DashboardServer.open({ dataDir, log, print, canAdd: true }));
+  if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
+  if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
+  await listen(server, options, taken);
+  server.added?.start();
+  await lock.serves(`http://127.0.0.1:${server.port}`);
+  const url = server.newUrl();
+  const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);
+  await ensemble?.start().finally(() => clearTimeout(early));
+  clearTimeout(early);
+  const member = external?.clients.connectString ?? connectStringOf(ensemble);
+  if (taken.length > 0)
+    print(`Other programs use port ${taken.join(', ')}; --port and --client-port choose others`);
+  print(`ZooKeeper clients connect to ${member}; data are in ${dataDir}`);
+  for (const line of remarks(external, options)) print(line);
+  print(`Vivarium is at ${url}`);
+  return {
+    url,
+    port: server.port,
+    member,
+    newUrl: (rights) => server.newUrl(rights),
+    close: () => stack.close(),
+  };
 }
 
 function connectStringOf(ensemble: EmbeddedEnsemble | null): string {

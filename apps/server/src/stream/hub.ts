@@ -2,14 +2,11 @@ import { randomBytes } from 'node:crypto';
 import {
   BATCH_MS,
   type Change,
-  type DataSourceView,
   EVENTS_KEPT,
   type EventView,
   type FollowedRecipe,
   type ResetMessage,
-  TXN_BUCKETS_KEPT,
 } from '@vivarium/contract';
-import type { EnsembleViewModel } from '../source/ensemble/view-model.ts';
 import { Pending } from './pending.ts';
 import { Ring } from './ring.ts';
 
@@ -39,19 +36,13 @@ export interface Subscriber {
   recipes?(): readonly FollowedRecipe[];
 }
 
-/** Returns the jobs and the write protection state, to be included in a `ResetMessage` (a page's complete state). */
-export type WriteState = () => Pick<ResetMessage, 'jobs' | 'guard'>;
-
-const NO_WRITE_STATE: ReturnType<WriteState> = {
-  jobs: [],
-  guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
-};
+/** The parts of a page's complete state that the hub does not hold itself. */
+export type PageState = Pick<ResetMessage, 'ensemble' | 'strata' | 'jobs' | 'guard' | 'means'>;
 
 /** Gives each change a sequence number and broadcasts it to all connected pages. Each page receives at its own pace. */
 export class Hub {
   /** Id of this run of the server. Sequence numbers from another run are invalid here. */
   readonly stream = randomBytes(9).toString('base64url');
-  readonly #viewModel: EnsembleViewModel;
   readonly #wallMs: () => number;
   readonly #ring = new Ring<Change>(CHANGES_KEPT);
   readonly #pending = new Pending();
@@ -64,22 +55,9 @@ export class Hub {
   #second = { startMs: 0, listed: 0, thinned: null as EventView | null };
   #batch: ReturnType<typeof setTimeout> | undefined;
   #flushedAtMs = 0;
-  #writeState: WriteState = () => NO_WRITE_STATE;
-  #means: () => DataSourceView[] = () => [];
 
-  constructor(viewModel: EnsembleViewModel, wallMs: () => number) {
-    this.#viewModel = viewModel;
+  constructor(wallMs: () => number) {
     this.#wallMs = wallMs;
-  }
-
-  /** Sets the callback that returns the jobs and the write protection state. Both are sent in every `ResetMessage`. */
-  attach(writeState: WriteState): void {
-    this.#writeState = writeState;
-  }
-
-  /** Sets the callback that returns the status of each data source. The status is sent in every `ResetMessage`. */
-  seenBy(means: () => DataSourceView[]): void {
-    this.#means = means;
   }
 
   get seq(): number {
@@ -207,18 +185,15 @@ export class Hub {
   }
 
   /** Returns the complete state. It is sent to newly connected pages and to pages that missed too many changes. */
-  reset(): ResetMessage {
+  reset<State extends Partial<PageState>>(state: State): Omit<ResetMessage, keyof PageState> & State {
     this.#settle();
     return {
       type: 'reset',
       stream: this.stream,
       seq: this.seq,
       nowMs: this.#wallMs(),
-      ensemble: this.#viewModel.view(),
       events: [...this.#events],
-      strata: this.#viewModel.txnBuckets(TXN_BUCKETS_KEPT),
-      ...this.#writeState(),
-      means: this.#means(),
+      ...state,
     };
   }
 

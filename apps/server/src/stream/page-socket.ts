@@ -15,7 +15,7 @@ import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
 import { batchText } from './batch-text.ts';
-import type { Hub, Subscriber } from './hub.ts';
+import type { Hub, PageState, Subscriber } from './hub.ts';
 import { merged, Throttle } from './throttle.ts';
 
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
@@ -28,6 +28,7 @@ const MESSAGES_PER_SECOND_MAX = 50;
 export interface PageSocketOptions {
   readonly socket: WebSocket;
   readonly hub: Hub;
+  readonly state: () => PageState;
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
   /** Redeems the single-use ticket from the page's first message; returns false to refuse the socket. */
@@ -64,7 +65,7 @@ export class PageSocket implements Subscriber {
   #recipes: readonly FollowedRecipe[] = [];
   #seq = 0;
   readonly #throttle = new Throttle();
-  /** Sequence number of the last change that was reported to `#pace`, which limits how often the page gets updates. */
+  /** Sequence number of the last change that was reported to `#throttle`, which limits how often the page gets updates. */
   #notedSeq = 0;
   #isAdmitted = false;
   /** When sending stopped because the socket's send buffer was full; null while sending works. */
@@ -217,8 +218,8 @@ export class PageSocket implements Subscriber {
   }
 
   #reset(): void {
-    const { hub, shown } = this.#options;
-    const message = hub.reset();
+    const { hub, state, shown } = this.#options;
+    const message = hub.reset(state());
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
     this.#seq = message.seq;

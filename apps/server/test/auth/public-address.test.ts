@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { Served } from '../../src/auth/public-address.ts';
 import { addressOf, checkedHost, originRefusal, ownOrigin } from '../../src/auth/public-address.ts';
 import { FaultError } from '../../src/base/faults.ts';
-import type { Shared } from '../../src/main/shared.ts';
 
-const at = (publicUrl: string | null): Pick<Shared, 'team' | 'port'> => ({
+const at = (publicUrl: string | null): Pick<Served, 'team' | 'port'> => ({
   port: () => 8080,
   team:
     publicUrl === null
@@ -11,7 +11,7 @@ const at = (publicUrl: string | null): Pick<Shared, 'team' | 'port'> => ({
       : ({
           current: () => ({ server: { publicUrl: new URL(publicUrl) } }),
           onChange: () => undefined,
-        } as unknown as Shared['team']),
+        } as unknown as Served['team']),
 });
 
 /** Returns the code of the refusal; null if the host is accepted. */

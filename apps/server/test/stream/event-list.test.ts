@@ -1,20 +1,16 @@
 import { EVENTS_KEPT } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { EnsembleViewModel } from '../../src/source/ensemble/view-model.ts';
 import { Hub } from '../../src/stream/hub.ts';
 
 it('the event list keeps events of members, however many znodes are written', () => {
   let nowMs = 0;
-  const hub = new Hub(
-    new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0),
-    () => nowMs,
-  );
+  const hub = new Hub(() => nowMs);
   hub.tell('modeChanged', { member: 'zk-1' });
   for (let at = 0; at < 3 * EVENTS_KEPT; at += 1) {
     nowMs += 100;
     hub.tell('znodeChanged', { path: `/${at}` });
   }
-  const { events } = hub.reset();
+  const { events } = hub.reset({});
   hub.close();
   expect(events.length).toBe(EVENTS_KEPT);
   expect([events[0]?.what, events.at(-1)?.path]).toEqual(['modeChanged', `/${3 * EVENTS_KEPT - 1}`]);

@@ -5,7 +5,7 @@ import { type PageMessage, QUEUE_BYTES_MAX, type ServerMessage } from '@vivarium
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket, WebSocketServer } from 'ws';
 import { EnsembleViewModel } from '../../src/source/ensemble/view-model.ts';
-import { Hub } from '../../src/stream/hub.ts';
+import { Hub, type PageState } from '../../src/stream/hub.ts';
 import { PageSocket } from '../../src/stream/page-socket.ts';
 
 /** Enough batches to fill the system's socket buffers several times. */
@@ -14,6 +14,14 @@ const CHANGES = 100;
 const NAME = 'x'.repeat(4_000);
 
 let nowMs: number;
+const STATE: PageState = {
+  ensemble: new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0).view(),
+  strata: [],
+  jobs: [],
+  guard: { connection: '', mode: 'locked', unlockedUntilMs: null, prefixes: [] },
+  means: [],
+};
+
 let hub: Hub;
 let http: Server;
 let sockets: WebSocketServer;
@@ -41,6 +49,7 @@ class Page {
     new PageSocket({
       socket: ours,
       hub,
+      state: () => STATE,
       admit: () => true,
       noSession: 'NO_SESSION',
       isWelcome: () => true,
@@ -88,10 +97,7 @@ class Page {
 
 beforeEach(async () => {
   nowMs = 1_000_000;
-  hub = new Hub(
-    new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, nowMs),
-    () => nowMs,
-  );
+  hub = new Hub(() => nowMs);
   http = createServer().listen(0, '127.0.0.1');
   sockets = new WebSocketServer({ server: http, perMessageDeflate: false });
   pages = [];

@@ -7,8 +7,7 @@ import type {
   AccessStep,
   Right,
 } from '@vivarium/contract';
-import { isWrite, type Person } from '../../base/principal.ts';
-import { RIGHTS } from '../../http/guard-for.ts';
+import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
 import { isAllowed, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';
 import type { KnownPerson } from './people.ts';
 import { grants, highest, roleFor } from './roles.ts';

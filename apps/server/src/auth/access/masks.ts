@@ -1,12 +1,17 @@
 import type { NodeHistory, NodeView, RecipeView } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import type { Principal } from '../../base/principal.ts';
-import type { Deps } from '../../main/deps.ts';
-import { recordLook } from './record-look.ts';
+import type { MayHere, Principal } from '../../base/principal.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { recordReveal } from './record-reveal.ts';
 import type { EnsembleRules } from './rules.ts';
 
-type OwnDeps = Pick<Deps, 'rules' | 'may' | 'audit' | 'connection'>;
+export interface MaskDeps {
+  readonly rules: () => EnsembleRules;
+  readonly may: MayHere;
+  readonly audit: AuditLog;
+  readonly connection: string;
+}
 
 /**
  * Returns whether to mask the data of the znode at `path`. If the user asks to see masked data (`wantsToSee`), they
@@ -15,7 +20,7 @@ type OwnDeps = Pick<Deps, 'rules' | 'may' | 'audit' | 'connection'>;
  * @throws NO_RIGHT, AUDIT_FAILED
  */
 export async function isHidden(
-  deps: OwnDeps,
+  deps: MaskDeps,
   path: string,
   author: Author,
   wantsToSee: boolean,
@@ -23,7 +28,7 @@ export async function isHidden(
   if (!deps.rules().hides(path)) return false;
   if (!wantsToSee) return true;
   if (!deps.may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
-  await recordLook(deps, path, author);
+  await recordReveal(deps, path, author);
   return false;
 }
 
@@ -33,7 +38,7 @@ export async function isHidden(
  *
  * @throws NO_RIGHT
  */
-export function permitCopy({ rules, may }: OwnDeps, path: string, principal: Principal): void {
+export function permitCopy({ rules, may }: MaskDeps, path: string, principal: Principal): void {
   if (rules().hidesBelow(path) && !may(principal, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
 }
 

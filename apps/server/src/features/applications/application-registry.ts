@@ -1,9 +1,11 @@
+import type { ZooKeeper } from '@vivarium/client';
 import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
 import { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { Cached } from '../../base/cached.ts';
 import { inParallel } from '../../base/in-parallel.ts';
-import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { Hub } from '../../stream/hub.ts';
+import type { ReplicaSource } from '../../tree/replica.ts';
 import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
 import { lineName } from '../recipes/line-name.ts';
 import { GENERAL_RECOGNISERS, RECOGNISERS } from './all-recognisers.ts';
@@ -49,7 +51,7 @@ interface Looked {
 
 export interface ApplicationRegistryDeps {
   /** `client` returns the connected client, and throws CONNECTIONLOSS if there is no connection. */
-  readonly ensemble: Pick<EnsembleWatch, 'client' | 'replica' | 'hub'>;
+  readonly ensemble: { readonly client: () => ZooKeeper; readonly replica: ReplicaSource; readonly hub: Hub };
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
 }

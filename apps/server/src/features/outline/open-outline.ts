@@ -1,5 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
-import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { LiveSource } from '../../source/source.ts';
+import type { Hub } from '../../stream/hub.ts';
 import type { ApplicationRegistry } from '../applications/application-registry.ts';
 import type { RecipeRegistry } from '../recipes/recipe-registry.ts';
 import { askedSource } from './asked-source.ts';
@@ -24,12 +25,12 @@ const COUNTED_MAX = 200_000;
  * of the tree if there is one, otherwise from the ensemble.
  */
 export function openOutline(
-  watch: EnsembleWatch,
+  hub: Hub,
+  { znodes, status: { viewModel }, transactions, writer: { client } }: LiveSource,
   applications: ApplicationRegistry,
   recipes: RecipeRegistry,
   wallMs: () => number,
 ): Outline {
-  const { hub, viewModel, client, quorumObserver } = watch;
   const nodeCount = (): number | null => {
     const counts = viewModel.current.members.flatMap(({ nodeCount: count }) => count ?? []);
     return counts.length === 0 ? null : Math.max(...counts);
@@ -45,10 +46,10 @@ export function openOutline(
   let lookedAtMs = Number.NEGATIVE_INFINITY;
   return new Outline({
     hub,
-    reader: nodeReaderOf(client, watch.reader.kindOf),
+    reader: nodeReaderOf(client, znodes.kindOf),
     nodeCount,
     async sizes(known) {
-      const counts = watch.replica() === null ? null : quorumObserver.counts;
+      const counts = transactions.replica() === null ? null : transactions.counts;
       if (counts !== null) {
         await counts.ready();
         return countedSource(counts);

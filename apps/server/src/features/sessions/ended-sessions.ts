@@ -1,7 +1,7 @@
 import type { EndedSession, EndedSessions as EndedView } from '@vivarium/contract';
 import { hex64, OpCode } from '@vivarium/jute';
 import type { TxnListener } from '@vivarium/observe';
-import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
+import type { Transactions } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { NOBODY_ASKED } from '../recipes/reign-end.ts';
 
@@ -15,7 +15,7 @@ interface Ended extends Omit<EndedSession, 'alias' | 'id' | 'client'> {
 }
 
 export interface EndedSessionsOptions {
-  readonly quorumObserver: Pick<QuorumObserver, 'listen' | 'reader' | 'tree'>;
+  readonly transactions: Pick<Transactions, 'listen' | 'reader' | 'tree'>;
   readonly aliases: SessionAliases;
   readonly isOwn: (id: bigint) => boolean;
   /** Returns a session's role, such as Kafka broker, by the session's alias; null if the role is unknown. */
@@ -35,7 +35,7 @@ export class EndedSessions implements TxnListener {
 
   constructor(options: EndedSessionsOptions) {
     this.#options = options;
-    options.quorumObserver.listen(this);
+    options.transactions.listen(this);
   }
 
   /** Returns the ended sessions, latest first; null if no transactions were observed. */
@@ -54,14 +54,14 @@ export class EndedSessions implements TxnListener {
   }
 
   before({ header, body }: Parameters<TxnListener['before']>[0]): void {
-    const { quorumObserver, isOwn } = this.#options;
+    const { transactions, isOwn } = this.#options;
     this.#sinceMs ??= header.timeMs;
     if (body.type !== OpCode.closeSession) return;
     const session = BigInt.asUintN(64, header.sessionId);
-    const held = quorumObserver.tree?.ephemeralsOf(header.sessionId) ?? [];
+    const held = transactions.tree?.ephemeralsOf(header.sessionId) ?? [];
     const how = header.cxid === NOBODY_ASKED ? 'expired' : 'closed';
     if (isOwn(session) || held.length === 0) return;
-    const paths = held.slice(0, PATHS_MAX).filter((path) => quorumObserver.reader?.maySee(path) === true);
+    const paths = held.slice(0, PATHS_MAX).filter((path) => transactions.reader?.maySee(path) === true);
     this.#ended.push({ session, atMs: header.timeMs, how, paths, ephemeralCount: held.length });
     if (this.#ended.length > 2 * KEPT_MAX) this.#ended = this.#ended.slice(-KEPT_MAX);
   }

@@ -18,11 +18,11 @@ import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
 import { parseWchs } from '../../source/four-letter/parse-watches.ts';
 import { ConnectionLimits } from '../../source/sessions/connection-limits.ts';
 import type { SessionFacts, SessionSources } from '../../source/sessions/session-sources.ts';
+import type { Source } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { nodeKind } from '../../tree/node-kind.ts';
 import type { SafeMode } from '../../writes/guard/safe-mode.ts';
-import { closeSession } from './close-session.ts';
 import type { EndedSessions } from './ended-sessions.ts';
 
 export interface SessionRegistryOptions {
@@ -40,8 +40,7 @@ export interface SessionRegistryOptions {
   readonly safeMode: SafeMode;
   readonly audit: AuditLog;
   readonly connection: string;
-  /** Whether the members run in this process. The dashboard can close sessions only on such members. */
-  readonly embedded: boolean;
+  readonly closeSession: Source['closeSession'];
   readonly wallMs: () => number;
 }
 
@@ -137,8 +136,8 @@ export class SessionRegistry {
    * @throws NO_SUCH_SESSION, NOT_OUR_SESSION, and the errors of the write guard
    */
   async close(alias: string, author: Author): Promise<CloseSessionResult> {
-    const { aliases, sources, safeMode, audit, connection, embedded } = this.#options;
-    if (!embedded) throw refuse('NOT_OUR_SESSION');
+    const { aliases, sources, safeMode, audit, connection, closeSession } = this.#options;
+    if (closeSession === undefined) throw refuse('NOT_OUR_SESSION');
     const { sessions } = await sources.read(false);
     for (const id of sessions.keys()) aliases.of(id);
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);

@@ -2,19 +2,30 @@ import { statfs } from 'node:fs/promises';
 import type { VerdictView } from '@vivarium/contract';
 import type { MemberSample } from '../../history/series/member-sample.ts';
 import type { Series } from '../../history/series/open-series.ts';
-import type { RecordDeps } from '../../main/record-ports.ts';
 import { certificateEnds } from '../../source/connection/certificate-ends.ts';
+import type { Status, Writer } from '../../source/source.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { CertificateFacts, Facts } from './facts.ts';
 import { type CountAt, dayAgo, withCount } from './hourly-counts.ts';
 
-const AUDIT_LOOK_MS = 60_000;
-const CERTIFICATE_LOOK_MS = 6 * 3_600_000;
+const AUDIT_CHECK_MS = 60_000;
+const CERTIFICATE_CHECK_MS = 6 * 3_600_000;
 /** Time allowed for the first election after startup, ms. During this time, having no leader yet raises no alert. */
 const START_MS = 60_000;
 
+export interface FactDeps {
+  readonly status: Status;
+  readonly writer: Writer;
+  readonly series: Series;
+  readonly audit: AuditLog;
+  /** Folder of the audit log. */
+  readonly dataDir: string;
+  readonly wallMs: () => number;
+}
+
 /** Collects the measurements (`Facts`) on which alert rules are evaluated. */
 export class FactSource {
-  readonly #deps: RecordDeps;
+  readonly #deps: FactDeps;
   readonly #samples = new Map<number, readonly MemberSample[]>();
   readonly #endSamples: () => void;
   readonly #endEvents: () => void;
@@ -26,22 +37,22 @@ export class FactSource {
   #znodes: readonly CountAt[];
 
   /** `znodes` are the hourly znode counts that were stored before a restart. */
-  constructor(deps: RecordDeps, series: Series, znodes: readonly CountAt[]) {
+  constructor(deps: FactDeps, znodes: readonly CountAt[]) {
     this.#deps = deps;
     this.#znodes = znodes;
     this.#openedMs = deps.wallMs();
-    this.#endSamples = series.onSample((sample) => {
+    this.#endSamples = deps.series.onSample((sample) => {
       const [last] = this.#samples.get(sample.member) ?? [];
       this.#samples.set(sample.member, last === undefined ? [sample] : [sample, last]);
     });
     // Record whether the ensemble has ever had a leader. Use events, because polling could miss a short-lived leader.
-    this.#endEvents = deps.watch.subscribe(() => {
-      this.#wasLed ||= isLedBy(deps.watch.viewModel.current.verdict.kind) === true;
+    this.#endEvents = deps.status.subscribe(() => {
+      this.#wasLed ||= isLedBy(deps.status.viewModel.current.verdict.kind) === true;
     });
-    void this.#lookAtCertificates();
+    void this.#checkCertificates();
     this.#timers = [
-      setInterval(() => void this.#lookAtAudit(), AUDIT_LOOK_MS),
-      setInterval(() => void this.#lookAtCertificates(), CERTIFICATE_LOOK_MS),
+      setInterval(() => void this.#checkAudit(), AUDIT_CHECK_MS),
+      setInterval(() => void this.#checkCertificates(), CERTIFICATE_CHECK_MS),
     ];
   }
 
@@ -51,7 +62,7 @@ export class FactSource {
 
   facts(): Facts {
     const nowMs = this.#deps.wallMs();
-    const { members, standing, failovers } = this.#deps.watch.viewModel.view();
+    const { members, standing, failovers } = this.#deps.status.viewModel.view();
     const isLed = isLedBy(standing.verdict.kind);
     this.#wasLed ||= isLed === true;
     const counts = members.flatMap(({ state, nodeCount }) => (state === 'up' ? [nodeCount ?? 0] : []));
@@ -85,7 +96,7 @@ export class FactSource {
     this.#endEvents();
   }
 
-  async #lookAtAudit(): Promise<void> {
+  async #checkAudit(): Promise<void> {
     const { audit, dataDir } = this.#deps;
     try {
       await audit.check();
@@ -96,8 +107,8 @@ export class FactSource {
     }
   }
 
-  async #lookAtCertificates(): Promise<void> {
-    this.#certificates = await certificateEnds(this.#deps.watch.clients);
+  async #checkCertificates(): Promise<void> {
+    this.#certificates = await certificateEnds(this.#deps.writer.clients);
   }
 }
 

@@ -1,3 +1,4 @@
+import type { DeclaredAlerts } from '@vivarium/config';
 import type {
   AlertDelivery,
   AlertMessage,
@@ -6,17 +7,16 @@ import type {
   AlertView,
   DeliveryReason,
 } from '@vivarium/contract';
-import type { Series } from '../../history/series/open-series.ts';
-import type { RecordDeps } from '../../main/record-ports.ts';
+import type { EnsembleState } from '../../storage/state/ensemble-state.ts';
 import { type ActiveRule, AlertEvaluator } from './alert-evaluator.ts';
 import { Channel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
-import { FactSource } from './fact-source.ts';
+import { type FactDeps, FactSource } from './fact-source.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { rulesFor } from './rules-for.ts';
 import { AlertsFile, type StoredAlerts } from './stored-alerts.ts';
 
-const LOOK_MS = 1_000;
+const EVALUATE_MS = 1_000;
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
 const RENEW_MS = 60_000;
 /** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
@@ -39,13 +39,24 @@ export interface Alerts {
   close(): Promise<void>;
 }
 
-export async function openAlerts(deps: RecordDeps, series: Series): Promise<Alerts> {
+export interface AlertsDeps extends FactDeps {
+  readonly state: EnsembleState;
+  readonly connection: string;
+  /** The ensemble's tag in the configuration file; null if there is none. */
+  readonly tag: string | null;
+  /** Alerts declared in the configuration file; null if there is no such file. */
+  readonly alerts: DeclaredAlerts | null;
+  /** Returns the dashboard's base URL, for links in notifications. */
+  readonly pageUrl: () => string;
+}
+
+export async function openAlerts(deps: AlertsDeps): Promise<Alerts> {
   const file = new AlertsFile(deps.state.dir);
-  return new AlertService(deps, series, file, await file.read());
+  return new AlertService(deps, file, await file.read());
 }
 
 class AlertService implements Alerts {
-  readonly #deps: RecordDeps;
+  readonly #deps: AlertsDeps;
   readonly #file: AlertsFile;
   readonly #source: FactSource;
   readonly #rules: readonly ActiveRule[];
@@ -57,7 +68,7 @@ class AlertService implements Alerts {
   #messages: readonly AlertMessage[];
   #saving: Promise<void> = Promise.resolve();
 
-  constructor(deps: RecordDeps, series: Series, file: AlertsFile, stored: StoredAlerts) {
+  constructor(deps: AlertsDeps, file: AlertsFile, stored: StoredAlerts) {
     const { alerts, state, tag } = deps;
     this.#deps = deps;
     this.#file = file;
@@ -66,12 +77,12 @@ class AlertService implements Alerts {
       this.#rules,
       stored.firing.map(({ alert, toldMs }) => ({ ...alert, toldMs })),
     );
-    this.#source = new FactSource(deps, series, stored.znodes);
+    this.#source = new FactSource(deps, stored.znodes);
     this.#channels = (alerts?.to ?? []).map((destination) => new Channel(destination));
     this.#messages = stored.messages;
     for (const message of stored.messages.toReversed()) this.#send(message);
     this.#timers = [
-      setInterval(() => this.#look(), LOOK_MS),
+      setInterval(() => this.#evaluate(), EVALUATE_MS),
       setInterval(() => this.#renew(), RENEW_MS),
       setInterval(() => this.#save(), SAVE_MS),
     ];
@@ -95,7 +106,7 @@ class AlertService implements Alerts {
   }
 
   report(rule: AlertRule, about: string): void {
-    this.#tell({ rule, about, value: null, sinceMs: this.#deps.wallMs(), endedMs: null });
+    this.#notify({ rule, about, value: null, sinceMs: this.#deps.wallMs(), endedMs: null });
     this.#save();
   }
 
@@ -117,16 +128,16 @@ class AlertService implements Alerts {
     return { ensemble: state.name, title: connection, pageUrl: pageUrl() };
   }
 
-  #look(): void {
+  #evaluate(): void {
     const news = this.#evaluator.step(this.#source.facts());
     for (const { alert, isRepeat } of news) {
       if (!isRepeat) for (const listener of this.#listeners) listener(alert);
-      this.#tell(alert);
+      this.#notify(alert);
     }
     if (news.length > 0) this.#save();
   }
 
-  #tell(alert: AlertView): void {
+  #notify(alert: AlertView): void {
     const message: AlertMessage = {
       id: (this.#messages[0]?.id ?? 0) + 1,
       atMs: this.#deps.wallMs(),

@@ -4,7 +4,8 @@ import type { DemoRunner } from '../../features/demo/demo-runner.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
-import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { LiveSource } from '../../source/source.ts';
+import type { Hub } from '../../stream/hub.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import { Attention } from './attention.ts';
 import { clickhouseQueueCheck } from './clickhouse-queues.ts';
@@ -27,32 +28,34 @@ const ASKED_READS = 200;
 const SESSIONS_KEPT_MS = 2_000;
 
 export interface AttentionDeps {
-  readonly watch: EnsembleWatch;
+  readonly hub: Hub;
+  readonly source: LiveSource;
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly sessions: SessionRegistry;
   readonly demo: DemoRunner;
-  readonly areOurs: boolean;
 }
 
 /** Creates all checks and starts them. */
 export function openAttention(deps: AttentionDeps): Attention {
-  const { watch, applications, recipes, demo, areOurs } = deps;
-  const { viewModel, hub } = watch;
+  const { hub, applications, recipes, demo } = deps;
+  const { status, transactions, writer } = deps.source;
+  const { viewModel, isFreeToAsk } = status;
   const sessions = keptFor(SESSIONS_KEPT_MS, () => deps.sessions.list(false));
-  const isFree = (): boolean => watch.replica() !== null;
+  const isFree = (): boolean => transactions.replica() !== null;
   const reads = {
     applications: async () => (await applications.list()).applications,
-    sample: () => new LimitedSample(watch.client, watch.replica, isFree() ? FREE_READS : ASKED_READS),
+    sample: () =>
+      new LimitedSample(writer.client, () => transactions.replica(), isFree() ? FREE_READS : ASKED_READS),
     isFree,
   };
-  const { maxBufferBytes } = watch.quorumObserver;
+  const { maxBufferBytes } = transactions;
   const survey = recipes.survey(LARGE_ZNODE_SHARE * (maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES));
   const surveying = surveyCheck((nowMs) => {
     if (isFree()) return null;
     // `client()` throws if there is no connection. Fail here, because after a failure in `survey.read` the tree would
     // not be searched again for ten minutes.
-    watch.client();
+    writer.client();
     return survey.read(nowMs, ASKED_READS);
   });
   const found = () => surveying.findings(hub.nowMs);
@@ -68,7 +71,7 @@ export function openAttention(deps: AttentionDeps): Attention {
     silentSessionCheck({
       sessions,
       clients: async () => (await reads.applications()).flatMap(({ clients }) => clients),
-      areOurs,
+      isFreeToAsk,
     }),
     clickhouseQueueCheck(reads),
     kafkaIsrCheck(reads),
@@ -76,7 +79,7 @@ export function openAttention(deps: AttentionDeps): Attention {
     longLockCheck(() => running(found().locks)),
     growingQueueCheck(() => running(found().queues)),
     hostConnectionCheck({ sessions, nameOf: viewModel.nameOf }),
-    largeZnodeCheck(() => (isFree() ? watch.quorumObserver.counts : surveyedSizes), maxBufferBytes),
+    largeZnodeCheck(() => (isFree() ? transactions.counts : surveyedSizes), maxBufferBytes),
   ]);
 }
 

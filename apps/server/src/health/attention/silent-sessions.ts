@@ -9,17 +9,14 @@ const TIMEOUT_MIN_MS = 15_000;
 export interface SilentSessionDeps {
   readonly sessions: () => Promise<SessionList>;
   readonly clients: () => Promise<readonly ApplicationClient[]>;
-  /**
-   * Whether the members run inside this process. External members are polled less often, because they write a log line
-   * for each four-letter command.
-   */
-  readonly areOurs: boolean;
+  /** False if members log each four-letter command; they are then polled less often. */
+  readonly isFreeToAsk: boolean;
 }
 
 /** Finds sessions that are about to expire. */
-export function silentSessionCheck({ sessions, clients, areOurs }: SilentSessionDeps): Check {
+export function silentSessionCheck({ sessions, clients, isFreeToAsk }: SilentSessionDeps): Check {
   return {
-    everyMs: areOurs ? 5_000 : 15_000,
+    everyMs: isFreeToAsk ? 5_000 : 15_000,
     needsPage: () => true,
     async run(nowMs) {
       const list = await sessions();

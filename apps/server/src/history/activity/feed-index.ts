@@ -1,5 +1,5 @@
 import { IndexFeed, type TxnIndex } from '@vivarium/observe';
-import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
+import type { Transactions } from '../../source/source.ts';
 
 /** Poll interval while waiting for the observer tap to open its transaction history, ms. */
 const WAIT_MS = 250;
@@ -11,18 +11,18 @@ const WAIT_MS = 250;
  * @returns a function that stops indexing and resolves when it has stopped
  */
 export function feedIndex(
-  quorumObserver: Pick<QuorumObserver, 'listen' | 'reader' | 'tree' | 'history'>,
+  transactions: Pick<Transactions, 'listen' | 'reader' | 'tree' | 'history'>,
   index: TxnIndex,
   onFault: (cause: string) => void,
 ): () => Promise<void> {
   const feed = new IndexFeed(index, {
-    tree: () => quorumObserver.tree,
-    maySee: (path) => quorumObserver.reader?.maySee(path) === true,
+    tree: () => transactions.tree,
+    maySee: (path) => transactions.reader?.maySee(path) === true,
   });
-  quorumObserver.listen(feed);
+  transactions.listen(feed);
   let reading: Promise<void> = Promise.resolve();
   const timer = setInterval(() => {
-    const { history } = quorumObserver;
+    const { history } = transactions;
     if (history === null) return;
     clearInterval(timer);
     reading = feed

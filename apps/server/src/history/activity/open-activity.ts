@@ -8,14 +8,18 @@ import type {
   WritesQuery,
 } from '@vivarium/contract';
 import { TxnIndex } from '@vivarium/observe';
-import type { ActivityDeps } from '../../main/record-ports.ts';
+import type { CloseStack } from '../../base/close-stack.ts';
+import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
+import type { Writer } from '../../source/source.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { ActivityReader } from './activity-reader.ts';
 import { followAuditLogs } from './audit-addresses.ts';
 import { ClientRegistry } from './client-registry.ts';
 import { EventLog, type LoggedEvent } from './event-log.ts';
 import { feedIndex } from './feed-index.ts';
 import { PersonActions } from './person-actions.ts';
-import { watchEvents } from './watch-events.ts';
+import { type EventSources, watchEvents } from './watch-events.ts';
 
 /** The record of what happened in an ensemble, and who did it. */
 export interface Activity {
@@ -24,43 +28,49 @@ export interface Activity {
   page(query: ActivityQuery): Promise<ActivityPage>;
   groups(query: FoldQuery): Promise<FoldGroupsView>;
   writes(query: WritesQuery): Promise<ActivityWrites>;
-  close(): Promise<void>;
 }
 
-export async function openActivity(deps: ActivityDeps): Promise<Activity> {
-  const { watch, aliases, applications, audit, connection, state, wallMs, log: print } = deps;
+export interface ActivityDeps extends EventSources {
+  /** Folder of this ensemble. */
+  readonly dir: string;
+  readonly writer: Writer;
+  /** Audit logs of the members, which name the addresses of their clients. */
+  readonly auditLogs: readonly string[];
+  readonly applications: ApplicationRegistry;
+  readonly aliases: SessionAliases;
+  readonly audit: AuditLog;
+  readonly connection: string;
+  readonly wallMs: () => number;
+  readonly log: (text: string) => void;
+}
+
+export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promise<Activity> {
+  const { dir, status, transactions, aliases, applications, audit, connection, wallMs, log: print } = deps;
   const onFault = (cause: string): void => print(`activity: ${cause}`);
-  const log = await EventLog.open(state.dir, wallMs, onFault);
-  const isOwn = (session: bigint): boolean => watch.clients.hasOpened(session);
+  const log = stack.use(await EventLog.open(dir, wallMs, onFault));
+  const isOwn = (session: bigint): boolean => deps.writer.clients.hasOpened(session);
   const clients = new ClientRegistry({ log, aliases, applications, isOwn });
-  const index = await TxnIndex.open({ directory: join(state.dir, 'activity'), wallMs, onFault });
-  const endFeed = feedIndex(watch.quorumObserver, index, onFault);
-  const endEvents = watchEvents({ ...deps, log, clients });
-  const endAudit = followAuditLogs(watch.auditLogs, clients, print);
+  const index = stack.use(await TxnIndex.open({ directory: join(dir, 'activity'), wallMs, onFault }));
+  stack.defer(feedIndex(transactions, index, onFault));
+  stack.defer(followAuditLogs(deps.auditLogs, clients, print));
+  stack.defer(watchEvents(deps, log, clients));
   const reader = new ActivityReader({
     index,
     log,
     clients,
     aliases,
     actions: new PersonActions(audit.path, connection, wallMs),
-    nameOf: watch.viewModel.nameOf,
+    nameOf: status.viewModel.nameOf,
     newest() {
-      const bar = watch.viewModel.txnBuckets(1)[0];
+      const bar = status.viewModel.txnBuckets(1)[0];
       return bar === undefined || bar.zxid === null ? null : { atMs: bar.atMs, zxid: Number(bar.zxid) };
     },
-    replica: () => watch.quorumObserver.reader,
+    replica: () => transactions.reader,
   });
   return {
     events: () => log.events,
     page: (query) => reader.page(query),
     groups: (query) => reader.groups(query),
     writes: (query) => reader.writes(query),
-    async close() {
-      endEvents();
-      await endAudit();
-      await endFeed();
-      await index.close();
-      await log.close();
-    },
   };
 }

@@ -1,5 +1,9 @@
+import type { AlertView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import type { ActivityDeps } from '../../main/record-ports.ts';
+import type { SessionSources } from '../../source/sessions/session-sources.ts';
+import type { Status, Transactions } from '../../source/source.ts';
+import type { Hub } from '../../stream/hub.ts';
+import type { MemberNotices } from '../notices/member-notices.ts';
 import type { ClientRegistry } from './client-registry.ts';
 import type { EventLog } from './event-log.ts';
 
@@ -9,11 +13,15 @@ import type { EventLog } from './event-log.ts';
  */
 const MARK_MS = 30_000;
 /** Interval of the timer that checks whether to write the newest zxid to the event log, ms. */
-const LOOK_MS = 1_000;
+const CHECK_MS = 1_000;
 
-export interface EventDeps extends Pick<ActivityDeps, 'watch' | 'members' | 'sources' | 'onAlert'> {
-  readonly log: EventLog;
-  readonly clients: ClientRegistry;
+export interface EventSources {
+  readonly hub: Hub;
+  readonly status: Status;
+  readonly transactions: Transactions;
+  readonly sessions: SessionSources;
+  readonly members: MemberNotices;
+  readonly alerts: { onAlert(listener: (alert: AlertView) => void): () => void };
 }
 
 /**
@@ -22,8 +30,12 @@ export interface EventDeps extends Pick<ActivityDeps, 'watch' | 'members' | 'sou
  *
  * @returns a function that stops recording
  */
-export function watchEvents({ watch, members, sources, onAlert, log, clients }: EventDeps): () => void {
-  const { hub, viewModel, quorumObserver } = watch;
+export function watchEvents(
+  { hub, status, transactions, sessions, members, alerts }: EventSources,
+  log: EventLog,
+  clients: ClientRegistry,
+): () => void {
+  const { viewModel } = status;
   const gone = new GoneSessions();
   const noteOwn = (session: string | null): void => {
     if (session !== null) clients.isOwn(BigInt(session));
@@ -48,28 +60,28 @@ export function watchEvents({ watch, members, sources, onAlert, log, clients }: 
     members.listen((facts, atMs, failover) =>
       log.add({ kind: 'notice', facts, ...(failover === null ? {} : { failover }) }, atMs),
     ),
-    watch.subscribe((event) => {
+    status.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
       // If the dashboard receives transactions from the leader, its transaction index already has the closed session.
-      if (event.type === 'sessionClosed' && quorumObserver.history === null)
+      if (event.type === 'sessionClosed' && transactions.history === null)
         log.add({ kind: 'sessionEnded', session: event.session, how: event.cause });
     }),
-    onAlert((alert) => log.add({ kind: 'alert', alert })),
-    sources.listen((connections, isWhole) => {
+    alerts.onAlert((alert) => log.add({ kind: 'alert', alert })),
+    sessions.listen((connections, isWhole) => {
       for (const { session, address } of connections) clients.note(session, address);
-      if (viewModel.view().embedded || quorumObserver.history !== null || !isWhole) return;
-      for (const session of gone.look(connections))
+      if (status.hasMemberEvents || transactions.history !== null || !isWhole) return;
+      for (const session of gone.update(connections))
         log.add({ kind: 'sessionEnded', session: hex64(session), how: 'closed' });
     }),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const timer = setInterval(() => {
     const zxid = viewModel.txnBuckets(1)[0]?.zxid ?? null;
-    if (quorumObserver.history !== null || zxid === null || zxid === marked?.zxid) return;
+    if (transactions.history !== null || zxid === null || zxid === marked?.zxid) return;
     if (marked !== null && hub.nowMs - marked.atMs < MARK_MS) return;
     marked = { zxid, atMs: hub.nowMs };
     log.add({ kind: 'zxid', zxid: Number(zxid) });
-  }, LOOK_MS);
+  }, CHECK_MS);
   return () => {
     clearInterval(timer);
     for (const end of ends) end();
@@ -81,7 +93,7 @@ class GoneSessions {
   /** Maps each known session id to whether it was missing from the last poll. */
   #known = new Map<bigint, boolean>();
 
-  look(connections: readonly { readonly session: bigint }[]): bigint[] {
+  update(connections: readonly { readonly session: bigint }[]): bigint[] {
     const listed = new Set(connections.map(({ session }) => session));
     const gone = [...this.#known].flatMap(([id, isMissing]) => (isMissing && !listed.has(id) ? [id] : []));
     const waiting = [...this.#known.keys()].filter((id) => !listed.has(id) && !gone.includes(id));

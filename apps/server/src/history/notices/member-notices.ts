@@ -27,7 +27,7 @@ export class MemberNotices {
     this.#viewModel = viewModel;
     this.#wasLed = viewModel.standing().verdict.kind === 'led';
     this.#unfollow = hub.follow((changes) => {
-      for (const change of changes ?? []) this.#take(change, hub.nowMs);
+      for (const change of changes ?? []) this.#apply(change, hub.nowMs);
     });
   }
 
@@ -37,14 +37,18 @@ export class MemberNotices {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Stops listening. Immediately reports an unfinished election, and any outage whose end is not yet reported. */
   close(): void {
     this.#unfollow();
+    this.flush();
+  }
+
+  /** Immediately reports an unfinished election, and any outage whose end is not yet reported. */
+  flush(): void {
     this.#outages.close();
     if (this.#running !== null) this.#elected(this.#running, this.#running.startedAtMs);
   }
 
-  #take(change: Change, nowMs: number): void {
+  #apply(change: Change, nowMs: number): void {
     if (change.kind === 'event') this.#member(change.event);
     else if (change.kind === 'failover') this.#election(change.failover, nowMs);
     else if (change.kind === 'standing') this.#quorum(change.standing.verdict.kind, nowMs);
@@ -54,7 +58,7 @@ export class MemberNotices {
     if (verdict === 'led') this.#wasLed = true;
     if (verdict !== 'noQuorum') this.#outages.end(QUORUM, nowMs);
     else if (this.#wasLed)
-      this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#tell({ what: 'quorumLost' }, nowMs) });
+      this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#notify({ what: 'quorumLost' }, nowMs) });
   }
 
   #member({ what, member, detail, reason, atMs }: EventView): void {
@@ -64,8 +68,8 @@ export class MemberNotices {
       this.#outages.end(member, atMs);
     } else if (what === 'memberDown' && this.#seen.has(member))
       this.#outages.begin(member, atMs, {
-        onBegun: () => this.#tell({ what, name: member, cause: detail, reason: reason ?? null }, atMs),
-        onEnded: (endMs) => this.#tell({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
+        onBegun: () => this.#notify({ what, name: member, cause: detail, reason: reason ?? null }, atMs),
+        onEnded: (endMs) => this.#notify({ what: 'memberBack', name: member, awayMs: endMs - atMs }, endMs),
       });
   }
 
@@ -82,10 +86,10 @@ export class MemberNotices {
     if (toEpoch === null && toLeader === fromLeader) return;
     const { nameOf } = this.#viewModel;
     const from = fromLeader === null ? null : nameOf(fromLeader);
-    this.#tell({ what: 'elected', name: nameOf(toLeader), epoch: toEpoch, from, gapMs }, nowMs, id);
+    this.#notify({ what: 'elected', name: nameOf(toLeader), epoch: toEpoch, from, gapMs }, nowMs, id);
   }
 
-  #tell(facts: NoticeFacts, atMs: number, failover: number | null = null): void {
+  #notify(facts: NoticeFacts, atMs: number, failover: number | null = null): void {
     for (const listener of this.#listeners) listener(facts, atMs, failover);
   }
 }

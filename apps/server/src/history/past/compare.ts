@@ -8,7 +8,7 @@ import {
   TreeDifference,
 } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
-import type { QuorumObserver } from '../../source/ensemble/quorum-observer.ts';
+import type { Transactions } from '../../source/source.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 
 /** A comparison is cached for at least `FRESH_MS`. A slow one is cached for `REST` times its computation time. */
@@ -32,16 +32,16 @@ interface Compared {
 
 /** Compares a past state of the tree with a later state or with the current tree. */
 export class Comparisons {
-  readonly #quorumObserver: Pick<QuorumObserver, 'tree' | 'reader'>;
+  readonly #transactions: Pick<Transactions, 'tree' | 'reader'>;
   readonly #compared = new WeakMap<PastTree, Compared>();
 
-  constructor(quorumObserver: Pick<QuorumObserver, 'tree' | 'reader'>) {
-    this.#quorumObserver = quorumObserver;
+  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>) {
+    this.#transactions = transactions;
   }
 
   /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
   present(): Later {
-    const { tree, reader } = this.#quorumObserver;
+    const { tree, reader } = this.#transactions;
     if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
     return { tree, reader, zxid: reader.zxid };
   }

@@ -8,9 +8,10 @@ import type {
   TxnTimeView,
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
-import { type PastTree, subtreeSteps } from '@vivarium/observe';
+import { type PastTree, type PastTrees, subtreeSteps } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
-import type { RecordDeps } from '../../main/record-ports.ts';
+import type { Status, Transactions, Writer } from '../../source/source.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { planRestore } from '../../writes/jobs/works/plan-restore.ts';
 import type { Activity } from '../activity/open-activity.ts';
 import { type Both, Comparisons } from './compare.ts';
@@ -52,23 +53,25 @@ export interface Past {
    * @throws PAST_NOT_KEPT, NONODE
    */
   restorePlan(at: string, path: string, isWhole: boolean): Promise<RestorePlan>;
-  close(): Promise<void>;
 }
 
-export interface PastDeps extends RecordDeps {
+export interface PastDeps {
+  readonly trees: PastTrees;
+  readonly status: Status;
+  readonly transactions: Transactions;
+  readonly writer: Writer;
+  readonly aliases: SessionAliases;
   readonly events: Activity['events'];
 }
 
-export async function openPast({ watch, aliases, writeServices, events }: PastDeps): Promise<Past> {
-  const { quorumObserver } = watch;
-  const { past: trees } = writeServices;
+export function openPast({ trees, status, transactions, writer, aliases, events }: PastDeps): Past {
   const readers = new WeakMap<PastTree, PastReaders>();
-  const comparisons = new Comparisons(quorumObserver);
+  const comparisons = new Comparisons(transactions);
 
   const zxidOf = async (at: string): Promise<number | null> => {
     const asked = readMoment(at);
     if ('zxid' in asked) return asked.zxid;
-    return (await quorumObserver.history?.txnAtTime(asked.timeMs))?.zxid ?? null;
+    return (await transactions.history?.txnAtTime(asked.timeMs))?.zxid ?? null;
   };
   const treeAt = async (at: string): Promise<PastTree | null> => {
     const zxid = await zxidOf(at);
@@ -87,7 +90,7 @@ export async function openPast({ watch, aliases, writeServices, events }: PastDe
     return { then, later: later.zxid < then.zxid ? then : later };
   };
   const oldest = async (): Promise<TxnTimeView | null> => {
-    const { history } = quorumObserver;
+    const { history } = transactions;
     const zxid = (await history?.oldestState()) ?? null;
     if (history === null || zxid === null) return null;
     // The oldest stored state is a snapshot, which has no timestamp. Use the first transaction after it instead.
@@ -97,14 +100,14 @@ export async function openPast({ watch, aliases, writeServices, events }: PastDe
 
   return {
     async moment(at) {
-      if (quorumObserver.history === null) return { state: 'noTap', txn: null, from: null };
+      if (transactions.history === null) return { state: 'noTap', txn: null, from: null };
       const [tree, from] = await Promise.all([treeAt(at), oldest()]);
       if (tree !== null) return { state: 'kept', txn: { zxid: hex64(tree.zxid), atMs: tree.timeMs }, from };
       const zxid = await zxidOf(at);
       const isEarly = zxid === null || from === null || zxid < Number(from.zxid);
       return { state: isEarly ? 'tooEarly' : 'gap', txn: null, from };
     },
-    members: async (at) => membersThen(await keptAt(at), events(), watch.viewModel.current.members),
+    members: async (at) => membersThen(await keptAt(at), events(), status.viewModel.current.members),
     async readersAt(at) {
       const tree = await keptAt(at);
       const known = readers.get(tree) ?? readersOf(tree, (session) => aliases.of(session));
@@ -114,7 +117,7 @@ export async function openPast({ watch, aliases, writeServices, events }: PastDe
     children: async (moments, path, after) => comparisons.children(await bothOf(moments), path, after),
     changes: async (moments, path) => comparisons.changes(await bothOf(moments), path),
     async steps(at, path) {
-      const { history, reader } = quorumObserver;
+      const { history, reader } = transactions;
       const zxid = await zxidOf(at);
       if (history === null || zxid === null) throw refuse('PAST_NOT_KEPT');
       if (reader?.maySee(path) !== true) return { before: null, after: null };
@@ -123,16 +126,13 @@ export async function openPast({ watch, aliases, writeServices, events }: PastDe
       return { before: viewOf(before), after: viewOf(after) };
     },
     async restorePlan(at, path, isWhole) {
-      const now = watch.replica();
-      if (now === null) throw refuse(quorumObserver.history === null ? 'PAST_NOT_KEPT' : 'CONNECTIONLOSS');
+      const now = transactions.replica();
+      if (now === null) throw refuse(transactions.history === null ? 'PAST_NOT_KEPT' : 'CONNECTIONLOSS');
       // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
-      const client = watch.client();
+      const client = writer.client();
       await client.sync('/');
       await now.reaches(client.lastZxid, CATCH_UP_MS);
       return planRestore(await keptAt(at), now, path, isWhole);
-    },
-    async close() {
-      trees.close();
     },
   };
 }

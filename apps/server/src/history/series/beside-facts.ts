@@ -1,7 +1,9 @@
 import type { SessionList } from '@vivarium/contract';
 import { Cached } from '../../base/cached.ts';
-import type { RecordDeps } from '../../main/record-ports.ts';
+import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
 import { connectionsByHost } from '../../source/sessions/connections-by-host.ts';
+import type { Status, Transactions } from '../../source/source.ts';
+import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { SampleValues } from './member-sample.ts';
 
 /** How long the connection counts per host and the size of the largest znode are cached, ms. */
@@ -10,28 +12,32 @@ const LARGEST_KEPT_MS = 60_000;
 /** Maximum fraction of time spent searching for the largest znode. A slow search is repeated less often. */
 const LARGEST_COST = 0.001;
 
+export interface BesideDeps {
+  readonly status: Status;
+  readonly transactions: Transactions;
+  readonly sessions: SessionRegistry;
+  readonly largest: LargestNodesList;
+}
+
 /**
  * Provides metrics that `mntr` lacks: tree sizes from the dashboard's local copy of the tree, and the connection count
  * of the busiest client host. Only members that run in this process are asked for their connections, because external
  * members write a log line for each four-letter command.
  */
 export class BesideFacts {
-  readonly #watch: RecordDeps['watch'];
+  readonly #transactions: Transactions;
   readonly #hosts: Cached<ReadonlyMap<number, SampleValues>>;
   readonly #largest: Cached<number>;
 
-  constructor(
-    { watch, sessions, largest }: Pick<RecordDeps, 'watch' | 'sessions' | 'largest'>,
-    nowMs: () => number,
-  ) {
-    this.#watch = watch;
+  constructor({ status, transactions, sessions, largest }: BesideDeps, nowMs: () => number) {
+    this.#transactions = transactions;
     // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
     this.#hosts = new Cached({
       keptMs: HOSTS_KEPT_MS,
       nowMs,
       async read() {
-        const isOurs = watch.viewModel.current.members.some(({ thread }) => thread === 'running');
-        if (!isOurs) throw new Error('no member runs in this process');
+        const isRunning = status.viewModel.current.members.some(({ thread }) => thread === 'running');
+        if (!status.isFreeToAsk || !isRunning) throw new Error('no member can be asked at no cost');
         return busiestHosts(await sessions.list(false));
       },
     });
@@ -56,7 +62,7 @@ export class BesideFacts {
   }
 
   #sizes(): SampleValues {
-    const counts = this.#watch.replica() === null ? null : this.#watch.quorumObserver.counts;
+    const counts = this.#transactions.replica() === null ? null : this.#transactions.counts;
     if (counts === null) return {};
     // The first `ready()` starts counting the tree in the background. Sizes are missing until it finishes.
     void counts.ready().catch(() => undefined);

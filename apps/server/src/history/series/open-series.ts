@@ -1,8 +1,6 @@
-import { join } from 'node:path';
 import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
-import type { RecordDeps } from '../../main/record-ports.ts';
-import { BesideFacts } from './beside-facts.ts';
+import { type BesideDeps, BesideFacts } from './beside-facts.ts';
 import type { MemberSample } from './member-sample.ts';
 import { dropUnused, Recorder, type Wanted } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
@@ -19,23 +17,32 @@ export interface Series {
   close(): Promise<void>;
 }
 
+export interface SeriesDeps extends BesideDeps {
+  /** Folder for the metrics. */
+  readonly dir: string;
+  readonly wallMs: () => number;
+  readonly log: (text: string) => void;
+}
+
 export async function openSeries(
-  { watch, sessions, largest, state, wallMs, log }: RecordDeps,
+  { dir, wallMs, log, ...deps }: SeriesDeps,
   clock: SampleClock = systemClock,
 ): Promise<Series> {
   const listeners = new Set<(sample: MemberSample) => void>();
-  const beside = new BesideFacts({ watch, sessions, largest }, () => clock.nowMs());
-  const { viewModel } = watch;
-  const dir = join(state.dir, 'metrics');
+  const beside = new BesideFacts(deps, () => clock.nowMs());
+  const {
+    status: { viewModel },
+    transactions,
+  } = deps;
   await dropUnused(dir, wallMs()).catch((error) => log(`Old metrics could not be deleted: ${error}`));
   const recorder = new Recorder({ dir, wallMs: () => clock.wallMs(), log });
   const growth = await SubtreeGrowth.open({
     dir,
     clock,
-    counts: () => (watch.replica() === null ? null : watch.quorumObserver.counts),
+    counts: () => (transactions.replica() === null ? null : transactions.counts),
     log,
   });
-  const tell = (sample: MemberSample): void => {
+  const notify = (sample: MemberSample): void => {
     for (const listener of [...listeners]) {
       try {
         listener(sample);
@@ -51,7 +58,7 @@ export async function openSeries(
     onSamples(samples) {
       for (const sample of samples) {
         void recorder.write(viewModel.nameOf(sample.member), sample.atMs, sample.values);
-        tell(sample);
+        notify(sample);
       }
     },
   });

@@ -1,5 +1,9 @@
-import type { Deps } from '../../main/deps.ts';
+import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
+import type { Hub } from '../../stream/hub.ts';
+import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import { ensembleFamilies } from './ensemble-families.ts';
 import type { Family } from './prometheus.ts';
+import type { RequestMeter } from './request-meter.ts';
 
 /** Returns metrics of this process. */
 export function processFamilies(): Family[] {
@@ -11,12 +15,15 @@ export function processFamilies(): Family[] {
   ];
 }
 
-/** Returns metrics of the dashboard of one ensemble. */
-export function dashboardFamilies({
-  jobs,
-  hub,
-  requests,
-}: Pick<Deps, 'jobs' | 'hub' | 'requests'>): Family[] {
+export interface MetricsDeps {
+  readonly hub: Hub;
+  readonly jobs: JobRunner;
+  readonly requests: RequestMeter;
+  readonly viewModel: EnsembleViewModel;
+}
+
+/** Returns the metrics of one ensemble and of its dashboard. */
+export function dashboardFamilies({ jobs, hub, requests, viewModel }: MetricsDeps): Family[] {
   const byState = new Map<string, number>();
   for (const { state } of jobs.list()) byState.set(state, (byState.get(state) ?? 0) + 1);
   return [
@@ -29,6 +36,7 @@ export function dashboardFamilies({
       samples: [...byState].map(([state, value]) => ({ labels: { state }, value })),
     },
     ...requests.families(),
+    ...ensembleFamilies(viewModel.view()),
   ];
 }
 

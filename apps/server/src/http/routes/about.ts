@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type { Deps } from '../../main/deps.ts';
-import { ensembleFamilies } from '../metrics/ensemble-families.ts';
 import { dashboardFamilies, processFamilies } from '../metrics/own-families.ts';
 import { prometheusText } from '../metrics/prometheus.ts';
 import { type DeclaredRoute, openApi } from '../openapi.ts';
@@ -28,11 +27,7 @@ export const aboutRoutes =
         .send(apiDocsPage(document() as ApiDocument, nonce));
     });
     app.get('/metrics', { config: { ...config, gives: 'text/plain' } }, async (_request, reply) => {
-      const families = [
-        ...processFamilies(),
-        ...dashboardFamilies(deps),
-        ...ensembleFamilies(deps.hub.reset().ensemble),
-      ];
+      const families = [...processFamilies(), ...dashboardFamilies(deps)];
       return reply
         .header('cache-control', 'no-store')
         .type('text/plain; version=0.0.4; charset=utf-8')

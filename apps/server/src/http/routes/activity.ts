@@ -13,9 +13,8 @@ import type { Deps } from '../../main/deps.ts';
 
 /** Routes /api/activity: what happened, and who did it. */
 export const activityRoutes =
-  ({ records, aliases }: Deps): FastifyPluginAsyncTypebox =>
+  ({ activity, aliases }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
-    const { activity } = records;
     const config = { right: 'view' } as const;
     app.get(
       '/',

@@ -9,9 +9,8 @@ import type { Deps } from '../../main/deps.ts';
  * the configuration file.
  */
 export const alertsRoutes =
-  ({ records }: Deps): FastifyPluginAsyncTypebox =>
+  ({ alerts }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
-    const { alerts } = records;
     app.get('/', { config: { right: 'view' }, schema: { response: { 200: alertsView } } }, async () =>
       alerts.view(),
     );

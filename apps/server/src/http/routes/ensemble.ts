@@ -22,7 +22,7 @@ export const ensembleRoutes =
       '/failover',
       { config: { right: 'view' }, schema: { querystring: failoverQuery, response: { 200: failoverView } } },
       async (request) => {
-        const found = deps.ensemble.failover(Number(request.query.id));
+        const found = deps.members.failover(Number(request.query.id));
         if (found === null) throw refuse('NOT_FOUND');
         return found;
       },
@@ -34,22 +34,22 @@ export const ensembleRoutes =
         handlerTimeout: PATIENT_TIMEOUT_MS,
         schema: { body: controlBody, response: { 200: controlResult } },
       },
-      (request) => deps.ensemble.control(request.body, authorOf(request)),
+      (request) => deps.members.control(request.body, authorOf(request)),
     );
     app.get('/members', { config: { right: 'view' }, schema: { response: { 200: membersView } } }, () =>
-      deps.ensemble.members(),
+      deps.members.members(),
     );
     app.post(
       '/members',
       { config: { right: 'operate' }, schema: { body: membersBody, response: { 200: membersView } } },
       (request) => {
         const { guard } = request.body;
-        return deps.ensemble.changeMembers(request.body, authorOf(request, guard));
+        return deps.members.changeMembers(request.body, authorOf(request, guard));
       },
     );
     app.post(
       '/canary',
       { config: { right: 'maintain' }, schema: { body: canaryBody, response: { 200: standingView } } },
-      (request) => deps.ensemble.switchCanary(request.body.enabled, authorOf(request)),
+      (request) => deps.canary.switch(request.body.enabled, authorOf(request)),
     );
   };

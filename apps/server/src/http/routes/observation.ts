@@ -12,7 +12,7 @@ export const observationRoutes =
     app.get(
       '/connections',
       { config: { right: 'view' }, schema: { response: { 200: connectionView } } },
-      () => observation.connection(),
+      () => deps.status.connection(),
     );
     app.get(
       '/txns',

@@ -1,11 +1,11 @@
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import { leaveResult, ticketResult } from '@vivarium/contract';
 import Type from 'typebox';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
 import { refuse } from '../../base/faults.ts';
 import type { ServerDeps } from '../../main/deps.ts';
 import { endedCookie, placeOf } from '../session/cookie.ts';
 import { leave } from '../session/leave.ts';
+import { recordSignIn } from '../session/sign-in-log.ts';
 import { ENTERED_SCRIPT, enter } from '../sign-in/entered.ts';
 import { rememberProvider } from '../sign-in/return-cookie.ts';
 

@@ -24,44 +24,44 @@ import { authorOf } from './author-of.ts';
 
 /** Routes /api/past: the tree as it was at earlier moments. */
 export const pastRoutes =
-  ({ records, jobs, writes }: Deps): FastifyPluginAsyncTypebox =>
+  ({ past, jobs, writes }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
     // Use the long timeout, because loading a large past tree can be slow.
     const view = { config: { right: 'view' }, handlerTimeout: PATIENT_TIMEOUT_MS } as const;
     app.get(
       '/moment',
       { ...view, schema: { querystring: momentQuery, response: { 200: momentView } } },
-      (request) => records.past.moment(request.query.at),
+      (request) => past.moment(request.query.at),
     );
     app.get(
       '/members',
       { ...view, schema: { querystring: momentQuery, response: { 200: pastMembers } } },
-      (request) => records.past.members(request.query.at),
+      (request) => past.members(request.query.at),
     );
     app.get(
       '/outline',
       { ...view, schema: { querystring: momentQuery, response: { 200: outlineView } } },
-      async ({ query }) => (await records.past.readersAt(query.at)).outline(),
+      async ({ query }) => (await past.readersAt(query.at)).outline(),
     );
     app.get(
       '/children',
       { ...view, schema: { querystring: pastChildrenQuery, response: { 200: childrenPage } } },
-      ({ query }) => records.past.children(query, query.path, query.after),
+      ({ query }) => past.children(query, query.path, query.after),
     );
     app.get(
       '/changes',
       { ...view, schema: { querystring: pastChangesQuery, response: { 200: pastChanges } } },
-      ({ query }) => records.past.changes(query, query.path),
+      ({ query }) => past.changes(query, query.path),
     );
     app.get(
       '/steps',
       { ...view, schema: { querystring: pastNodeQuery, response: { 200: pastSteps } } },
-      ({ query: { at, path } }) => records.past.steps(at, path),
+      ({ query: { at, path } }) => past.steps(at, path),
     );
     app.get(
       '/restore-plan',
       { ...view, schema: { querystring: restorePlanQuery, response: { 200: restorePlan } } },
-      ({ query: { at, path, below } }) => records.past.restorePlan(at, path, below === 'true'),
+      ({ query: { at, path, below } }) => past.restorePlan(at, path, below === 'true'),
     );
     app.post(
       '/restore',
@@ -75,7 +75,7 @@ export const pastRoutes =
         const { path, at, below, digest, typedName, guard } = body;
         const author = authorOf(request, guard);
         writes.permit(path, author);
-        const plan = await records.past.restorePlan(at, path, below);
+        const plan = await past.restorePlan(at, path, below);
         if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
         const name = nameOf(path);
         if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)

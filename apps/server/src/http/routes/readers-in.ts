@@ -1,11 +1,11 @@
 import type { TreeReaders } from '../../history/past/moment.ts';
-import type { Deps } from '../../main/deps.ts';
+import type { Past } from '../../history/past/open-past.ts';
 
 /**
  * Returns a function that provides the readers of the znode tree as it was at `at`. If `at` is undefined, the function
  * provides the readers of the live tree.
  */
-export function readersIn(deps: TreeReaders & Pick<Deps, 'records'>) {
+export function readersIn(deps: TreeReaders & { readonly past: Past }) {
   return async (at: string | undefined): Promise<TreeReaders> =>
-    at === undefined ? deps : deps.records.past.readersAt(at);
+    at === undefined ? deps : deps.past.readersAt(at);
 }

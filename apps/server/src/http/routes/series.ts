@@ -4,19 +4,19 @@ import type { Deps } from '../../main/deps.ts';
 
 /** Routes /api/series: metrics of the members over time. */
 export const seriesRoutes =
-  ({ records }: Deps): FastifyPluginAsyncTypebox =>
+  ({ series }: Deps): FastifyPluginAsyncTypebox =>
   async (app) => {
     app.get(
       '/',
       { config: { right: 'view' }, schema: { querystring: seriesQuery, response: { 200: seriesPage } } },
       ({ query: { from, to, points } }) =>
-        records.series.read({
+        series.read({
           from: Number(from),
           to: Number(to),
           ...(points === undefined ? {} : { points: Number(points) }),
         }),
     );
     app.get('/growth', { config: { right: 'view' }, schema: { response: { 200: growthView } } }, () =>
-      records.series.growth(),
+      series.growth(),
     );
   };

@@ -26,6 +26,7 @@ export const streamRoutes =
         new PageSocket({
           socket,
           hub: deps.hub,
+          state: deps.pageState,
           admit: (ticket) => deps.secrets.useTicket(ticket, secret),
           noSession: noSession(deps),
           isWelcome: () => deps.secrets.session(secret) !== null,
@@ -34,7 +35,7 @@ export const streamRoutes =
           shown: shownTo(deps, principal),
           may: (right) => deps.may(principal, right),
           onPlant: () => deps.plant.look(),
-          onOutline: () => deps.overview.look(),
+          onOutline: () => deps.onOverviewOpened(),
           onRecipes: () => deps.recipes.look(),
         });
       },

@@ -1,9 +1,9 @@
 import { KEY_HEADER } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
+import type { Served } from '../../auth/public-address.ts';
 import { isApiToken, type Secrets } from '../../auth/secrets.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { ServerDeps } from '../../main/deps.ts';
 import { cookieOf, placeOf } from './cookie.ts';
 import { noSession } from './no-session.ts';
 import { isSamePerson, proxyPerson } from './proxy-person.ts';
@@ -14,6 +14,10 @@ export interface Caller {
   readonly secret: string;
 }
 
+export interface CallerDeps extends Served {
+  readonly secrets: Secrets;
+}
+
 /** Returns the API token in the Authorization header; null if there is none, as in requests from browsers. */
 export function apiTokenOf({ headers }: FastifyRequest): string | null {
   const [, token = ''] = /^Bearer +(\S+)$/i.exec(headers.authorization ?? '') ?? [];
@@ -21,7 +25,7 @@ export function apiTokenOf({ headers }: FastifyRequest): string | null {
 }
 
 /** @throws SESSION_ENDED or NO_SESSION without a valid session, BAD_TOKEN for a wrong API token */
-export function callerOf(deps: ServerDeps, request: FastifyRequest): Caller {
+export function callerOf(deps: CallerDeps, request: FastifyRequest): Caller {
   const { secrets } = deps;
   const token = apiTokenOf(request);
   if (token !== null) {

@@ -1,4 +1,4 @@
-import type { Shared } from '../../main/shared.ts';
+import type { Served } from '../../auth/public-address.ts';
 
 /** The cookie settings that depend on the server's public URL. */
 export interface Place {
@@ -22,7 +22,7 @@ export function cookieName(port: number): string {
  * Derives the cookie settings from the public URL. With https and the base path `/`, the session cookie gets the prefix
  * `__Host-`: browsers then accept it from this host alone, over https.
  */
-export function placeOf({ team, port }: Pick<Shared, 'team' | 'port'>): Place {
+export function placeOf({ team, port }: Served): Place {
   const url = team?.current().server.publicUrl;
   const [path, isSecure] = [url?.pathname ?? '/', url?.protocol === 'https:'];
   return { path, isSecure, cookie: isSecure && path === '/' ? '__Host-vivarium' : cookieName(port()) };

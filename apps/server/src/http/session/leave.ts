@@ -1,13 +1,17 @@
 import type { FastifyRequest } from 'fastify';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
+import type { TeamLogin } from '../../auth/login/team-login.ts';
 import { addressOf } from '../../auth/public-address.ts';
-import type { ServerDeps } from '../../main/deps.ts';
+import { recordSignIn, type SignInDeps } from './sign-in-log.ts';
+
+export interface LeaveDeps extends SignInDeps {
+  readonly login: TeamLogin | null;
+}
 
 /**
  * Signs the user out. Returns the URL for the browser to open next: the OpenID provider's logout URL or the sign-in
  * page. Returns null if there is no sign-in page, that is, if users sign in with a URL printed in the terminal.
  */
-export async function leave(deps: ServerDeps, request: FastifyRequest): Promise<string | null> {
+export async function leave(deps: LeaveDeps, request: FastifyRequest): Promise<string | null> {
   const session = deps.secrets.details(request.sessionSecret);
   deps.secrets.end(request.sessionSecret);
   if (session === null || deps.team === null || deps.login === null) return null;

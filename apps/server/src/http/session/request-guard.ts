@@ -2,9 +2,8 @@ import type { Right } from '@vivarium/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { checkedHost, originRefusal, ownOrigin } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
-import { isWrite, type Principal } from '../../base/principal.ts';
-import type { ServerDeps } from '../../main/deps.ts';
-import { apiTokenOf, callerOf } from './caller.ts';
+import { isWrite, type MayHere, type Principal } from '../../base/principal.ts';
+import { apiTokenOf, type CallerDeps, callerOf } from './caller.ts';
 import { contentPolicy, HEADERS } from './policy.ts';
 import { RateLimit } from './rate-limit.ts';
 
@@ -30,6 +29,12 @@ declare module 'fastify' {
   }
 }
 
+export interface RequestGuardDeps extends CallerDeps {
+  /** Checks a right on the request's ensemble, or on the server itself if the request names none. */
+  readonly may: MayHere;
+  readonly wallMs: () => number;
+}
+
 const NOBODY: Principal = { who: 'nobody', rights: [] };
 
 /** Rate limits: all requests per session, writes per session, and sign-in attempts at /enter per IP address. */
@@ -47,7 +52,7 @@ const ENTRY_RATE = { burst: 30, perSecond: 1 };
  *
  * Programs may send an API token instead of a session cookie. Such requests need no Origin header.
  */
-export function installGuard(app: FastifyInstance, deps: ServerDeps): void {
+export function installGuard(app: FastifyInstance, deps: RequestGuardDeps): void {
   app.decorateRequest('sessionSecret', '');
   app.decorateRequest('principal', null as unknown as Principal);
   app.addHook('onRoute', (route) => {

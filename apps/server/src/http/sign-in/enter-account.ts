@@ -1,14 +1,13 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Account } from '../../auth/login/accounts.ts';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
 import type { Person } from '../../base/principal.ts';
-import type { ServerDeps } from '../../main/deps.ts';
+import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enter } from './entered.ts';
 
 /** Opens a session for the owner of an account. The session ends when the password changes. */
 export async function enterAccount(
-  deps: ServerDeps,
+  deps: SignInDeps,
   { accounts }: TeamLogin,
   request: FastifyRequest,
   reply: FastifyReply,

@@ -2,10 +2,9 @@ import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { PASSWORD_MIN } from '../../auth/login/passwords.ts';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import type { ServerDeps } from '../../main/deps.ts';
 import { placeOf } from '../session/cookie.ts';
+import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import type { SignInText } from './en.ts';
 import { enterAccount } from './enter-account.ts';
 import { texts } from './sign-in-document.ts';
@@ -22,7 +21,7 @@ const choice = Type.Object({
 
 /** Routes of the page on which a user chooses a password. `vivarium account` prints the link to this page. */
 export const invitationRoutes =
-  (deps: ServerDeps, login: TeamLogin): FastifyPluginAsyncTypebox =>
+  (deps: SignInDeps, login: TeamLogin): FastifyPluginAsyncTypebox =>
   async (app) => {
     const { accounts } = login;
     const used = (request: FastifyRequest, reply: FastifyReply): FastifyReply => {

@@ -1,15 +1,14 @@
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
-import { type Cause, causeOf } from '../../auth/login/oidc-cause.ts';
 import { personOf } from '../../auth/login/oidc-person.ts';
 import type { Attempt, OidcProvider } from '../../auth/login/oidc-provider.ts';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
 import { addressOf } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
-import type { ServerDeps } from '../../main/deps.ts';
 import { cookieOf, type Place, placeOf } from '../session/cookie.ts';
+import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enter, wantedPath } from './entered.ts';
+import { type Cause, causeOf } from './oidc-cause.ts';
 import { rememberProvider } from './return-cookie.ts';
 import { showSignIn } from './sign-in-page.ts';
 
@@ -23,7 +22,7 @@ const answer = Type.Object({ state: Type.Optional(Type.String({ maxLength: 200 }
 
 /** Routes that redirect the user to the OpenID provider and handle the redirect back. */
 export const oidcRoutes =
-  (deps: ServerDeps, provider: OidcProvider): FastifyPluginAsyncTypebox =>
+  (deps: SignInDeps, provider: OidcProvider): FastifyPluginAsyncTypebox =>
   async (app) => {
     const publicUrl = (path: string): URL => new URL(`${addressOf(deps)}/${path}`);
     const failed = async (

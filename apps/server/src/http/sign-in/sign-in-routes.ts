@@ -6,11 +6,10 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { accountName } from '../../auth/login/accounts.ts';
 import { isOverrun } from '../../auth/login/passwords.ts';
-import { recordSignIn } from '../../auth/login/sign-in-log.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
 import { refuse } from '../../base/faults.ts';
-import type { ServerDeps } from '../../main/deps.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
+import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enterAccount } from './enter-account.ts';
 import { enter, wantedPath } from './entered.ts';
 import { invitationRoutes } from './invitation-routes.ts';
@@ -34,7 +33,7 @@ const credentials = Type.Object({
 
 /** Routes below /sign-in: the page and its forms. */
 export const signInRoutes =
-  (deps: ServerDeps, login: TeamLogin): FastifyPluginAsyncTypebox =>
+  (deps: SignInDeps & { readonly webRoot: string | null }, login: TeamLogin): FastifyPluginAsyncTypebox =>
   async (app) => {
     app.addContentTypeParser(FORM, { parseAs: 'string', bodyLimit: 8_192 }, (_request, body, done) =>
       done(null, Object.fromEntries(new URLSearchParams(String(body)))),
@@ -82,7 +81,7 @@ export const signInRoutes =
   };
 
 async function checkPassword(
-  deps: ServerDeps,
+  deps: SignInDeps,
   login: TeamLogin,
   request: FastifyRequest,
   reply: FastifyReply,

@@ -1,6 +1,6 @@
-import type { Tell } from '../shared.ts';
+import type { LogEvent } from '../../base/log-event.ts';
 
 /** Returns a function that writes each event as one line of JSON. */
-export function jsonLines(write: (line: string) => void): Tell {
+export function jsonLines(write: (line: string) => void): LogEvent {
   return (event, facts) => write(`${JSON.stringify({ time: new Date().toISOString(), event, ...facts })}\n`);
 }

@@ -1,6 +1,5 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { DeclaredServer } from '@vivarium/config';
-import { ensembleFamilies } from '../../http/metrics/ensemble-families.ts';
 import { dashboardFamilies, gauge, processFamilies } from '../../http/metrics/own-families.ts';
 import { type Family, joined, prometheusText } from '../../http/metrics/prometheus.ts';
 import type { ServedEnsemble } from '../server.ts';
@@ -51,10 +50,7 @@ export class MonitorPort {
 
   #families(): Family[] {
     const { ensembles, isConfigOk } = this.#options;
-    const each = ensembles().map(({ name, deps }): [string, Family[]] => [
-      name,
-      [...dashboardFamilies(deps), ...ensembleFamilies(deps.hub.reset().ensemble)],
-    ]);
+    const each = ensembles().map(({ name, deps }): [string, Family[]] => [name, dashboardFamilies(deps)]);
     return [
       ...processFamilies(),
       gauge(

@@ -1,13 +1,14 @@
+import type { CloseStack } from '../../base/close-stack.ts';
+import type { LogEvent } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
 import { DashboardServer } from '../server.ts';
-import type { Tell } from '../shared.ts';
 import { MonitorPort } from './monitor-port.ts';
 import { TeamEnsembles } from './team-ensembles.ts';
 import type { TeamFile } from './team-file.ts';
 
 interface Output {
-  readonly tell: Tell;
+  readonly logEvent: LogEvent;
   /** Prints lines for the person who runs the server. */
   readonly print: (line: string) => void;
 }
@@ -15,24 +16,27 @@ interface Output {
 /** A running dashboard server that a team shares, with the ensembles that its configuration file declares. */
 export class RunningTeam {
   readonly #settings: TeamFile;
-  readonly #tell: Tell;
+  readonly #logEvent: LogEvent;
   readonly #print: (line: string) => void;
   readonly #server: DashboardServer;
   readonly #ensembles: TeamEnsembles;
   readonly #monitor: MonitorPort | null;
-  readonly #closeLog: () => Promise<void>;
   /** Promise chain that applies changes of the configuration file one at a time. */
   #turn: Promise<void> = Promise.resolve();
   #isStarted = false;
 
-  private constructor(settings: TeamFile, server: DashboardServer, log: ServerLog, { tell, print }: Output) {
+  private constructor(
+    settings: TeamFile,
+    server: DashboardServer,
+    log: ServerLog,
+    { logEvent, print }: Output,
+  ) {
     const { dataDir, metrics } = settings.current().server;
     this.#settings = settings;
-    this.#tell = tell;
+    this.#logEvent = logEvent;
     this.#print = print;
     this.#server = server;
-    this.#ensembles = new TeamEnsembles({ server, dataDir, tell, log: log.add });
-    this.#closeLog = log.close;
+    this.#ensembles = new TeamEnsembles({ server, dataDir, logEvent, log: log.add });
     this.#monitor =
       metrics === null
         ? null
@@ -44,17 +48,14 @@ export class RunningTeam {
   }
 
   /** Resolves once the server listens and serves every ensemble, whether or not their members answer. */
-  static async start(settings: TeamFile, output: Output): Promise<RunningTeam> {
+  static async start(settings: TeamFile, output: Output, stack: CloseStack): Promise<RunningTeam> {
     const { dataDir } = settings.current().server;
-    const log = openServerLog(dataDir);
-    const server = await DashboardServer.open({ ...output, dataDir, log: log.add, team: settings });
-    const team = new RunningTeam(settings, server, log, output);
-    try {
-      await team.#start();
-    } catch (error) {
-      await team.close();
-      throw error;
-    }
+    const log = stack.use(openServerLog(dataDir));
+    const server = stack.use(
+      await DashboardServer.open({ ...output, dataDir, log: log.add, team: settings }),
+    );
+    const team = stack.use(new RunningTeam(settings, server, log, output));
+    await team.#start();
     return team;
   }
 
@@ -68,9 +69,9 @@ export class RunningTeam {
       try {
         const { needsRestart } = await this.#settings.reload((team) => this.#ensembles.check(team));
         await this.#ensembles.follow(this.#settings.current());
-        this.#tell('reloaded', needsRestart ? { note: 'the section server: needs a restart' } : {});
+        this.#logEvent('reloaded', needsRestart ? { note: 'the section server: needs a restart' } : {});
       } catch (error) {
-        this.#tell('reload-refused', { fault: (error as Error).message });
+        this.#logEvent('reload-refused', { fault: (error as Error).message });
       }
     });
     return this.#turn;
@@ -78,12 +79,12 @@ export class RunningTeam {
 
   async close(): Promise<void> {
     this.#isStarted = false;
-    this.#tell('stopping', {});
+    this.#logEvent('stopping', {});
     this.#settings.close();
     await this.#turn;
+    // Stop the server first, so that /readyz reports the shutdown while it lasts.
     await this.#server.close();
     this.#monitor?.close();
-    await this.#closeLog();
   }
 
   async #start(): Promise<void> {
@@ -92,7 +93,7 @@ export class RunningTeam {
     await this.#ensembles.check(team);
     if (metrics !== null) await this.#monitor?.listen(metrics);
     await this.#server.listen(listen.port, listen.host);
-    this.#tell('listening', { host: listen.host, port: this.#server.port, publicUrl: publicUrl.href });
+    this.#logEvent('listening', { host: listen.host, port: this.#server.port, publicUrl: publicUrl.href });
     if (!hasSignIn(this.#server.shared)) this.#print(`Vivarium is at ${this.#server.newUrl()}`);
     await this.#ensembles.follow(team);
     this.#isStarted = true;

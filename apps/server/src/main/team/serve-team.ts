@@ -1,6 +1,5 @@
-import { mkdir } from 'node:fs/promises';
-import { refuseNewer } from '../../storage/files/refuse-newer.ts';
-import { FolderLock } from '../../storage/state/folder-lock.ts';
+import { CloseStack } from '../../base/close-stack.ts';
+import { openDataFolder } from '../data-folder.ts';
 import { jsonLines } from './log-lines.ts';
 import { RunningTeam } from './running-team.ts';
 import { TeamFile } from './team-file.ts';
@@ -29,20 +28,10 @@ export interface TeamServer {
  */
 export async function serveTeam({ file, write, print }: TeamOptions): Promise<TeamServer> {
   const settings = await TeamFile.open(file);
-  const { dataDir } = settings.current().server;
-  await mkdir(dataDir, { recursive: true, mode: 0o700 });
-  const lock = await FolderLock.take(dataDir);
-  try {
-    await refuseNewer(dataDir);
-    const team = await RunningTeam.start(settings, { tell: jsonLines(write), print });
+  return CloseStack.open(async (stack) => {
+    const lock = await openDataFolder(settings.current().server.dataDir, stack);
+    const team = await RunningTeam.start(settings, { logEvent: jsonLines(write), print }, stack);
     await lock.serves(settings.current().server.publicUrl.href);
-    return {
-      port: team.port,
-      reload: () => team.reload(),
-      close: () => team.close().finally(() => lock.release()),
-    };
-  } catch (error) {
-    await lock.release();
-    throw error;
-  }
+    return { port: team.port, reload: () => team.reload(), close: () => stack.close() };
+  });
 }

@@ -1,13 +1,13 @@
 import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
+import type { LogEvent } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import type { Tell } from '../shared.ts';
 
 export interface TeamEnsemblesOptions {
   readonly server: DashboardServer;
   readonly dataDir: string;
-  readonly tell: Tell;
+  readonly logEvent: LogEvent;
   readonly log: (text: string) => void;
 }
 
@@ -39,17 +39,17 @@ export class TeamEnsembles {
   }
 
   async #start(ensemble: DeclaredEnsemble, team: DeclaredTeam): Promise<void> {
-    const { server, dataDir, log, tell } = this.#options;
+    const { server, dataDir, log, logEvent } = this.#options;
     const { name } = ensemble;
-    const print = (line: string): void => tell('notice', { ensemble: name, text: line });
+    const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const { alerts } = team;
     try {
       const external = withoutMode(await declaredEnsemble(ensemble));
       await openConnected(server, external, { dataDir, log, print, ...(alerts === null ? {} : { alerts }) });
       this.#started.set(name, startOf(ensemble, team));
-      tell('ensemble-started', { ensemble: name });
+      logEvent('ensemble-started', { ensemble: name });
     } catch (error) {
-      tell('ensemble-failed', { ensemble: name, fault: (error as Error).message });
+      logEvent('ensemble-failed', { ensemble: name, fault: (error as Error).message });
       log(`${name} cannot start: ${(error as Error).stack}`);
     }
   }
@@ -57,7 +57,7 @@ export class TeamEnsembles {
   async #stop(name: string): Promise<void> {
     await this.#options.server.remove(name);
     this.#started.delete(name);
-    this.#options.tell('ensemble-stopped', { ensemble: name });
+    this.#options.logEvent('ensemble-stopped', { ensemble: name });
   }
 }
 

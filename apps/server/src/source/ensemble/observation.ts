@@ -1,37 +1,32 @@
-import type { ConnectionView, NodeHistory, TxnsPage, TxnsQuery, TxnView } from '@vivarium/contract';
+import type { NodeHistory, TxnsPage, TxnsQuery, TxnView } from '@vivarium/contract';
 import { TXNS_MAX, VERSION_BYTES_MAX, VERSIONS_MAX } from '@vivarium/contract';
 import { hex64, type SessionId } from '@vivarium/jute';
 import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
-import type { QuorumObserver } from './quorum-observer.ts';
+import type { Transactions } from '../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
 const NOTHING_KEPT = { more: false, keptFrom: null };
 
 export interface ObservationOptions {
   readonly hub: Hub;
-  readonly quorumObserver: QuorumObserver;
+  readonly transactions: Transactions;
   readonly aliases: SessionAliases;
-  readonly connection: () => Promise<ConnectionView>;
 }
 
-/** Gives the HTTP routes access to what the dashboard observes of the ensemble, such as its transactions. */
+/** Lists the ensemble's transactions, and the earlier versions of a znode. */
 export class Observation {
   readonly #options: ObservationOptions;
   readonly #views: TxnViews;
   readonly #feed: TxnFeed;
 
   constructor(options: ObservationOptions) {
-    const { hub, quorumObserver, aliases } = options;
+    const { hub, transactions, aliases } = options;
     this.#options = options;
     this.#views = new TxnViews((session) => aliases.of(session));
-    this.#feed = new TxnFeed(hub, this.#views, () => quorumObserver.reader);
-    quorumObserver.listen(this.#feed);
-  }
-
-  connection(): Promise<ConnectionView> {
-    return this.#options.connection();
+    this.#feed = new TxnFeed(hub, this.#views, () => transactions.reader);
+    transactions.listen(this.#feed);
   }
 
   /**
@@ -39,8 +34,8 @@ export class Observation {
    * are there. All other queries search the history on disk.
    */
   async txns({ from, to, path, session }: TxnsQuery): Promise<TxnsPage> {
-    const { quorumObserver, aliases } = this.#options;
-    const { history, reader } = quorumObserver;
+    const { transactions, aliases } = this.#options;
+    const { history, reader } = transactions;
     if (history === null || reader === null) return { txns: [], ...NOTHING_KEPT };
     const oldest = await history.oldestZxid();
     const keptFrom = oldest === null ? null : hex64(oldest);
@@ -70,7 +65,7 @@ export class Observation {
   }
 
   async history(path: string): Promise<NodeHistory> {
-    const { history, reader } = this.#options.quorumObserver;
+    const { history, reader } = this.#options.transactions;
     if (history === null || reader === null || !reader.maySee(path))
       return { path, versions: [], ...NOTHING_KEPT };
     const oldest = await history.oldestZxid();

@@ -152,8 +152,7 @@ export class QuorumObserver {
    * (our connection to the leader) when the leader changes.
    */
   look(view: EnsembleView): void {
-    const isFailingOver = view.gap !== null || view.failovers.at(-1)?.state === 'running';
-    if (isFailingOver) this.#probe?.hurry();
+    if (isFailingOver(view)) this.#probe?.hurry();
     const leader = view.verdict.kind === 'led' ? view.verdict.leader : null;
     if (leader === this.#leader) return;
     this.#leader = leader;
@@ -280,6 +279,11 @@ export class QuorumObserver {
       .catch(() => undefined);
     return sid;
   }
+}
+
+/** Whether writes are stalled or an election is running. Observers then sample more often. */
+export function isFailingOver({ gap, failovers }: EnsembleView): boolean {
+  return gap !== null || failovers.at(-1)?.state === 'running';
 }
 
 /**

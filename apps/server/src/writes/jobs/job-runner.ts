@@ -38,6 +38,8 @@ export interface JobRunnerOptions {
   readonly missing?: (id: string) => FaultError;
   /** Describes the undo that is available for a job; null if nothing can be undone. */
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
+  /** Creates the implementation of each kind. They get the runner, because they read its stored jobs. */
+  readonly works: (jobs: JobRunner) => Works;
   /** Resolves once a job may start. Default: at once. */
   readonly permit?: (job: Job) => Promise<void>;
   readonly wallMs: () => number;
@@ -54,12 +56,13 @@ export class JobRunner {
   readonly #untold = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   #keeping: Promise<void> = Promise.resolve();
-  #works: Works | null = null;
+  readonly #works: Works;
   #isClosing = false;
 
   private constructor(options: JobRunnerOptions, past: Map<string, StoredJob>) {
     this.#options = options;
     this.#past = past;
+    this.#works = options.works(this);
   }
 
   /** Reads the jobs of earlier runs. Those that had not ended become interrupted. */
@@ -87,11 +90,6 @@ export class JobRunner {
     }
     found.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
     return new JobRunner(options, new Map(found.map((each) => [each.view.id, each])));
-  }
-
-  /** Sets the implementation of each kind. Must be called before the first job starts. */
-  equip(works: Works): void {
-    this.#works = works;
   }
 
   /** Returns all stored jobs, oldest first. */
@@ -166,8 +164,8 @@ export class JobRunner {
   }
 
   async #begin(id: string, spec: JobSpec): Promise<JobView> {
-    const work = this.#works?.[spec.kind];
-    if (work === undefined || this.#isClosing) throw refuse('INTERNAL');
+    const work = this.#works[spec.kind];
+    if (this.#isClosing) throw refuse('INTERNAL');
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
     const job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));

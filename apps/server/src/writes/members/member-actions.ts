@@ -1,8 +1,7 @@
 import type { ControlBody, ControlResult, FailoverView, MembersBody, MembersView } from '@vivarium/contract';
-import type { EmbeddedEnsemble } from '@vivarium/host';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import type { EnsembleWatch } from '../../source/ensemble/watch-ensemble.ts';
+import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { MemberChanges } from './change-members.ts';
@@ -23,24 +22,25 @@ export interface MemberActions {
   changeMembers(body: MembersBody, author: Author): Promise<MembersView>;
 }
 
-interface Parts {
-  /** The embedded ensemble; undefined for an external ensemble. */
-  readonly ensemble: EmbeddedEnsemble | undefined;
-  readonly watch: EnsembleWatch;
+interface MemberActionsDeps {
+  readonly source: Pick<LiveSource, 'status' | 'writer' | 'controls'>;
   readonly writes: GuardedWrites;
   readonly audit: AuditLog;
   readonly connection: string;
 }
 
-export function memberActions({ ensemble, watch, writes, audit, connection }: Parts): MemberActions {
-  const { client, serverIds, viewModel } = watch;
+export function memberActions({ source, writes, audit, connection }: MemberActionsDeps): MemberActions {
+  const { members, serverIds, viewModel } = source.status;
+  const { client } = source.writer;
   const controls =
-    ensemble === undefined ? null : new EnsembleControls(ensemble, viewModel, audit, connection, client);
-  const changes = new MemberChanges({ client, serverIds, writes, observed: watch.members });
+    source.controls === undefined
+      ? null
+      : new EnsembleControls(source.controls, viewModel, audit, connection, client);
+  const changes = new MemberChanges({ client, serverIds, writes, observed: members });
   const serverOf = (member: number) => changes.serverOf(member);
   const leadership = new Leadership({ client, writes, viewModel, serverOf });
   return {
-    failover: watch.failover,
+    failover: (id) => viewModel.failover(id),
     async control(body, author) {
       if (controls !== null) return controls.act(body, author);
       if (body.action !== 'handOver') throw refuse('NOT_EMBEDDED');

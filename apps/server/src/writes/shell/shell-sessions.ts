@@ -9,7 +9,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
-import { recordLook } from '../../auth/access/record-look.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
@@ -98,7 +98,7 @@ export class ShellSessions {
     const { may, rules } = this.#options;
     if (!rules().hides(path)) return;
     if (!may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
-    await recordLook(this.#options, path, author);
+    await recordReveal(this.#options, path, author);
   }
 
   async #write(shell: ShellSession, line: string, plan: Plan, author: Author): Promise<Answer> {

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { DemoActorId, DemoView, Fault, LastScenario, ScenarioView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { serve } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { auditText } from '../../audit-text.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
+import { serve } from '../../serve.ts';
 
 let dashboard: TestDashboard;
 let page: PageClient;
@@ -112,7 +112,6 @@ it('the demo is not available on an ensemble that runs elsewhere, even if reques
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-no-demo-'));
   const serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {

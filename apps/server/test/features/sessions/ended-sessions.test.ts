@@ -24,14 +24,14 @@ beforeAll(async () => {
 afterAll(() => rm(dir, { recursive: true }));
 
 function observed(): EndedSessions {
-  const quorumObserver = {
+  const transactions = {
     listen: () => undefined,
     tree: { ephemeralsOf: (id: bigint) => HELD[String(id)] ?? [] },
     reader: { maySee: (path: string) => path !== '/secret' },
-  } as unknown as EndedSessionsOptions['quorumObserver'];
+  } as unknown as EndedSessionsOptions['transactions'];
   const clientOf = (alias: string) => (alias === aliases.of(1n) ? BROKER : null);
   return new EndedSessions({
-    quorumObserver,
+    transactions,
     aliases,
     isOwn: (id) => id === 3n,
     clientOf,

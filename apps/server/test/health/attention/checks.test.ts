@@ -168,7 +168,7 @@ describe('sessions', () => {
       session('s-own', { own: true }),
     ];
     const role = { session: 's-silent', role: 'broker', name: '3', path: '/kafka/brokers/ids/3' } as const;
-    const ports = { clients: async () => [role], areOurs: true };
+    const ports = { clients: async () => [role], isFreeToAsk: true };
     const check = silentSessionCheck({ ...ports, sessions: list(sessions) });
     expect(await check.run(19_000)).toEqual([]);
     expect(await check.run(21_000)).toMatchObject([

@@ -1,10 +1,10 @@
 import { ZooKeeper } from '@vivarium/client';
 import type { ActivityPage, ApplicationList, SessionList } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { type Serving, serve } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
+import { type Serving, serve } from '../../serve.ts';
 
 const LIMIT = { timeout: 60_000, interval: 100 };
 
@@ -22,7 +22,6 @@ async function begin(): Promise<PageClient> {
   const dataDir = `${member.dataDir}/again`;
   serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {

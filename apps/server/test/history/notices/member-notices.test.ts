@@ -12,7 +12,7 @@ afterEach(() => void vi.useRealTimers());
 /** Creates a `MemberNotices` and collects its notices in `told`, each with its time in ms since `START_MS`. */
 function watchMembers() {
   const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
-  const hub = new Hub(viewModel, Date.now);
+  const hub = new Hub(Date.now);
   const members = new MemberNotices({ hub, viewModel });
   const told: (string | number)[][] = [];
   members.listen((facts, atMs) =>

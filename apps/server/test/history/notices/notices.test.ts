@@ -61,7 +61,7 @@ describe('the list of important events', () => {
   /** Loads the notices (important events) from `dataDir` at the time `nowMs`, and collects what is sent to pages. */
   async function openIn(dataDir: string, nowMs: number) {
     const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
-    const hub = new Hub(viewModel, () => nowMs);
+    const hub = new Hub(() => nowMs);
     const members = new MemberNotices({ hub, viewModel });
     const notices = await Notices.open({ hub, members, dir: dataDir, recipes: () => [] });
     ends.push(() => hub.close());

@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest';
-import { BesideFacts } from '../../../src/history/series/beside-facts.ts';
-
-type OwnDeps = ConstructorParameters<typeof BesideFacts>[0];
+import { type BesideDeps, BesideFacts } from '../../../src/history/series/beside-facts.ts';
 
 /**
  * Creates `BesideFacts` for a fake ensemble with four connections, two of them from the same host. If `isTapped` is
@@ -12,10 +10,10 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
   let nowMs = 0;
   const tree = { nodes: 9, dataBytes: 700, ephemerals: 2, children: 3, isClosed: false };
   const deps = {
-    watch: {
-      viewModel: { current: { members: [{ id: 1, thread }] } },
+    status: { isFreeToAsk: thread !== null, viewModel: { current: { members: [{ id: 1, thread }] } } },
+    transactions: {
       replica: () => (isTapped ? {} : null),
-      quorumObserver: { counts: { ready: async () => undefined, of: () => tree } },
+      counts: { ready: async () => undefined, of: () => tree },
     },
     largest: { list: async () => ({ nodes: isTapped ? [{ path: '/a', bytes: 400 }] : null }) },
     sessions: {
@@ -28,7 +26,7 @@ function factsOf(thread: 'running' | null, isTapped: boolean) {
         };
       },
     },
-  } as unknown as OwnDeps;
+  } as unknown as BesideDeps;
   const facts = new BesideFacts(deps, () => nowMs);
   return {
     /** Advances the clock by `afterMs`, waits for the background reads, and returns the member's metrics. */

@@ -2,8 +2,7 @@ import { type Fault, pageMessage, type Right, right, UPLOAD_TYPE } from '@vivari
 import Fastify from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { mayBySession } from '../../../src/base/principal.ts';
-import { installGuard } from '../../../src/http/session/request-guard.ts';
-import type { Deps } from '../../../src/main/deps.ts';
+import { installGuard, type RequestGuardDeps } from '../../../src/http/session/request-guard.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { send } from '../../send.ts';
 
@@ -121,7 +120,7 @@ describe('declared routes', () => {
   it('cannot be registered without a right', () => {
     const app = Fastify();
     const clock = { wallMs: () => 0 };
-    installGuard(app, clock as Deps);
+    installGuard(app, clock as RequestGuardDeps);
     expect(() => app.get('/x', () => '')).toThrow('names no right');
   });
 

@@ -7,10 +7,11 @@ import type { Fault } from '@vivarium/contract';
 import { SHELL_WAIT_MS } from '@vivarium/contract';
 import Fastify, { type FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { CloseStack } from '../../../src/base/close-stack.ts';
 import { CONNECTION_LIMITS, HANDLER_TIMEOUT_MS } from '../../../src/base/timeouts.ts';
 import { dashboard } from '../../../src/http/app.ts';
 import { cookieName } from '../../../src/http/session/cookie.ts';
-import { type Assembled, assemble } from '../../../src/main/assemble.ts';
+import { assemble, type Services } from '../../../src/main/assemble.ts';
 import { openShared } from '../../../src/main/shared.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { send } from '../../send.ts';
@@ -20,7 +21,8 @@ const SHORT_MS = 200;
 
 let dataDir: string;
 let mute: Server;
-let parts: Assembled;
+const stack = new CloseStack();
+let services: Services;
 let app: FastifyInstance;
 const held: Socket[] = [];
 const timeouts = new Map<string, number | undefined>();
@@ -39,20 +41,21 @@ beforeAll(async () => {
     canary: false,
     pollIntervalMs: 1_000,
   };
-  parts = await assemble(
+  services = await assemble(
     { dataDir, state: stateOf(dataDir, 'test'), watched, log: () => undefined },
-    await openShared({ dataDir, port: () => PORT, log: () => undefined }),
+    await openShared({ dataDir, port: () => PORT, log: () => undefined }, stack),
+    stack,
   );
   app = Fastify();
   app.addHook('onRoute', ({ method, url, handlerTimeout }) => {
     if (method !== 'HEAD') timeouts.set(`${method} ${url}`, handlerTimeout);
   });
-  await app.register(dashboard(parts.deps, SHORT_MS));
+  await app.register(dashboard(services, SHORT_MS));
   await app.listen({ host: '127.0.0.1', port: 0 });
 });
 afterAll(async () => {
   await app.close();
-  await parts.close();
+  await stack.close();
   for (const socket of held) socket.destroy();
   mute.close();
   await rm(dataDir, { recursive: true });
@@ -61,7 +64,7 @@ afterAll(async () => {
 /** Sends a request over a real connection, because a request from Fastify's `inject` never arrives in pieces. */
 async function ask(method: 'GET' | 'POST', url: string, body?: object) {
   const host = `127.0.0.1:${PORT}`;
-  const { secrets } = parts.deps;
+  const { secrets } = services;
   const cookie = `${cookieName(PORT)}=${secrets.redeem(secrets.newToken())?.secret}`;
   const headers = { host, origin: `http://${host}`, cookie };
   const { port } = app.server.address() as AddressInfo;

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import type { AddEnsembleResult, EnsembleList } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { AddedEnsembles } from '../../../src/main/ensembles/added-ensembles.ts';
 import { DashboardServer } from '../../../src/main/server.ts';
 import { enter } from '../../dashboard.ts';
 import { send } from '../../send.ts';
@@ -15,10 +14,9 @@ let member: RunningServer;
 const log = () => undefined;
 
 async function open(): Promise<void> {
-  server = await DashboardServer.open({ dataDir, log });
-  server.added = new AddedEnsembles({ server, dataDir, print: log, log });
+  server = await DashboardServer.open({ dataDir, log, canAdd: true });
   await server.listen(0);
-  server.added.start();
+  server.added?.start();
 }
 
 beforeAll(async () => {

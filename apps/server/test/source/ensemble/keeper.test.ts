@@ -6,10 +6,10 @@ import type { ChildrenPage, SessionList, WordView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Keeper } from '../../../../../e2e/harness/keeper.ts';
-import { type Serving, serve } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { Asker } from '../../asker.ts';
 import { enter, sessionStands } from '../../dashboard.ts';
+import { type Serving, serve } from '../../serve.ts';
 
 /** The member list that a ClickHouse Keeper leader sends to Keeper's built-in dashboard. */
 const MEMBERS = [1, 2, 3, 4].map((id) => ({
@@ -45,7 +45,6 @@ beforeAll(async () => {
   follower = await Keeper.start({ backend: port, id: 2, role: 'follower' });
   serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView, UploadResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Serving, serve } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { PageClient } from '../../page-client.ts';
+import { type Serving, serve } from '../../serve.ts';
 import { LaggingEnsemble } from './lagging-ensemble.ts';
 
 const BEHIND = 1;
@@ -25,7 +25,6 @@ beforeAll(async () => {
   const [behind, ahead] = [ensemble.port(BEHIND), ensemble.port(AHEAD)];
   serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir,
     state: stateOf(dataDir, 'test'),
     watched: {

@@ -1,10 +1,10 @@
 import { ZooKeeper } from '@vivarium/client';
 import type { GuardView, JobList } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Serving, serve } from '../../../src/main/server.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { type Serving, serve } from '../../serve.ts';
 
 let member: TestDashboard;
 let other: ZooKeeper;
@@ -13,7 +13,6 @@ let serving: Serving;
 async function begin(): Promise<Asker> {
   serving = await serve({
     port: 0,
-    isPublishedOnLoopback: false,
     dataDir: `${member.dataDir}/again`,
     state: stateOf(`${member.dataDir}/again`, 'test'),
     watched: {

@@ -3,7 +3,6 @@ import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { NodeReader } from '../../../../src/features/outline/plant/known-nodes.ts';
 import { Plant } from '../../../../src/features/outline/plant/plant.ts';
-import { EnsembleViewModel } from '../../../../src/source/ensemble/view-model.ts';
 import { Hub } from '../../../../src/stream/hub.ts';
 import { type KindStat, nodeKind } from '../../../../src/tree/node-kind.ts';
 
@@ -82,10 +81,7 @@ class Onlooker {
 describe('background of the overview', () => {
   const garden = () => {
     const reader = new Garden();
-    const hub = new Hub(
-      new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0),
-      () => 7,
-    );
+    const hub = new Hub(() => 7);
     const plant = new Plant(hub, reader);
     ends.push(() => {
       plant.close();

@@ -1,4 +1,4 @@
-import type { SignInText } from '../../http/sign-in/en.ts';
+import type { SignInText } from './en.ts';
 
 /** Why an OpenID sign-in failed: the key of the message to show, and the provider's own error text. */
 export interface Cause {

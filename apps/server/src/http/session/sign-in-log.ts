@@ -1,5 +1,14 @@
 import type { FastifyRequest } from 'fastify';
-import type { ServerDeps } from '../../main/deps.ts';
+import type { LogEvent } from '../../base/log-event.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { CallerDeps } from './caller.ts';
+
+/** The services that open, end and record sessions. */
+export interface SignInDeps extends CallerDeps {
+  readonly audit: AuditLog;
+  readonly log: (text: string) => void;
+  readonly logEvent: LogEvent;
+}
 
 export interface SignInEvent {
   readonly op: 'sign-in' | 'sign-out' | 'set-password';
@@ -16,12 +25,12 @@ export interface SignInEvent {
  * still sign in and read, but their writes are refused.
  */
 export async function recordSignIn(
-  { audit, log, tell }: ServerDeps,
+  { audit, log, logEvent }: SignInDeps,
   { ip }: FastifyRequest,
   { outcome, ...entry }: SignInEvent,
 ): Promise<void> {
   const { op, who, about } = entry;
-  tell(op, { who, about, outcome, ip });
+  logEvent(op, { who, about, outcome, ip });
   try {
     const seq = await audit.beginGuard({ ...entry, from: ip, connection: '' });
     await audit.end([[seq, outcome]]);

@@ -5,7 +5,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
  * Writes the audit record for revealing masked values at or below a path. Call it before showing the values.
  * @throws AUDIT_FAILED
  */
-export async function recordLook(
+export async function recordReveal(
   { audit, connection }: { readonly audit: AuditLog; readonly connection: string },
   path: string,
   { who, from, guard = {} }: Author,

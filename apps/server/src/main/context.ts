@@ -1,0 +1,30 @@
+import type { EnsembleRules } from '../auth/access/rules.ts';
+import type { CloseStack } from '../base/close-stack.ts';
+import type { MayHere } from '../base/principal.ts';
+import type { LiveSource } from '../source/source.ts';
+import type { AuditLog } from '../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../storage/session-aliases.ts';
+import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { Hub } from '../stream/hub.ts';
+
+/** The values that most services of one ensemble are constructed from. */
+export interface EnsembleContext {
+  /** Closes the services in the reverse order of their construction. */
+  readonly stack: CloseStack;
+  readonly hub: Hub;
+  readonly source: LiveSource;
+  /** Folder shared by all ensembles. It holds the audit log. */
+  readonly dataDir: string;
+  /** Name, chroot and storage folders of this ensemble. */
+  readonly state: EnsembleState;
+  /** The name of the connection in audit records. */
+  readonly connection: string;
+  readonly audit: AuditLog;
+  readonly aliases: SessionAliases;
+  readonly may: MayHere;
+  /** Returns the current restrictions from the configuration file. */
+  readonly rules: () => EnsembleRules;
+  readonly wallMs: () => number;
+  /** Logs internal errors of the dashboard. */
+  readonly log: (text: string) => void;
+}

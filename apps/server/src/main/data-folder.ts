@@ -1,0 +1,16 @@
+import { mkdir } from 'node:fs/promises';
+import type { CloseStack } from '../base/close-stack.ts';
+import { refuseNewer } from '../storage/files/refuse-newer.ts';
+import { FolderLock } from '../storage/state/folder-lock.ts';
+
+/**
+ * Creates the data folder if it is missing, and locks it until `stack` closes.
+ * @throws if another process uses the folder, or if a newer version has written to it
+ */
+export async function openDataFolder(dataDir: string, stack: CloseStack): Promise<FolderLock> {
+  await mkdir(dataDir, { recursive: true, mode: 0o700 });
+  const lock = await FolderLock.take(dataDir);
+  stack.defer(() => lock.release());
+  await refuseNewer(dataDir);
+  return lock;
+}

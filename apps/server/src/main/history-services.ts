@@ -1,0 +1,72 @@
+import { randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import type { DeclaredAlerts } from '@vivarium/config';
+import { PastTrees } from '@vivarium/observe';
+import type { SessionRegistry } from '../features/sessions/session-registry.ts';
+import { openAlerts } from '../health/alerts/open-alerts.ts';
+import { openActivity } from '../history/activity/open-activity.ts';
+import type { MemberNotices } from '../history/notices/member-notices.ts';
+import { openPast } from '../history/past/open-past.ts';
+import { openSeries } from '../history/series/open-series.ts';
+import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
+import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
+import type { EnsembleContext } from './context.ts';
+import type { Readers } from './read-services.ts';
+
+export interface HistoryOptions {
+  readonly watched: Pick<WatchedEnsemble, 'auditLogs'>;
+  /** Alert settings from a configuration file. If missing, the default rules apply and no notifications are sent. */
+  readonly alerts?: DeclaredAlerts;
+  /** Label such as PROD or STAGING, from the ensemble's configuration file. */
+  readonly tag?: string;
+}
+
+export type History = Awaited<ReturnType<typeof openHistory>>;
+
+/** Creates the services that record an ensemble over time: metrics, alerts, activity and past trees. */
+export async function openHistory(
+  context: EnsembleContext,
+  { watched: { auditLogs = [] }, alerts: declared, tag }: HistoryOptions,
+  { applications, largest }: Readers,
+  {
+    sessions,
+    notices,
+    pageUrl,
+  }: { sessions: SessionRegistry; notices: MemberNotices; pageUrl: () => string },
+) {
+  const { stack, hub, source, dataDir, state, audit, aliases, connection, wallMs, log } = context;
+  const { status, transactions, writer } = source;
+  const dir = join(state.dir, 'metrics');
+  const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
+  const settings = { state, connection, tag: tag ?? null, alerts: declared ?? null, pageUrl };
+  const alerts = stack.use(await openAlerts({ ...settings, status, writer, series, audit, dataDir, wallMs }));
+  const events = { hub, status, transactions, sessions: source.sessions, members: notices, alerts };
+  const activity = await openActivity(
+    { ...events, dir: state.dir, writer, auditLogs, applications, aliases, audit, connection, wallMs, log },
+    stack,
+  );
+  // Report unfinished elections and outages while the activity log can still record them.
+  stack.defer(() => notices.flush());
+  const digests = digestsOf(writer.clients);
+  const trees = stack.use(
+    new PastTrees({
+      history: () => transactions.history,
+      now: () => transactions.tree,
+      identities: () => [...(transactions.reader?.identities ?? []), ...digests],
+      hashSeed: randomInt(2 ** 31),
+    }),
+  );
+  transactions.listen(trees);
+  const past = openPast({ trees, status, transactions, writer, aliases, events: activity.events });
+  return { series, alerts, activity, trees, past };
+}
+
+/** Returns the ACL ids of the connection's digest logins, computed locally because servers do not report hashes. */
+function digestsOf(clients: EnsembleClients): { scheme: string; id: string }[] {
+  try {
+    return clients.digestIds.map((id) => ({ scheme: 'digest', id }));
+  } catch {
+    // Ignore an unreadable secret here, because the connection reports that error itself.
+    return [];
+  }
+}

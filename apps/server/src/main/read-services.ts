@@ -1,0 +1,112 @@
+import type { RecipeView } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
+import { refuse } from '../base/faults.ts';
+import { ApplicationRegistry } from '../features/applications/application-registry.ts';
+import type { DemoRunner } from '../features/demo/demo-runner.ts';
+import { openOutline } from '../features/outline/open-outline.ts';
+import { nodeReaderOf } from '../features/outline/plant/node-reader.ts';
+import { Plant } from '../features/outline/plant/plant.ts';
+import { RecipeReader } from '../features/recipes/recipe-reader.ts';
+import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
+import { type EndOf, reignEnd } from '../features/recipes/reign-end.ts';
+import { EndedSessions } from '../features/sessions/ended-sessions.ts';
+import { SessionRegistry } from '../features/sessions/session-registry.ts';
+import { openAttention } from '../health/attention/open-attention.ts';
+import { actionNotice } from '../history/notices/action-notice.ts';
+import type { MemberNotices } from '../history/notices/member-notices.ts';
+import { Notices } from '../history/notices/notices.ts';
+import { Observation } from '../source/ensemble/observation.ts';
+import { LargestNodesList } from '../tree/largest-nodes.ts';
+import { NameFinder } from '../tree/name-finder.ts';
+import { pastClient } from '../tree/past-client.ts';
+import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
+import type { EnsembleContext } from './context.ts';
+
+export type Readers = ReturnType<typeof openReaders>;
+
+/** Creates the services that read the tree, and recognise recipes (such as locks) and applications (such as Kafka). */
+export function openReaders({ stack, hub, source, aliases, wallMs }: EnsembleContext) {
+  const { znodes, transactions, status } = source;
+  const { client } = source.writer;
+  const replica = () => transactions.replica();
+  const observation = stack.use(new Observation({ hub, transactions, aliases }));
+  const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
+  const aliasOf = (owner: bigint) => aliases.of(owner);
+  const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, client });
+  const replicaClient = () => {
+    if (transactions.reader === null) throw refuse('CONNECTIONLOSS');
+    return pastClient(transactions.reader);
+  };
+  const background = status.isFreeToAsk
+    ? recipeReader
+    : new RecipeReader({ replica, aliasOf, wallMs, endOf, client: replicaClient });
+  const applications = stack.use(
+    new ApplicationRegistry({ ensemble: { client, replica, hub }, aliasOf, wallMs }),
+  );
+  return {
+    reader: znodes,
+    observation,
+    applications,
+    recipes: stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background)),
+    plant: stack.use(new Plant(hub, nodeReaderOf(client, znodes.kindOf))),
+    names: new NameFinder({ client, replica, wallMs }),
+    largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
+  };
+}
+
+/** Creates the list of sessions, present and past. */
+export function openSessions(
+  { source, aliases, audit, connection, wallMs }: EnsembleContext,
+  { safeMode }: GuardedWrites,
+  applications: ApplicationRegistry,
+): SessionRegistry {
+  const { status, transactions, writer, closeSession } = source;
+  const isOwn = (id: bigint) => writer.clients.hasOpened(id) || status.ownSessions().includes(id);
+  const clientOf = (alias: string) => applications.clientOf(alias);
+  return new SessionRegistry({
+    sources: source.sessions,
+    ownIds: status.ownSessions,
+    isOwn,
+    ended: new EndedSessions({ transactions, aliases, isOwn, clientOf, wallMs }),
+    ownerOf: async (path) => (await writer.client().exists(path))?.ephemeralOwner ?? null,
+    closeSession,
+    safeMode,
+    aliases,
+    audit,
+    connection,
+    wallMs,
+  });
+}
+
+/**
+ * Creates what only the Overview shows: the outline of the tree, problems, and important events. Returns the function
+ * to call when a page starts to show them.
+ */
+export async function openOverview(
+  { stack, hub, source, state, audit, connection, wallMs }: EnsembleContext,
+  { applications, recipes }: Readers,
+  {
+    sessions,
+    demo,
+    notices: members,
+  }: { sessions: SessionRegistry; demo: DemoRunner; notices: MemberNotices },
+): Promise<() => void> {
+  const outline = stack.use(openOutline(hub, source, applications, recipes, wallMs));
+  const attention = stack.use(openAttention({ hub, source, applications, recipes, sessions, demo }));
+  // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
+  // Solr collection is one example.
+  const isNoted = ({ path, facts }: RecipeView): boolean =>
+    facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root));
+  const noted = () => recipes.latestBelow('/').filter(isNoted);
+  const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted }));
+  stack.defer(
+    audit.listen((action) => {
+      if (action.connection === connection) notices.add(actionNotice(action, source.status.viewModel.nameOf));
+    }),
+  );
+  return () => {
+    outline.look();
+    attention.look();
+    notices.look();
+  };
+}

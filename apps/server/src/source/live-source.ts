@@ -1,0 +1,57 @@
+import { askFourLetterWord } from '@vivarium/observe';
+import type { Hub } from '../stream/hub.ts';
+import { watchKeepers } from './ensemble/keeper-watch.ts';
+import { type WatchedEnsemble, watchEnsemble } from './ensemble/watch-ensemble.ts';
+import { askOrAdmin } from './four-letter/admin-ask.ts';
+import { AdminServers } from './four-letter/admin-server.ts';
+import { FourLetterClient } from './four-letter/ask-members.ts';
+import { NamedHosts } from './four-letter/named-hosts.ts';
+import { closeSession } from './sessions/close-session.ts';
+import { SessionSources } from './sessions/session-sources.ts';
+import type { LiveSource } from './source.ts';
+
+export interface LiveSourceDeps {
+  readonly hub: Hub;
+  readonly wallMs: () => number;
+  /** Port of the dashboard itself, which is never asked as an AdminServer. */
+  readonly port: () => number;
+}
+
+/** Starts observing a running ensemble. Being embedded or not becomes a set of capabilities here. */
+export async function openLiveSource(
+  watched: WatchedEnsemble,
+  { hub, wallMs, port }: LiveSourceDeps,
+): Promise<LiveSource & { close(): Promise<void> }> {
+  const { adminPorts, members: named, ensemble, embedded } = watched;
+  const hosts = new NamedHosts({ named, ownPorts: () => [port()] });
+  const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
+  const ask = admin === null ? askFourLetterWord : askOrAdmin(askFourLetterWord, admin);
+  const watch = await watchEnsemble(watched, hub, wallMs, ask);
+  const { status, transactions, writer } = watch;
+  const versionOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id)?.version;
+  const isKeeper = (id: number) => versionOf(id)?.startsWith('ClickHouse Keeper') === true;
+  const endKeepers =
+    adminPorts === undefined
+      ? () => {}
+      : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, accept: status.report });
+  const sessions = new SessionSources({
+    words: new FourLetterClient({ members: status.members, admin, isKeeper }),
+    chroot: writer.clients.chroot,
+    own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
+    // Take sessions from the leader's transactions only for external ensembles. Embedded members report all details.
+    tapped: () =>
+      ensemble === undefined && transactions.replica() !== null
+        ? (transactions.reader?.sessions() ?? null)
+        : null,
+  });
+  return {
+    ...watch,
+    sessions,
+    ...(ensemble === undefined ? {} : { controls: ensemble }),
+    ...(embedded ? { closeSession, sandbox: { connectString: writer.clients.connectString } } : {}),
+    async close() {
+      endKeepers();
+      await watch.close();
+    },
+  };
+}
