@@ -3,6 +3,7 @@ import { useEffect, useMemo } from 'react';
 import { found, searchEvery } from '../shared/recipes/found-store.ts';
 import { KIND_OF, RECIPE_PAGES } from '../shared/recipes/recipe-kinds.ts';
 import { useStore } from '../shared/store.ts';
+import { can } from '../shared/stores/capabilities.ts';
 import { live } from '../shared/stores/live.ts';
 
 /** Interval at which recipes are counted, ms. */
@@ -13,9 +14,9 @@ export function usePageCounts(): ReadonlyMap<string, number> {
   const ensemble = useStore(live, (now) => now.ensemble);
   const recipes = useStore(found, (now) => now.list);
   const running = useStore(live, ({ jobs }) => jobs.filter((job) => job.endedAtMs === null).length);
-  const isOurs = ensemble?.embedded === true;
-  // Poll for recipes only in an embedded ensemble. An external ensemble is searched only when the user asks.
-  useEffect(() => (isOurs ? searchEvery(COUNT_MS) : undefined), [isOurs]);
+  const isFree = can(ensemble, 'freeQueries');
+  // If requests cost the members something, search for recipes only when the user asks.
+  useEffect(() => (isFree ? searchEvery(COUNT_MS) : undefined), [isFree]);
   return useMemo(() => {
     const jobs: [string, number][] = running === 0 ? [] : [['/c/$conn/jobs', running]];
     return new Map([...ofEnsemble(ensemble), ...ofRecipes(recipes), ...jobs]);

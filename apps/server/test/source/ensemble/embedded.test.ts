@@ -52,6 +52,16 @@ async function modeByStatus(address: string): Promise<string | null> {
 }
 
 describe('embedded ensemble', () => {
+  it('has every capability but reconfig', () => {
+    expect(page.ensemble?.capabilities).toEqual([
+      'controls',
+      'closeSessions',
+      'sandbox',
+      'memberEvents',
+      'freeQueries',
+    ]);
+  });
+
   it('is shown with the mode that each member reports', async () => {
     const leader = await page.settled();
     const members = page.ensemble?.members ?? [];

@@ -8,6 +8,7 @@ import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
 import { embeddedWatch } from '../../../src/source/ensemble/watched-ensembles.ts';
+import { Hub } from '../../../src/stream/hub.ts';
 
 it('names the kill as the cause of a failover, even if a poll of the leader fails at once', async () => {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-kill-'));
@@ -17,6 +18,7 @@ it('names the kill as the cause of a failover, even if a poll of the leader fail
   let doomed: number | null = null;
   const watch = await watchEnsemble(
     embeddedWatch(ensemble, join(dataDir, 'history')),
+    new Hub(Date.now),
     Date.now,
     async (at, word) => {
       const member = ensemble.members.find(({ clientPort }) => clientPort === at.port);
@@ -29,12 +31,12 @@ it('names the kill as the cause of a failover, even if a poll of the leader fail
   );
   try {
     await ensemble.start();
-    const newest = () => watch.viewModel.current.failovers.at(-1);
+    const newest = () => watch.status.viewModel.current.failovers.at(-1);
     await expect.poll(() => newest()?.state).toBe('ended');
     const { id, toLeader } = newest() ?? { id: 0, toLeader: null };
     doomed = toLeader;
     await expect.poll(() => newest()?.id).toBeGreaterThan(id);
-    expect(watch.viewModel.current.failovers.find((each) => each.id > id)?.cause).toMatchObject({
+    expect(watch.status.viewModel.current.failovers.find((each) => each.id > id)?.cause).toMatchObject({
       kind: 'killed',
       member: toLeader,
     });

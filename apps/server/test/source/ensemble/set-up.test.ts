@@ -12,6 +12,11 @@ beforeAll(async () => {
 afterAll(() => ensemble.end());
 
 describe('ensemble that runs elsewhere', () => {
+  it('has no capability but reconfig', async () => {
+    await page.until(() => page.ensemble?.capabilities !== undefined);
+    expect(page.ensemble?.capabilities).toEqual(['reconfig']);
+  });
+
   it('shows its configuration problems and the source of each', async () => {
     await page.until(() => page.ensemble?.standing.reasons.some(({ means }) => means === 'srvr') === true);
     const { reasons } = page.ensemble?.standing ?? {};

@@ -7,6 +7,7 @@ import { type ControlTranslate, useControlTexts } from '../../shared/control/en.
 import { needsIntent, sendControls } from '../../shared/control/use-control.ts';
 import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -74,7 +75,7 @@ function memberCommands(
   ct: ControlTranslate,
   faultText: ReturnType<typeof useFaultText>,
 ): Command[] {
-  if (ensemble?.embedded !== true) return [];
+  if (ensemble === null || !can(ensemble, 'controls')) return [];
   const command = (control: ControlBody): Command => ({
     id: JSON.stringify(control),
     text: controlText('act', ensemble, [control], ct),

@@ -3,8 +3,7 @@ import { Download, Link2 } from 'lucide-react';
 import { useState } from 'react';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -37,8 +36,8 @@ export function ActivityPage() {
   const { data: page, error } = useActivity(search);
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
-  // Hides the link that sets up the transaction feed, because an embedded standalone server has no quorum port for it.
-  const isEmbedded = useStore(live, (now) => now.ensemble?.embedded === true);
+  // Members that report their own events are tapped without any setup, if they have a quorum port.
+  const hasMemberEvents = useCan('memberEvents');
   const isFiltered = [search.path, search.session, search.client, search.who].some(
     (each) => each !== undefined,
   );
@@ -89,7 +88,7 @@ export function ActivityPage() {
           {page?.writesBy === 'count' ? (
             <p className={css.note}>
               {at('noTap')}{' '}
-              {isEmbedded ? null : (
+              {hasMemberEvents ? null : (
                 <Link to="/c/$conn/connections" params={{ conn: here }}>
                   {at('setUp')}
                 </Link>

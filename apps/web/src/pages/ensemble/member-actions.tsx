@@ -4,6 +4,7 @@ import { effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, useControl } from '../../shared/control/use-control.ts';
 import { isInStep, leads } from '../../shared/member/appearance.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useEnsembleTexts } from './en.ts';
@@ -27,7 +28,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
   const isLeader = leads(member, ensemble.standing);
   const actions = [
     ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, ct)] : []),
-    ...(member.embedded ? actionsOf(member, hasCuts, ct) : []),
+    ...(can(ensemble, 'controls') ? actionsOf(member, hasCuts, ct) : []),
   ];
   const [aimed, setAimed] = useState<string | null>(null);
   const told = actions.find(({ key }) => key === aimed) ?? actions[0];

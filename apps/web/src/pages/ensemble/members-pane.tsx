@@ -14,6 +14,7 @@ import {
   statusText,
 } from '../../shared/member/appearance.ts';
 import { useStore } from '../../shared/store.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -69,13 +70,13 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
           />
         ))}
       </ul>
-      {ensemble.embedded ? null : (
+      {can(ensemble, 'reconfig') ? (
         <p className={css.change}>
           <Link to="/c/$conn/members" params={{ conn: here }} className={css.open}>
             {et('changeMembers')}
           </Link>
         </p>
-      )}
+      ) : null}
     </Pane>
   );
 }

@@ -2,6 +2,7 @@ import type { EnsembleView } from '@vivarium/contract';
 import { failureMarginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { useExplain } from '../../shared/i18n/language.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { reasonSentences } from './reason-sentences.ts';
@@ -21,7 +22,9 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
         </span>
       )}
       {sentences.length === 0 ? (
-        <span className={css.well}>{verdict.kind === 'led' && ensemble.embedded ? et('well') : null}</span>
+        <span className={css.well}>
+          {verdict.kind === 'led' && can(ensemble, 'memberEvents') ? et('well') : null}
+        </span>
       ) : (
         <ul aria-label={et('reasons')}>
           {sentences.map((sentence) => (

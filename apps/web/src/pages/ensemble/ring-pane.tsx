@@ -11,6 +11,7 @@ import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { glyphOf, nameOfMember, pairsOf, ringMember } from '../../shared/member/appearance.ts';
 import { verdictSentence } from '../../shared/member/verdict.tsx';
 import { type Pair, RingScene } from '../../shared/ring/ring-scene.tsx';
+import { can } from '../../shared/stores/capabilities.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -46,7 +47,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   const links = useMemo(() => pairsOf(members.map(({ id }) => id)), [members]);
   const leader = standing.verdict.kind === 'led' ? standing.leader : null;
   const isAlone = members.length < 2;
-  const canCut = ensemble.embedded && !isAlone;
+  const canCut = can(ensemble, 'controls') && !isAlone;
   const cutAll = (pairs: readonly Pair[], isDone: boolean) => {
     const fresh = pairs.filter((pair) => !standing.cuts.some((cut) => isSamePair(cut, pair)));
     setCrossed(isDone ? [] : fresh);
@@ -65,7 +66,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
               <span className="unseen-on-phone">{t('links.tool')}</span>
             </Button>
           ) : null}
-          {ensemble.embedded ? (
+          {can(ensemble, 'memberEvents') ? (
             <Button
               aria-pressed={isPaused}
               disabled={isReduced}
@@ -84,7 +85,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
         </>
       }
     >
-      {ensemble.embedded && leader !== null ? (
+      {can(ensemble, 'controls') && leader !== null ? (
         <div className={css.quick}>
           <Button
             look="danger"
@@ -124,7 +125,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
       ) : null}
       {fault === null ? null : <FaultNote fault={fault} />}
       <div className={css.ringFoot}>
-        {isAlone || !ensemble.embedded ? null : <Legend />}
+        {isAlone || !can(ensemble, 'memberEvents') ? null : <Legend />}
         {canCut ? (
           <details className={css.linksPart}>
             <summary>{t('links.summary', { n: standing.cuts.length })}</summary>
@@ -151,9 +152,10 @@ function useUnlessEqual<T>(value: T): T {
  * their caption describes how they are polled instead.
  */
 function captionOf(ensemble: EnsembleView, t: Translate, et: EnsembleTranslate): string | null {
-  const { members, standing, embedded, poll } = ensemble;
+  const { members, standing, poll } = ensemble;
   if (members.length < 2) return t('member.standaloneCaption');
-  if (!embedded) return et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) });
+  if (!can(ensemble, 'memberEvents'))
+    return et('seen', { command: pollCommands(poll, t), ms: formatSpan(poll.intervalMs) });
   return standing.epoch === null ? null : t('ensemble.caption', { epoch: standing.epoch });
 }
 

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -54,13 +55,14 @@ export function MembersPage() {
     );
   }
   const { configuration } = states;
-  if (ensemble.embedded || configuration.isWeighted)
+  const isFixed = !can(ensemble, 'reconfig');
+  if (isFixed || configuration.isWeighted)
     return (
       <Page>
         <MembersTable {...states} />
         <Pane title={mt('plan')}>
-          <p className={css.note}>{mt(ensemble.embedded ? 'embedded' : 'weighted')}</p>
-          {ensemble.embedded ? (
+          <p className={css.note}>{mt(isFixed ? 'embedded' : 'weighted')}</p>
+          {isFixed ? (
             <p className={css.note}>
               <Link to="/add">{mt('addEnsemble')}</Link>
             </p>

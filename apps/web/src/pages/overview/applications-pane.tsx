@@ -7,6 +7,7 @@ import { startDemo, useIsDemoAbsent, usePresentDemo } from '../../shared/demo/de
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { isTyping } from '../../shared/ui/is-typing.ts';
@@ -179,7 +180,7 @@ function BareActs() {
   );
 }
 
-/** Buttons for experiments, such as killing the leader. Shown only for an embedded ensemble. */
+/** Buttons for experiments, such as killing the leader. Shown only in a sandbox. */
 function Tools({
   ensemble,
   onSelect,
@@ -188,7 +189,7 @@ function Tools({
   readonly onSelect: (path: string) => void;
 }) {
   const ct = useOverviewTexts();
-  if (ensemble?.embedded !== true) return null;
+  if (ensemble === null || !can(ensemble, 'sandbox')) return null;
   return (
     <div className={css.foot}>
       <strong>{ct('try')}</strong>

@@ -2,14 +2,15 @@ import type { EnsembleView } from '@vivarium/contract';
 import { effectOf } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
 import { useControl } from '../../shared/control/use-control.ts';
+import { can } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 
-/** Asks for confirmation, then kills the leader of the embedded ensemble. */
+/** Asks for confirmation, then kills the leader. */
 export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   const ct = useControlTexts();
   const { act } = useControl(ensemble);
   const { standing } = ensemble;
-  if (!ensemble.embedded || standing.verdict.kind !== 'led') return null;
+  if (!can(ensemble, 'controls') || standing.verdict.kind !== 'led') return null;
   const control = { action: 'kill', member: standing.verdict.leader } as const;
   return (
     <Button look="danger" title={effectOf(ensemble, [control], ct).text} onClick={() => act(control)}>

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { recipesApi } from '../../shared/recipes/recipes-api.ts';
-import { useStore } from '../../shared/store.ts';
-import { live } from '../../shared/stores/live.ts';
+import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
@@ -25,19 +24,19 @@ export interface WatchersProps {
  * because listing watches is expensive for the members.
  */
 export function Watchers({ path, version, rt }: WatchersProps) {
-  const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);
+  const isFree = useCan('freeQueries');
   const [isAsked, setAsked] = useState(false);
   const { data, error, isLoading } = useQuery({
     queryKey: ['recipe-watchers', path, version],
     queryFn: () => recipesApi.sessionsOf(path),
-    enabled: isOurs || isAsked,
+    enabled: isFree || isAsked,
     placeholderData: (before) => (before?.path === path ? before : undefined),
   });
   const spots = data?.blind ?? [];
   return (
     <>
       <h3 className={`label ${css.heading}`}>{rt('config.watchers')}</h3>
-      {!isOurs && !isAsked ? (
+      {!isFree && !isAsked ? (
         <p className={css.note}>
           <Button onClick={() => setAsked(true)}>{rt('config.ask')}</Button> {rt('config.askWhy')}
         </p>

@@ -7,6 +7,7 @@ import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
+import { useCan } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -138,9 +139,9 @@ function CopyId({ id }: { readonly id: string }) {
 /** Button that closes a session. For an external ensemble, where that is impossible, shows a note instead. */
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const st = useSessionTexts();
-  const isOurs = useStore(live, (now) => now.ensemble?.embedded);
+  const canClose = useCan('closeSessions');
   const block = useWriteBlock();
-  if (isOurs !== true) return <span className={css.aside}>{st('notOurs')}</span>;
+  if (!canClose) return <span className={css.aside}>{st('notOurs')}</span>;
   return (
     <>
       <Button look="danger" disabled={block !== null} title={block ?? undefined} onClick={onClose}>

@@ -2,8 +2,8 @@ import type { DemoView } from '@vivarium/contract';
 import { DEMO_ACTORS } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { createStore, useStore } from '../store.ts';
+import { useCan } from '../stores/capabilities.ts';
 import { changes } from '../stores/changes.ts';
-import { live } from '../stores/live.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/call.ts';
 import { demoApi } from './demo-api.ts';
@@ -25,17 +25,16 @@ function take(view: DemoView): void {
 
 /** Keeps the state of the demo up to date. Called by only one component, in `frame/demo/demo-button.tsx`. */
 export function useDemoFeed(): void {
-  const isOurs = useStore(live, (now) => now.ensemble?.embedded === true);
+  const hasDemo = useCan('sandbox');
   useEffect(() => {
-    // An external ensemble has no demo.
-    if (!isOurs) return;
+    if (!hasDemo) return;
     const read = () => void demoApi.view().then(take, () => undefined);
     read();
     const stops = [changes.on('demo', (change) => take(change.demo)), changes.onMissed(read)];
     return () => {
       for (const stop of stops) stop();
     };
-  }, [isOurs]);
+  }, [hasDemo]);
 }
 
 /** Returns the state of the demo; null if no demo client has run since the page was opened. */

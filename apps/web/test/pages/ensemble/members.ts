@@ -40,6 +40,7 @@ export function ensemble(facts: Partial<EnsembleView> = {}): EnsembleView {
   return {
     label: 'local · 3+1 embedded',
     embedded: true,
+    capabilities: ['controls', 'closeSessions', 'sandbox', 'memberEvents', 'freeQueries'],
     poll: { command: 'srvr', intervalMs: 250 },
     treeMeans: 'recursive watch',
     members: [

@@ -1,0 +1,13 @@
+import type { Capability, EnsembleView } from '@vivarium/contract';
+import { useStore } from './import { useStore } from '
+import { live } from './live.ts';../shared/store.ts';
+
+/** Whether an ensemble has a capability; false until the server has described the ensemble. */
+export function can(ensemble: EnsembleView | null, capability: Capability): boolean {
+  return ensemble?.capabilities?.includes(capability) === true;
+}
+
+/** Whether the ensemble of this page has a capability. */
+export function useCan(capability: Capability): boolean {
+  return useStore(live, ({ ensemble }) => can(ensemble, capability));
+}
