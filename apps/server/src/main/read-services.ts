@@ -4,7 +4,6 @@ import { refuse } from '../base/faults.ts';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import type { DemoRunner } from '../features/demo/demo-runner.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
-import { nodeReaderOf } from '../features/outline/plant/node-reader.ts';
 import { Plant } from '../features/outline/plant/plant.ts';
 import { RecipeReader } from '../features/recipes/recipe-reader.ts';
 import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
@@ -18,7 +17,8 @@ import { Notices } from '../history/notices/notices.ts';
 import { Observation } from '../source/ensemble/observation.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { NameFinder } from '../tree/name-finder.ts';
-import { pastClient } from '../tree/past-client.ts';
+import { replicaTree } from '../tree/replica-tree.ts';
+import { unlessMissing } from '../tree/tree-reader.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { EnsembleContext } from './context.ts';
 
@@ -27,29 +27,33 @@ export type Readers = ReturnType<typeof openReaders>;
 /** Creates the services that read the tree, and recognise recipes (such as locks) and applications (such as Kafka). */
 export function openReaders({ stack, hub, source, aliases, wallMs }: EnsembleContext) {
   const { znodes, transactions, status } = source;
-  const { client } = source.writer;
+  const { tree } = source.writer;
   const replica = () => transactions.replica();
   const observation = stack.use(new Observation({ hub, transactions, aliases }));
   const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
-  const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, client });
-  const replicaClient = () => {
+  const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, tree });
+  const lastReplica = () => {
     if (transactions.reader === null) throw refuse('CONNECTIONLOSS');
-    return pastClient(transactions.reader);
+    return transactions.reader;
   };
   const background = status.isFreeToAsk
     ? recipeReader
-    : new RecipeReader({ replica, aliasOf, wallMs, endOf, client: replicaClient });
-  const applications = stack.use(
-    new ApplicationRegistry({ ensemble: { client, replica, hub }, aliasOf, wallMs }),
-  );
+    : new RecipeReader({
+        replica,
+        aliasOf,
+        wallMs,
+        endOf,
+        tree: replicaTree(lastReplica, { showsAllStats: true }),
+      });
+  const applications = stack.use(new ApplicationRegistry({ tree: source.tree, hub, aliasOf, wallMs }));
   return {
     reader: znodes,
     observation,
     applications,
     recipes: stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background)),
-    plant: stack.use(new Plant(hub, nodeReaderOf(client, znodes.kindOf))),
-    names: new NameFinder({ client, replica, wallMs }),
+    plant: stack.use(new Plant(hub, tree, znodes.kindOf)),
+    names: new NameFinder({ tree, replica, wallMs }),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
 }
@@ -68,7 +72,7 @@ export function openSessions(
     ownIds: status.ownSessions,
     isOwn,
     ended: new EndedSessions({ transactions, aliases, isOwn, clientOf, wallMs }),
-    ownerOf: async (path) => (await writer.client().exists(path))?.ephemeralOwner ?? null,
+    ownerOf: async (path) => unlessMissing(await writer.tree.stat(path))?.ephemeralOwner ?? null,
     closeSession,
     safeMode,
     aliases,
@@ -105,7 +109,7 @@ export async function openOverview(
     }),
   );
   return () => {
-    outline.look();
+    outline.refresh();
     attention.look();
     notices.look();
   };

@@ -80,8 +80,13 @@ export async function openJobs(
   { alerts, trees }: History,
 ) {
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
-  const { client } = source.writer;
-  const reading = { client, replica: () => source.transactions.replica(), kindOf: source.znodes.kindOf };
+  const { client, tree } = source.writer;
+  const reading = {
+    client,
+    tree,
+    replica: () => source.transactions.replica(),
+    kindOf: source.znodes.kindOf,
+  };
   const uploads = await Uploads.open(join(state.recordsDir, 'uploads'), wallMs, (id) =>
     missing('uploads', id, 'BAD_UPLOAD'),
   );

@@ -1,7 +1,8 @@
-import { ZooKeeperError } from '@vivarium/client';
 import type { StatView } from '@vivarium/contract';
-import { contentOf } from './last-known.ts';
+import { kindIn } from './node-kind.ts';
 import type { ReplicaSource } from './replica.ts';
+import { replicaTree } from './replica-tree.ts';
+import { statViewOf } from './stat-view.ts';
 
 /** Maximum size of znode data that is pushed to pages with a change, bytes. Pages fetch larger data themselves. */
 const DATA_MAX = 16_384;
@@ -36,16 +37,11 @@ export function tappedNodes(source: ReplicaSource): ChangedNodes {
       if (zxid === null || !(await source()?.reaches(zxid, TAP_WITHIN_MS))) return null;
       const replica = source();
       if (replica === null) return null;
-      try {
-        const node = replica.node(path);
-        if (!node.isReadable) return null;
-        const isShown = wantsData && node.stat.dataLength <= DATA_MAX;
-        const { stat, data } = contentOf(replica, isShown ? node : { ...node, data: null });
-        return isShown ? { stat, data } : { stat };
-      } catch (error) {
-        if (error instanceof ZooKeeperError && error.codeName === 'NONODE') return { stat: null };
-        throw error;
-      }
+      const read = await replicaTree(() => replica).data(path);
+      if (typeof read === 'string') return read === 'NONODE' ? { stat: null } : null;
+      const stat = statViewOf(read.stat, kindIn(replica, path, read.stat).owner);
+      const isShown = wantsData && stat.dataLength <= DATA_MAX;
+      return isShown ? { stat, data: Buffer.from(read.data ?? []).toString('base64') } : { stat };
     },
   };
 }

@@ -1,9 +1,9 @@
-import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
 import { Cached } from '../base/cached.ts';
-import { inParallel } from '../base/in-parallel.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
+import { orNull, type TreeReader } from './tree-reader.ts';
+import { collect } from './walk.ts';
 
 /** Maximum number of matches to collect from the replica before ranking them. */
 const HITS_MAX = 5_000;
@@ -19,7 +19,8 @@ interface Listing {
 }
 
 export interface NameFinderParts {
-  readonly client: () => ZooKeeper;
+  /** Walked while there is no replica. */
+  readonly tree: TreeReader;
   readonly replica: ReplicaSource;
   readonly wallMs: () => number;
 }
@@ -32,7 +33,7 @@ export class NameFinder {
 
   constructor(parts: NameFinderParts) {
     this.#parts = parts;
-    const read = () => readNames(parts.client());
+    const read = () => readNames(parts.tree);
     this.#listing = new Cached({ keptMs: KEPT_MS, nowMs: parts.wallMs, read });
   }
 
@@ -63,30 +64,15 @@ async function inReplica(replica: Replica, text: string): Promise<Listing> {
   return { paths, isComplete: !isCutShort };
 }
 
-async function readNames(client: ZooKeeper): Promise<Listing> {
-  const paths: string[] = [];
-  let level = ['/'];
-  let left = READS_MAX;
-  while (level.length > 0 && left > 0) {
-    const read = level.slice(0, left);
-    left -= read.length;
-    const lists = await inParallel(read, READS_IN_FLIGHT, (path) => childrenOf(client, path));
-    const isCut = read.length < level.length;
-    level = lists.flat();
-    for (const path of level) paths.push(path);
-    if (isCut) return { paths, isComplete: false };
-  }
-  return { paths, isComplete: level.length === 0 };
-}
-
-/** Returns the paths of a node's children; an empty list if the node is gone or its ACL denies reading. */
-async function childrenOf(client: ZooKeeper, path: string): Promise<string[]> {
-  try {
-    return (await client.getChildren(path)).children.map((name) => joinPath(path, name));
-  } catch (error) {
-    if (error instanceof ZooKeeperError && ['NONODE', 'NOAUTH'].includes(error.codeName)) return [];
-    throw error;
-  }
+async function readNames(tree: TreeReader): Promise<Listing> {
+  const visit = async (path: string) => {
+    const next = orNull(await tree.children(path))?.children.map((name) => joinPath(path, name)) ?? [];
+    return { found: next, next };
+  };
+  const { found, isPartial } = await collect(visit, READS_IN_FLIGHT, (level, { visits }) =>
+    level.slice(0, READS_MAX - visits),
+  );
+  return { paths: found.flat(), isComplete: !isPartial };
 }
 
 /** Ranks a match: 0 if `text` is the whole name, 1 if it begins the name, 2 if it begins a word in it, else 3. */

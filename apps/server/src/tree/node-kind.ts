@@ -1,6 +1,6 @@
 import type { CreateKind } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import type { ReplicaSource } from './replica.ts';
+import type { Replica, ReplicaSource } from './replica.ts';
 
 /** Longest time to wait for a replica that has not yet received the node's creation, ms. */
 const CATCH_UP_MS = 1_000;
@@ -38,18 +38,23 @@ export function isSession(owner: bigint): boolean {
   return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
 }
 
+/** Returns a znode's kind as the replica knows it, or else as its stat shows it. */
+export function kindIn(replica: Replica, path: string, { czxid, ephemeralOwner }: KindStat): NodeKind {
+  const found = replica.kindOf(path, czxid);
+  return found === null ? nodeKind(ephemeralOwner) : { ...found, isKnown: true };
+}
+
 /**
  * Returns a function that looks up a znode's kind in the local replica of the tree. If there is no replica, the
  * function derives the kind from the znode's stat.
  */
 export function kindsOf(replica: ReplicaSource): KindSource {
-  return async (path, { czxid, ephemeralOwner }) => {
-    const told = nodeKind(ephemeralOwner);
+  return async (path, stat) => {
+    const shown = nodeKind(stat.ephemeralOwner);
     const source = replica();
-    if (told.isKnown || source === null) return told;
+    if (shown.isKnown || source === null) return shown;
     // The replica may not have received a new node yet.
-    if (source.zxid < czxid) await source.reaches(czxid, CATCH_UP_MS);
-    const found = source.kindOf(path, czxid);
-    return found === null ? told : { ...found, isKnown: true };
+    if (source.zxid < stat.czxid) await source.reaches(stat.czxid, CATCH_UP_MS);
+    return kindIn(source, path, stat);
   };
 }

@@ -1,4 +1,4 @@
-import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { type NodeRead as DataRead, ZooKeeperError } from '@vivarium/client';
 import {
   type AccessView,
   type ChildRow,
@@ -13,11 +13,11 @@ import { joinPath } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
-import { lastKnownChildren, lastKnownNode } from './last-known.ts';
-import { type KindSource, kindsOf, type NodeKind } from './node-kind.ts';
-import type { AgedReplica, ChildrenAsked, LastKnownSource, ReplicaSource } from './replica.ts';
+import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
+import type { AgedReplica, ChildrenAsked, LastKnownSource, Replica, ReplicaSource } from './replica.ts';
+import { preferReplica, replicaTree } from './replica-tree.ts';
 import { statViewOf } from './stat-view.ts';
-import { LimitedSample } from './tree-sample.ts';
+import { orNull, orThrow, type TreeReader, unlessMissing } from './tree-reader.ts';
 
 /** Maximum number of sorted child lists that are cached for paging. */
 const LISTS_MAX = 8;
@@ -35,63 +35,51 @@ export interface NodeRead {
   readonly made: NodeKind;
 }
 
-/** The parts of `TreeObserver` that `ZnodeReader` needs. */
-export type ListingObserver = Pick<TreeObserver, 'watching' | 'list'>;
+export interface ZnodeReaderDeps {
+  /** The tree whose answers count: the ensemble itself, or a past tree. */
+  readonly tree: TreeReader;
+  readonly replica: ReplicaSource;
+  readonly wallMs: () => number;
+  /** Not needed for a tree that never changes. */
+  readonly observer?: Pick<TreeObserver, 'watching' | 'list'>;
+  readonly lastKnown?: LastKnownSource;
+}
 
-/** Reads znodes for the page. ZooKeeper has neither paging nor sorting, so both are done here. */
+/** Reads znodes in the form that the page shows. ZooKeeper has neither paging nor sorting, so both are done here. */
 export class ZnodeReader {
-  readonly #client: () => ZooKeeper;
-  readonly #observer: ListingObserver;
-  readonly #wallMs: () => number;
-  readonly #replica: ReplicaSource;
-  readonly #lastKnown: LastKnownSource;
+  readonly #deps: ZnodeReaderDeps;
   readonly kindOf: KindSource;
   readonly #lists = new Map<string, NameList>();
 
-  /** `client` returns the connected client, or throws CONNECTIONLOSS. */
-  constructor(
-    client: () => ZooKeeper,
-    observer: ListingObserver,
-    wallMs: () => number,
-    replica: ReplicaSource = () => null,
-    lastKnown: LastKnownSource = () => null,
-  ) {
-    this.#client = client;
-    this.#observer = observer;
-    this.#wallMs = wallMs;
-    this.#replica = replica;
-    this.#lastKnown = lastKnown;
-    this.kindOf = kindsOf(replica);
+  constructor(deps: ZnodeReaderDeps) {
+    this.#deps = deps;
+    this.kindOf = kindsOf(deps.replica);
   }
 
-  /** Returns a node for viewing. While no member answers, returns its last known state. */
+  /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
   async node(path: string): Promise<NodeView> {
     const now = this.read(path).then(({ view }) => view);
-    return this.#orLastKnown(now, (known) => lastKnownNode(known, path));
+    return this.#orLastKnown(now, async ({ replica, inSyncAtMs }) => {
+      const read = orThrow(await replicaTree(() => replica).data(path));
+      const content = contentOf(path, read, kindIn(replica, path, read.stat));
+      return { ...content, acl: [], aclFault: 'CONNECTIONLOSS', readAtMs: inSyncAtMs };
+    });
   }
 
   /** Returns a node's current state, for editing. Never falls back to the last known state. */
   async read(path: string): Promise<NodeRead> {
-    const [read, list] = await Promise.all([this.#client().getData(path), this.#acl(path)]);
+    const [read, list] = await Promise.all([this.#deps.tree.data(path).then(orThrow), this.#acl(path)]);
     const made = await this.kindOf(path, read.stat);
-    const view: NodeView = {
-      path,
-      kindKnown: made.isKnown,
-      data: Buffer.from(read.data ?? []).toString('base64'),
-      stat: statViewOf(read.stat, made.owner),
-      ...list,
-      readAtMs: this.#wallMs(),
-    };
-    return { view, made };
+    return { view: { ...contentOf(path, read, made), ...list, readAtMs: this.#deps.wallMs() }, made };
   }
 
   /** Returns the data of many small nodes as base64, from the replica if there is one; see `readDataResult`. */
   async dataOf(paths: readonly string[]): Promise<(string | null)[]> {
-    const tree = new LimitedSample(this.#client, this.#replica, paths.length);
+    const tree = preferReplica(this.#deps.replica, this.#deps.tree);
     return inParallel(paths, STATS_IN_FLIGHT, async (path) => {
-      const node = await tree.node(path);
-      if (typeof node === 'string' || node.data === null || node.data.length > DATA_TOGETHER_MAX) return null;
-      return Buffer.from(node.data).toString('base64');
+      const read = orNull(await tree.data(path));
+      if (read === null || read.stat.dataLength > DATA_TOGETHER_MAX) return null;
+      return Buffer.from(read.data ?? []).toString('base64');
     });
   }
 
@@ -100,15 +88,15 @@ export class ZnodeReader {
    * @throws NONODE
    */
   async access(path: string): Promise<AccessView> {
-    const [stat, list] = await Promise.all([this.#statIfTold(path), this.#acl(path)]);
-    if (stat === null) throw refuse('NONODE');
-    return { path, stat: stat === 'refused' ? null : stat, ...list };
+    const [stat, list] = await Promise.all([this.#deps.tree.stat(path), this.#acl(path)]);
+    if (stat === 'NONODE') throw refuse(stat);
+    return { path, stat: stat === 'NOAUTH' ? null : statViewOf(stat), ...list };
   }
 
   /** Returns the ACL. If the ACL cannot be read, returns the error code in `aclFault`. */
   async #acl(path: string): Promise<Pick<NodeView, 'acl' | 'aclFault'>> {
     try {
-      const { acl } = await this.#client().getACL(path);
+      const { acl } = orThrow(await this.#deps.tree.acl(path));
       return { acl: acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })), aclFault: null };
     } catch (error) {
       if (error instanceof ZooKeeperError) return { acl: [], aclFault: error.codeName };
@@ -129,15 +117,17 @@ export class ZnodeReader {
     { order = 'name', isDescending = false }: Partial<Pick<ChildrenAsked, 'order' | 'isDescending'>> = {},
   ): Promise<ChildrenPage> {
     const wanted = { after: after ?? null, limit: PAGE_ROWS, order, isDescending };
-    const now = this.#fromReplica(path, wanted).then((page) => page ?? this.#fromConnection(path, after));
-    return this.#orLastKnown(now, (known) => lastKnownChildren(known, path, wanted));
+    const now = this.#fromReplica(path, wanted).then((page) => page ?? this.#fromTree(path, after));
+    return this.#orLastKnown(now, ({ replica, inSyncAtMs }) =>
+      pageOf(path, replica.children(path, wanted), inSyncAtMs),
+    );
   }
 
   async #orLastKnown<T>(now: Promise<T>, from: (known: AgedReplica) => T | Promise<T>): Promise<T> {
     try {
       return await now;
     } catch (error) {
-      const known = isPassing(error) ? this.#lastKnown() : null;
+      const known = isPassing(error) ? (this.#deps.lastKnown?.() ?? null) : null;
       if (known === null) throw error;
       try {
         return await from(known);
@@ -155,29 +145,20 @@ export class ZnodeReader {
    */
   async #fromReplica(path: string, wanted: ChildrenAsked): Promise<ChildrenPage | null> {
     // Before ZooKeeper 3.6, children must be listed through `TreeObserver`, which sets the one-shot watches.
-    if (this.#replica() === null || this.#observer.watching === 'one-shot') return null;
+    if (this.#deps.replica() === null || this.#deps.observer?.watching === 'one-shot') return null;
     // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.
-    const known = await this.#client().exists(path);
-    const replica = this.#replica();
+    const known = unlessMissing(await this.#deps.tree.stat(path));
+    const replica = this.#deps.replica();
     if (known === null || replica === null) return null;
     try {
-      const { stat, total, rows, more } = replica.children(path, wanted);
-      if (stat.pzxid < known.pzxid || stat.czxid !== known.czxid) return null;
-      return {
-        path,
-        stat: statViewOf(stat),
-        total,
-        // The replica cannot check digest logins, so it omits stats that an ACL protects. Read those stats from the
-        // ensemble.
-        rows: await inParallel(rows, STATS_IN_FLIGHT, async (row) => {
-          if (row.stat !== null) return { name: row.name, stat: statViewOf(row.stat) };
-          const told = await this.#statIfTold(joinPath(path, row.name));
-          return { name: row.name, stat: told === 'refused' ? null : told };
-        }),
-        more,
-        readFrom: 'replica',
-        readAtMs: this.#wallMs(),
-      };
+      const children = replica.children(path, wanted);
+      if (children.stat.pzxid < known.pzxid || children.stat.czxid !== known.czxid) return null;
+      const page = pageOf(path, children, this.#deps.wallMs());
+      // The replica cannot check digest logins, so it omits stats that an ACL protects. Read those from the ensemble.
+      const rows = await inParallel(page.rows, STATS_IN_FLIGHT, async (row) =>
+        row.stat === null ? this.#row(path, row.name) : row,
+      );
+      return { ...page, rows };
     } catch (error) {
       // Let the caller read from the ensemble instead. The dashboard may have permissions there that the replica cannot
       // verify.
@@ -186,12 +167,16 @@ export class ZnodeReader {
     }
   }
 
-  async #fromConnection(path: string, after: string | undefined): Promise<ChildrenPage> {
+  async #fromTree(path: string, after: string | undefined): Promise<ChildrenPage> {
     const { names, stat } = await this.#names(path, after !== undefined);
     const from = after === undefined ? 0 : firstAfter(names, after);
     const page = names.slice(from, from + PAGE_ROWS);
+    const { observer, wallMs } = this.#deps;
+    // Before ZooKeeper 3.6, list through `TreeObserver`, which sets the one-shot watches.
     const rows =
-      this.#observer.watching === 'one-shot' ? await this.#watched(path, from) : await this.#rows(path, page);
+      observer?.watching === 'one-shot'
+        ? (await observer.list(path, { offset: from, limit: PAGE_ROWS })).children.map(rowOf)
+        : await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
     return {
       path,
       stat: statViewOf(stat),
@@ -199,58 +184,49 @@ export class ZnodeReader {
       rows,
       more: from + page.length < names.length,
       readFrom: 'connection',
-      readAtMs: this.#wallMs(),
+      readAtMs: wallMs(),
     };
   }
 
   async stat(path: string): Promise<StatView | null> {
-    const stat = await this.#client().exists(path);
+    const stat = unlessMissing(await this.#deps.tree.stat(path));
     return stat === null ? null : statViewOf(stat);
   }
 
-  async #statIfTold(path: string): Promise<StatView | 'refused' | null> {
-    try {
-      return await this.stat(path);
-    } catch (error) {
-      if (error instanceof ZooKeeperError && error.codeName === 'NOAUTH') return 'refused';
-      throw error;
-    }
-  }
-
-  async #rows(path: string, names: readonly string[]): Promise<ChildRow[]> {
-    const stats = await inParallel(names, STATS_IN_FLIGHT, (name) => this.#statIfTold(joinPath(path, name)));
-    return names.map((name, index) => {
-      const stat = stats[index] ?? null;
-      return { name, stat: stat === 'refused' ? null : stat };
-    });
-  }
-
-  /** Lists children through `TreeObserver`, which sets the one-shot watches needed before ZooKeeper 3.6. */
-  async #watched(path: string, offset: number): Promise<ChildRow[]> {
-    const listing = await this.#observer.list(path, { offset, limit: PAGE_ROWS });
-    return listing.children.map(({ name, stat }) => ({
-      name,
-      stat: stat === null ? null : statViewOf(stat),
-    }));
+  async #row(parent: string, name: string): Promise<ChildRow> {
+    return rowOf({ name, stat: orNull(await this.#deps.tree.stat(joinPath(parent, name))) });
   }
 
   /** Returns the sorted child names. Later pages reuse the first page's list while the children are unchanged. */
   async #names(path: string, mayReuse: boolean): Promise<{ names: readonly string[]; stat: Stat }> {
-    const client = this.#client();
+    const { tree } = this.#deps;
     const kept = this.#lists.get(path);
     if (mayReuse && kept !== undefined) {
-      const stat = await client.exists(path);
+      const stat = unlessMissing(await tree.stat(path));
       if (stat !== null && isSame(stat, kept)) return { names: kept.names, stat };
     }
-    const { children, stat } = await client.getChildren(path);
-    children.sort();
-    const names = children;
+    const { children, stat } = orThrow(await tree.children(path));
+    const names = children.sort();
     this.#lists.delete(path);
     const oldest = this.#lists.keys().next().value;
     if (this.#lists.size >= LISTS_MAX && oldest !== undefined) this.#lists.delete(oldest);
     if (names.length > PAGE_ROWS) this.#lists.set(path, { czxid: stat.czxid, pzxid: stat.pzxid, names });
     return { names, stat };
   }
+}
+
+function contentOf(path: string, { data, stat }: DataRead, { isKnown, owner }: NodeKind) {
+  const base64 = Buffer.from(data ?? []).toString('base64');
+  return { path, kindKnown: isKnown, data: base64, stat: statViewOf(stat, owner) };
+}
+
+function pageOf(path: string, children: ReturnType<Replica['children']>, readAtMs: number): ChildrenPage {
+  const { stat, total, rows, more } = children;
+  return { path, stat: statViewOf(stat), total, rows: rows.map(rowOf), more, readFrom: 'replica', readAtMs };
+}
+
+function rowOf({ name, stat }: { readonly name: string; readonly stat: Stat | null }): ChildRow {
+  return { name, stat: stat === null ? null : statViewOf(stat) };
 }
 
 function isSame(stat: Stat, kept: NameList): boolean {

@@ -1,12 +1,12 @@
-import type { ZooKeeper } from '@vivarium/client';
 import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
 import { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { Cached } from '../../base/cached.ts';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { Hub } from '../../stream/hub.ts';
-import type { ReplicaSource } from '../../tree/replica.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
 import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
+import { collect } from '../../tree/walk.ts';
 import { lineName } from '../recipes/line-name.ts';
 import { GENERAL_RECOGNISERS, RECOGNISERS } from './all-recognisers.ts';
 import type { Recogniser } from './recogniser.ts';
@@ -24,7 +24,7 @@ const READS_MAX = 600;
 const DEPTH_MAX = 3;
 /** Maximum number of children of each znode that are searched. */
 const WIDTH_MAX = 100;
-const LOOKS_IN_FLIGHT = 8;
+const IN_FLIGHT = 8;
 const CLIENTS_MAX = 200;
 /** Maximum number of sessions whose role (such as Kafka broker) is remembered, including sessions that have ended. */
 const REMEMBERED_MAX = 5_000;
@@ -42,16 +42,9 @@ export interface Found {
 type KnownClient = NonNullable<EndedSession['client']>;
 type StoreClient = (session: string, client: KnownClient) => void;
 
-interface Looked {
-  readonly applications: readonly ApplicationView[];
-  readonly owned: readonly string[];
-  readonly below: readonly string[];
-  readonly isCut: boolean;
-}
-
 export interface ApplicationRegistryDeps {
-  /** `client` returns the connected client, and throws CONNECTIONLOSS if there is no connection. */
-  readonly ensemble: { readonly client: () => ZooKeeper; readonly replica: ReplicaSource; readonly hub: Hub };
+  readonly tree: TreeReader;
+  readonly hub: Pick<Hub, 'follow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
 }
@@ -85,7 +78,7 @@ export class ApplicationRegistry {
     this.#deps = deps;
     const read = async () => this.#remember(await this.#read(deps.wallMs()));
     this.#list = new Cached({ keptMs: FRESH_MS, nowMs: deps.wallMs, read });
-    this.#unfollow = deps.ensemble.hub.follow((changes) => {
+    this.#unfollow = deps.hub.follow((changes) => {
       this.#isChanged ||= changes === null || changes.some((change) => this.#mayAdd(change));
     });
   }
@@ -168,12 +161,12 @@ export class ApplicationRegistry {
   }
 
   async #read(atMs: number): Promise<ApplicationList> {
-    const { ensemble, aliasOf } = this.#deps;
-    const tree = new LimitedSample(ensemble.client, ensemble.replica, READS_MAX);
+    const { aliasOf } = this.#deps;
+    const tree = new LimitedSample(this.#deps.tree, READS_MAX);
     const known = this.#searched;
     if (known !== null && !this.#isChanged && Math.abs(atMs - known.atMs) < SEARCH_MS) {
-      const looked = await inParallel(known.roots, LOOKS_IN_FLIGHT, (root) => look(root, tree, aliasOf));
-      const applications = looked.flatMap((each) => each.applications);
+      const examined = await inParallel(known.roots, IN_FLIGHT, (root) => examine(root, tree, aliasOf));
+      const applications = examined.flatMap(({ found }) => found.applications);
       return { atMs, applications, isPartial: known.isPartial || tree.isSpent };
     }
     this.#isChanged = false;
@@ -192,27 +185,27 @@ export async function findApplications(
   tree: TreeSample,
   aliasOf: (session: bigint) => string,
 ): Promise<Found> {
-  const applications: ApplicationView[] = [];
-  const owned: string[] = [];
-  let isPartial = false;
-  let level: readonly string[] = ['/'];
-  for (let depth = 0; depth <= DEPTH_MAX && level.length > 0; depth += 1) {
-    const looked = await inParallel(level, LOOKS_IN_FLIGHT, (path) => look(path, tree, aliasOf));
-    applications.push(...looked.flatMap((each) => each.applications));
-    owned.push(...looked.flatMap((each) => each.owned));
-    if (looked.some(({ isCut }) => isCut)) isPartial = true;
-    const next = looked.flatMap((each) => each.below);
-    if (next.length > READS_MAX) isPartial = true;
-    level = next.slice(0, READS_MAX);
-  }
+  let isTooWide = false;
+  const visit = (path: string) => examine(path, tree, aliasOf);
+  const { found } = await collect(visit, IN_FLIGHT, (level, { depth }) => {
+    isTooWide ||= level.length > READS_MAX;
+    return depth > DEPTH_MAX ? [] : level.slice(0, READS_MAX);
+  });
+  const applications = found.flatMap((each) => each.applications);
   applications.sort((a, b) => (a.root < b.root ? -1 : a.root > b.root ? 1 : 0));
-  return { applications, owned, isPartial };
+  const isPartial = isTooWide || found.some((each) => each.isPartial);
+  return { applications, owned: found.flatMap((each) => each.owned), isPartial };
 }
 
-async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) => string): Promise<Looked> {
+/** Returns the applications whose root is this znode, and the children in which to search next. */
+async function examine(
+  root: string,
+  tree: TreeSample,
+  aliasOf: (session: bigint) => string,
+): Promise<{ readonly found: Found; readonly next: readonly string[] }> {
   const names = await tree.names(root);
   if (typeof names === 'string')
-    return { applications: [], owned: [], below: [], isCut: names === 'unknown' };
+    return { found: { applications: [], owned: [], isPartial: names === 'unknown' }, next: [] };
   const all = new Set(names);
   const applications: ApplicationView[] = [];
   const found: Recogniser[] = [];
@@ -232,10 +225,11 @@ async function look(root: string, tree: TreeSample, aliasOf: (session: bigint) =
   // Several applications (such as Kafka and HBase) can keep their znodes directly under `/`. Any other root belongs to
   // one application, so do not search below it.
   if (found.length > 0 && root !== '/')
-    return { applications, owned: isGeneral ? [] : [root], below: [], isCut: false };
+    return { found: { applications, owned: isGeneral ? [] : [root], isPartial: false }, next: [] };
   const parts = new Set(found.flatMap((recogniser) => recogniser.parts));
   const others = names.filter((name) => !parts.has(name)).map((name) => joinPath(root, name));
   const searched = others.filter((path) => !NOT_SEARCHED.has(path));
   const owned = isGeneral ? [] : [...parts].map((part) => joinPath(root, part));
-  return { applications, owned, below: searched.slice(0, WIDTH_MAX), isCut: searched.length > WIDTH_MAX };
+  const isPartial = searched.length > WIDTH_MAX;
+  return { found: { applications, owned, isPartial }, next: searched.slice(0, WIDTH_MAX) };
 }

@@ -1,5 +1,6 @@
 import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
+import { type Visit, walk } from '../../tree/walk.ts';
 import type { NamedClient, Recogniser } from './recogniser.ts';
 
 /** Limits of the search for tables. */
@@ -82,22 +83,23 @@ export async function replicatedTables(
   tree: TreeSample,
   limits: TableLimits,
 ): Promise<{ readonly tables: readonly string[]; readonly isPartial: boolean }> {
+  const top = joinPath(root, 'tables');
   const tables: string[] = [];
   let isPartial = false;
   let listed = 0;
-  let level = [joinPath(root, 'tables')];
-  for (let depth = 0; depth <= DEPTH_MAX && level.length > 0; depth += 1) {
-    const next: string[] = [];
-    for (const path of level) {
-      if (listed >= limits.lists || tables.length >= limits.tables) return { tables, isPartial: true };
-      listed += 1;
-      const names = await tree.names(path);
-      if (names === 'absent') continue;
-      if (names === 'unknown') isPartial = true;
-      else if (TABLE_PARTS.every((part) => names.includes(part))) tables.push(path);
-      else next.push(...names.map((name) => joinPath(path, name)));
-    }
-    level = next;
+  const visit: Visit<string> = async (path) => {
+    const names = await tree.names(path);
+    isPartial ||= names === 'unknown';
+    if (typeof names === 'string') return null;
+    const isTable = TABLE_PARTS.every((part) => names.includes(part));
+    if (isTable) tables.push(path);
+    const isDeepest = path.slice(top.length).split('/').length > DEPTH_MAX;
+    return { found: path, next: isTable || isDeepest ? [] : names.map((name) => joinPath(path, name)) };
+  };
+  for await (const { queued } of walk(top, visit, { inFlight: 1, batchSize: 1 })) {
+    listed += 1;
+    if (queued > 0 && (listed >= limits.lists || tables.length >= limits.tables))
+      return { tables, isPartial: true };
   }
   return { tables, isPartial };
 }

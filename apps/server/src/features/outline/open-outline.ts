@@ -7,7 +7,6 @@ import { askedSource } from './asked-source.ts';
 import { countedSource } from './counted-source.ts';
 import { Outline } from './outline.ts';
 import type { KnownNodes } from './plant/known-nodes.ts';
-import { nodeReaderOf } from './plant/node-reader.ts';
 import type { TreeSource } from './tree-source.ts';
 
 /**
@@ -26,7 +25,7 @@ const COUNTED_MAX = 200_000;
  */
 export function openOutline(
   hub: Hub,
-  { znodes, status: { viewModel }, transactions, writer: { client } }: LiveSource,
+  { znodes, status: { viewModel }, transactions, writer: { client, tree } }: LiveSource,
   applications: ApplicationRegistry,
   recipes: RecipeRegistry,
   wallMs: () => number,
@@ -46,7 +45,8 @@ export function openOutline(
   let lookedAtMs = Number.NEGATIVE_INFINITY;
   return new Outline({
     hub,
-    reader: nodeReaderOf(client, znodes.kindOf),
+    tree,
+    kindOf: znodes.kindOf,
     nodeCount,
     async sizes(known) {
       const counts = transactions.replica() === null ? null : transactions.counts;
@@ -60,7 +60,7 @@ export function openOutline(
     areWritesReported: () => viewModel.view().treeMeans === 'recursive watch',
     isApplication: (path) => roots.has(path),
     recipesBelow: (path) => recipes.latestBelow(path),
-    onLook(znodes) {
+    onUpdate(znodes) {
       if (performance.now() - lookedAtMs < LOOK_MS) return;
       lookedAtMs = performance.now();
       // Ignore errors such as a lost connection, because the next call searches again.

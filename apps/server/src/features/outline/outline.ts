@@ -1,7 +1,9 @@
 import type { Change, OutlineView, RecipeView } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
-import { KnownNodes, type NodeReader } from './plant/known-nodes.ts';
+import type { KindSource } from '../../tree/node-kind.ts';
+import type { TreeReader } from '../../tree/tree-reader.ts';
+import { KnownNodes } from './plant/known-nodes.ts';
 import { Recency } from './plant/recency.ts';
 import { readOutline } from './read-outline.ts';
 import type { TreeSource } from './tree-source.ts';
@@ -17,7 +19,8 @@ const IDLE_MS = 3_000;
 
 export interface OutlineDeps {
   readonly hub: Hub;
-  readonly reader: NodeReader;
+  readonly tree: TreeReader;
+  readonly kindOf: KindSource;
   /** Returns an object that supplies subtree sizes. Used if the tree is too large to read completely. */
   readonly sizes: (known: KnownNodes) => Promise<TreeSource>;
   /** Number of znodes that the members report; null if unknown. */
@@ -28,7 +31,7 @@ export interface OutlineDeps {
   readonly isApplication: (path: string) => boolean;
   readonly recipesBelow: (path: string) => readonly RecipeView[];
   /** Called on each update of the outline, to trigger a search for new recipes and known software such as Kafka. */
-  readonly onLook: (znodes: number | null) => void;
+  readonly onUpdate: (znodes: number | null) => void;
 }
 
 /**
@@ -39,7 +42,7 @@ export class Outline {
   readonly #deps: OutlineDeps;
   readonly #known: KnownNodes;
   readonly #recency = new Recency();
-  readonly #pace = new WriteRates();
+  readonly #rates = new WriteRates();
   readonly #unfollow: () => void;
   readonly #idle: ReturnType<typeof setInterval>;
   #isDirty = true;
@@ -51,13 +54,13 @@ export class Outline {
 
   constructor(deps: OutlineDeps) {
     this.#deps = deps;
-    this.#known = new KnownNodes(deps.reader);
+    this.#known = new KnownNodes(deps.tree, deps.kindOf);
     this.#unfollow = deps.hub.follow((changes) => this.#follow(changes));
     this.#idle = setInterval(() => this.#renew(), IDLE_MS);
   }
 
   /** Call when a page starts to show the outline. Sends the last outline immediately, then starts an update. */
-  look(): void {
+  refresh(): void {
     if (this.#view !== null) this.#deps.hub.publish({ kind: 'outline', outline: this.#view });
     this.#renew();
   }
@@ -79,10 +82,10 @@ export class Outline {
       if (change.kind === 'reread') this.#known.clear();
       if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) continue;
       const { path } = change;
-      this.#known.take(change);
+      this.#known.evict(change);
       if (change.change === 'deleted') this.#recency.forget(path);
       else if (change.change !== 'children') this.#recency.touch(path, this.#deps.hub.nowMs);
-      this.#pace.note(path, change.change, this.#deps.hub.nowMs);
+      this.#rates.note(path, change.change, this.#deps.hub.nowMs);
       this.#isDirty = true;
     }
     if (changes === null) this.#isDirty = true;
@@ -103,13 +106,13 @@ export class Outline {
   }
 
   async #draw(): Promise<void> {
-    const { hub, onLook } = this.#deps;
+    const { hub, onUpdate } = this.#deps;
     this.#isDrawing = true;
     this.#isDirty = false;
     this.#drawnAtMs = performance.now();
     try {
       const view = await this.#read();
-      onLook(view.znodes);
+      onUpdate(view.znodes);
       const text = JSON.stringify({ ...view, readAtMs: 0 });
       this.#view = view;
       if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
@@ -135,7 +138,7 @@ export class Outline {
       sizes,
       isApplication,
       recipesBelow,
-      writes: hasWrites ? (path) => this.#pace.of(path, hub.nowMs) : null,
+      writes: hasWrites ? (path) => this.#rates.of(path, hub.nowMs) : null,
     });
   }
 }

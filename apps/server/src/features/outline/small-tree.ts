@@ -1,8 +1,7 @@
 import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
-import { hex64, joinPath, nameOf, parentOf, parentOrNull } from '@vivarium/jute';
-import { inParallel } from '../../base/in-parallel.ts';
+import { joinPath, parentOrNull } from '@vivarium/jute';
+import { collect } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
-import { holders } from './plant/choose.ts';
 import type { Known, KnownNodes } from './plant/known-nodes.ts';
 import type { Recency } from './plant/recency.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
@@ -20,43 +19,20 @@ export interface SmallTree {
  * `OUTLINE_NODES_MAX` such znodes, which is too many to draw.
  */
 export async function readSmallTree(known: KnownNodes, recency: Recency): Promise<SmallTree | null> {
-  const read: { readonly path: string; readonly found: Known }[] = [];
-  for (let level = ['/']; level.length > 0; ) {
-    if (read.length + level.length > OUTLINE_NODES_MAX + 1) return null;
-    const found = await inParallel(level, READS_IN_FLIGHT, (path) => known.read(path));
-    const next: string[] = [];
-    for (const [at, path] of level.entries()) {
-      const each = found[at];
-      if (each === undefined || each === null) continue;
-      if (each.stat.numChildren > OUTLINE_NODES_MAX) return null;
-      read.push({ path, found: each });
-      next.push(...[...(each.names ?? [])].sort().map((name) => joinPath(path, name)));
-    }
-    level = next.filter((path) => !OWN_NODES.has(path));
-  }
-  known.keepOnly(new Set(read.map(({ path }) => path)));
-  const namesOf = (path: string) => known.get(path)?.names ?? null;
-  const nodes = read.map(({ path, found }) => nodeOf(path, found, namesOf, recency));
-  return { nodes, source: sourceOf(read) };
-}
-
-function nodeOf(
-  path: string,
-  { stat, made, names }: Known,
-  namesOf: (path: string) => ReadonlySet<string> | null,
-  recency: Recency,
-): PlantNode {
-  const isEphemeral = made.kind === 'ephemeral';
-  const siblings = isEphemeral ? namesOf(parentOf(path)) : null;
-  return {
-    path,
-    kind: made.kind,
-    owner: isEphemeral ? hex64(stat.ephemeralOwner) : null,
-    children: stat.numChildren,
-    isClosed: names === null,
-    holds: siblings !== null && holders([...siblings]).has(nameOf(path)),
-    changedAtMs: recency.at(path),
+  let isTooWide = false;
+  const visit = async (path: string) => {
+    const found = await known.read(path);
+    if (found === null) return null;
+    isTooWide ||= found.stat.numChildren > OUTLINE_NODES_MAX;
+    const children = [...(found.names ?? [])].sort().map((name) => joinPath(path, name));
+    return { found: { path, found }, next: children.filter((child) => !OWN_NODES.has(child)) };
   };
+  const { found: read, isPartial } = await collect(visit, READS_IN_FLIGHT, (level, { found }) =>
+    isTooWide || found.length + level.length > OUTLINE_NODES_MAX + 1 ? [] : level,
+  );
+  if (isTooWide || isPartial) return null;
+  known.keepOnly(new Set(read.map(({ path }) => path)));
+  return { nodes: read.map(({ path, found }) => known.draw(path, found, recency)), source: sourceOf(read) };
 }
 
 /** Builds a `TreeSource` by summing subtree sizes over the znodes that were read. */

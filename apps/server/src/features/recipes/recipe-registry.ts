@@ -89,7 +89,7 @@ export class RecipeRegistry {
       new Cached({ keptMs, nowMs: () => hub.nowMs, read: () => this.#search(by, isAll || by.hasReplica) });
     this.#found = { all: search(reader, true), some: search(reader, false) };
     const unrequested = background === reader ? this.#found.some : search(background, true);
-    this.#refreshing = setInterval(() => this.look(), REFRESH_MS);
+    this.#refreshing = setInterval(() => this.refresh(), REFRESH_MS);
     this.#searching = setInterval(() => {
       // Reread the recipes whose reader uses the local copy of the tree. They were last read right after a watch event,
       // when the copy may not have contained the change yet.
@@ -103,7 +103,7 @@ export class RecipeRegistry {
   }
 
   /** Rereads and sends the recipes that pages show. Called periodically, and when a page subscribes to a recipe. */
-  look(): void {
+  refresh(): void {
     for (const recipe of this.#hub.followedRecipes()) {
       this.#remember(recipe);
       this.#dirty.add(keyOf(recipe));
@@ -176,11 +176,11 @@ export class RecipeRegistry {
 
   #follow(changes: readonly Change[] | null): void {
     if (changes === null) this.#markAllDirty();
-    else for (const change of changes) this.#take(change);
+    else for (const change of changes) this.#onChange(change);
     this.#schedule();
   }
 
-  #take(change: Change): void {
+  #onChange(change: Change): void {
     if (change.kind === 'reread') this.#markAllDirty();
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
     let isKnown = change.change === 'changed';

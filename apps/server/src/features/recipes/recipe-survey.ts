@@ -42,7 +42,7 @@ interface Large {
  * unlike `RecipeRegistry`, which rereads every known recipe after each change.
  */
 export class RecipeSurvey {
-  readonly #reader: Pick<RecipeReader, 'look' | 'read' | 'stat'>;
+  readonly #reader: Pick<RecipeReader, 'examine' | 'read' | 'stat'>;
   readonly #largeBytes: number;
   #searchedAtMs = Number.NEGATIVE_INFINITY;
   #recipes: readonly FoundRecipe[] = [];
@@ -50,7 +50,7 @@ export class RecipeSurvey {
   #memories = new Map<string, RecipeMemory>();
 
   /** @param largeBytes size from which data or a list of children counts as large */
-  constructor(reader: Pick<RecipeReader, 'look' | 'read' | 'stat'>, largeBytes: number) {
+  constructor(reader: Pick<RecipeReader, 'examine' | 'read' | 'stat'>, largeBytes: number) {
     this.#reader = reader;
     this.#largeBytes = largeBytes;
   }
@@ -98,13 +98,13 @@ export class RecipeSurvey {
     // Set the time first, so that a struggling ensemble is not searched again right after a failed search.
     this.#searchedAtMs = nowMs;
     const large: Large[] = [];
-    const look = async (path: string) => {
-      const seen = await this.#reader.look(path);
+    const examine = async (path: string) => {
+      const seen = await this.#reader.examine(path);
       const size = seen === null ? null : sizeOf(path, seen.stat, seen.names);
       if (size !== null && size.bytes >= this.#largeBytes) large.push(size);
       return seen;
     };
-    const { recipes } = await searchRecipes({ look }, false, {
+    const { recipes } = await searchRecipes({ examine }, false, {
       recognisedAt: (path) => this.#memories.get(path)?.recognised ?? null,
       onFound: () => undefined,
     });

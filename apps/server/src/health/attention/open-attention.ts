@@ -39,14 +39,13 @@ export interface AttentionDeps {
 /** Creates all checks and starts them. */
 export function openAttention(deps: AttentionDeps): Attention {
   const { hub, applications, recipes, demo } = deps;
-  const { status, transactions, writer } = deps.source;
+  const { tree, status, transactions, writer } = deps.source;
   const { viewModel, isFreeToAsk } = status;
   const sessions = keptFor(SESSIONS_KEPT_MS, () => deps.sessions.list(false));
   const isFree = (): boolean => transactions.replica() !== null;
   const reads = {
     applications: async () => (await applications.list()).applications,
-    sample: () =>
-      new LimitedSample(writer.client, () => transactions.replica(), isFree() ? FREE_READS : ASKED_READS),
+    sample: () => new LimitedSample(tree, isFree() ? FREE_READS : ASKED_READS),
     isFree,
   };
   const { maxBufferBytes } = transactions;

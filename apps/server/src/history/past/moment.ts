@@ -7,12 +7,11 @@ import {
 } from '../../features/applications/application-registry.ts';
 import { countedSource } from '../../features/outline/counted-source.ts';
 import { KnownNodes } from '../../features/outline/plant/known-nodes.ts';
-import { nodeReaderOf } from '../../features/outline/plant/node-reader.ts';
 import { Recency } from '../../features/outline/plant/recency.ts';
 import { readOutline } from '../../features/outline/read-outline.ts';
 import { PastRecipes } from '../../features/recipes/past-recipes.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
-import { pastClient } from '../../tree/past-client.ts';
+import { replicaTree } from '../../tree/replica-tree.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import { ZnodeReader } from '../../tree/znode-reader.ts';
 
@@ -39,26 +38,21 @@ export interface PastReaders extends TreeReaders {
 
 /** Creates the same readers that serve the live tree, backed by a past tree. */
 export function readersOf(past: PastTree, aliasOf: (session: bigint) => string): PastReaders {
-  const { reader: tree, counts, timeMs } = past;
-  const client = pastClient(tree);
-  const ports = { client: () => client, replica: () => tree, wallMs: () => timeMs ?? 0 };
-  const found = once(() =>
-    findApplications(new LimitedSample(ports.client, ports.replica, READS_MAX), aliasOf),
-  );
-  const reader = new ZnodeReader(ports.client, STILL, ports.wallMs, ports.replica);
-  const recipes = new PastRecipes(
-    { ...ports, aliasOf, endOf: () => null },
-    async () => (await found()).owned,
-  );
+  const { reader: replica, counts, timeMs } = past;
+  const tree = replicaTree(() => replica, { showsAllStats: true });
+  const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
+  const found = once(() => findApplications(new LimitedSample(tree, READS_MAX), aliasOf));
+  const reader = new ZnodeReader(deps);
+  const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, async () => (await found()).owned);
   const outline = async (): Promise<OutlineView> => {
     const { applications } = await found();
     const roots = new Set(applications.map(({ root }) => root));
-    const views = tree.nodeCount <= SEARCHED_MAX ? await recipes.all() : [];
+    const views = replica.nodeCount <= SEARCHED_MAX ? await recipes.all() : [];
     return readOutline({
-      atMs: ports.wallMs(),
-      known: new KnownNodes(nodeReaderOf(ports.client, reader.kindOf)),
+      atMs: deps.wallMs(),
+      known: new KnownNodes(tree, reader.kindOf),
       recency: new Recency(),
-      nodeCount: tree.nodeCount,
+      nodeCount: replica.nodeCount,
       async sizes() {
         await counts.ready();
         return countedSource(counts);
@@ -75,17 +69,11 @@ export function readersOf(past: PastTree, aliasOf: (session: bigint) => string):
     applications: {
       async list() {
         const { applications, isPartial } = await found();
-        return { atMs: ports.wallMs(), applications: [...applications], isPartial };
+        return { atMs: deps.wallMs(), applications: [...applications], isPartial };
       },
     },
   };
 }
-
-/** Stub tree observer for `ZnodeReader`: a past tree never changes, so it needs no watches. */
-const STILL: ConstructorParameters<typeof ZnodeReader>[1] = {
-  watching: 'recursive',
-  list: () => Promise.reject(new Error('the past is not watched')),
-};
 
 /** Wraps `read` so that it runs only once. Later calls return the same promise. */
 function once<T>(read: () => Promise<T>): () => Promise<T> {

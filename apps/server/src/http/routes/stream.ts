@@ -34,9 +34,9 @@ export const streamRoutes =
           hide: () => (deps.may(principal, 'operate') ? null : hide),
           shown: shownTo(deps, principal),
           may: (right) => deps.may(principal, right),
-          onPlant: () => deps.plant.look(),
+          onPlant: () => deps.plant.refresh(),
           onOutline: () => deps.onOverviewOpened(),
-          onRecipes: () => deps.recipes.look(),
+          onRecipes: () => deps.recipes.refresh(),
         });
       },
     );

@@ -57,7 +57,7 @@ export function watchTree(
     return tree.session;
   };
   const ensembleTree = clientTree(client);
-  const reader = new ZnodeReader(client, tree, wallMs, replica, lastKnown);
+  const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown });
   const feed = new TreeFeed(hub, [tappedNodes(replica), askedNodes((path) => reader.stat(path))]);
   const takeChange = (change: TreeChange): void => {
     if (change.type === 'state') {

@@ -4,7 +4,7 @@ import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
 import { checkPath } from '@vivarium/shell';
 import { refuse } from '../../base/faults.ts';
 import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
-import { NODES_MAX } from '../jobs/walk.ts';
+import { NODES_MAX } from '../jobs/read-subtree.ts';
 import type { FindingCode, Findings, FoundNode } from './found-node.ts';
 import { aclText, dataField } from './node-line.ts';
 

@@ -4,6 +4,9 @@ import { joinPath, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
+import { clientTree } from '../../tree/client-tree.ts';
+import { type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
+import { type Visit, walk } from '../../tree/walk.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Inverse } from '../guard/inverse.ts';
 import type { UndoStore } from '../guard/undo-store.ts';
@@ -21,12 +24,14 @@ type QuotaInverse = Extract<Inverse, { op: 'setQuota' }>;
  */
 export class Quotas {
   readonly #client: () => ZooKeeper;
+  readonly #tree: TreeReader;
   readonly #writes: GuardedWrites;
   readonly #undo: UndoStore;
   readonly #hasChroot: boolean;
 
   constructor(client: () => ZooKeeper, writes: GuardedWrites, undo: UndoStore, hasChroot: boolean) {
     this.#client = client;
+    this.#tree = clientTree(client);
     this.#writes = writes;
     this.#undo = undo;
     this.#hasChroot = hasChroot;
@@ -38,11 +43,10 @@ export class Quotas {
    */
   async read(path: string): Promise<QuotaView> {
     if (this.#hasChroot) throw refuse('BELOW_CHROOT');
-    const client = this.#client();
     for (let at: string | null = path; at !== null && at !== '/'; at = parentOrNull(at)) {
-      const limits = await textOf(client, `${ROOT}${at}/${LIMITS}`);
+      const limits = await textOf(this.#tree, `${ROOT}${at}/${LIMITS}`);
       if (limits === null) continue;
-      const stats = parseQuota((await textOf(client, `${ROOT}${at}/${STATS}`)) ?? '');
+      const stats = parseQuota((await textOf(this.#tree, `${ROOT}${at}/${STATS}`)) ?? '');
       const usage = { nodes: stats.get('count') ?? 0, bytes: stats.get('bytes') ?? 0 };
       return { path, at, limits: limitsOf(limits), usage };
     }
@@ -61,7 +65,7 @@ export class Quotas {
     if (limits !== null) {
       if ((await client.exists(path)) === null) throw refuse('NONODE');
       const isNested =
-        (now.at !== null && now.at !== path) || (now.at === null && (await hasQuotaBelow(client, path)));
+        (now.at !== null && now.at !== path) || (now.at === null && (await hasQuotaBelow(this.#tree, path)));
       if (isNested) throw refuse('QUOTA_NESTED', { about: now.at ?? path });
     } else if (now.at !== path) throw refuse('NONODE');
     const text = limits === null ? null : formatLimits(limits);
@@ -121,27 +125,19 @@ async function remove(client: ZooKeeper, path: string): Promise<void> {
   }
 }
 
-async function hasQuotaBelow(client: ZooKeeper, path: string): Promise<boolean> {
-  const queue = [`${ROOT}${path}`];
-  for (const place of queue) {
-    const found = await orAbsent(client.getChildren(place));
-    if (found === null) continue;
-    if (found.children.includes(LIMITS)) return true;
-    queue.push(...found.children.map((name) => joinPath(place, name)));
-  }
+async function hasQuotaBelow(tree: TreeReader, path: string): Promise<boolean> {
+  const visit: Visit<boolean> = async (place) => {
+    const names = unlessMissing(await tree.children(place))?.children ?? [];
+    return { found: names.includes(LIMITS), next: names.map((name) => joinPath(place, name)) };
+  };
+  for await (const { found } of walk(`${ROOT}${path}`, visit, { inFlight: 1, batchSize: 1 }))
+    if (found.includes(true)) return true;
   return false;
 }
 
-async function textOf(client: ZooKeeper, path: string): Promise<string | null> {
-  const found = await orAbsent(client.getData(path));
+async function textOf(tree: TreeReader, path: string): Promise<string | null> {
+  const found = unlessMissing(await tree.data(path));
   return found === null ? null : Buffer.from(found.data ?? []).toString('utf8');
-}
-
-async function orAbsent<T>(reading: Promise<T>): Promise<T | null> {
-  return reading.catch((error: unknown) => {
-    if (error instanceof ZooKeeperError && error.codeName === 'NONODE') return null;
-    throw error;
-  });
 }
 
 async function unlessThere(writing: Promise<unknown>): Promise<void> {

@@ -23,7 +23,7 @@ afterEach(() => {
 function open(hasReplica: boolean) {
   const reader = () => ({
     hasReplica,
-    look: vi.fn(async (path: string) => ({
+    examine: vi.fn(async (path: string) => ({
       names: ['a'],
       stat: { ephemeralOwner: 0n },
       recognised: path === DEEP_LOCK ? { kind: 'lock', confidence: 'certain', evidence: [] } : null,
@@ -47,14 +47,14 @@ it('finds and reads the locks of a connected ensemble in its replica, for as lon
   replica.hasReplica = false;
   await vi.advanceTimersByTimeAsync(30_000);
   expect(registry.latestBelow('/')).toEqual([]);
-  expect(ensemble.look).not.toHaveBeenCalled();
+  expect(ensemble.examine).not.toHaveBeenCalled();
   expect(ensemble.read).not.toHaveBeenCalled();
 });
 
 it('does not search a connected ensemble for recipes in the background without a replica', async () => {
   const { ensemble, replica } = open(false);
   await vi.advanceTimersByTimeAsync(35_000);
-  for (const { look } of [ensemble, replica]) expect(look).not.toHaveBeenCalled();
+  for (const { examine } of [ensemble, replica]) expect(examine).not.toHaveBeenCalled();
 });
 
 it('marks a recipe search that stops at the depth limit as partial, and scans all levels on request', async () => {

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
 import { RecipeSurvey } from '../../../src/features/recipes/recipe-survey.ts';
 import { surveyCheck } from '../../../src/health/attention/survey-check.ts';
+import { clientTree } from '../../../src/tree/client-tree.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
 
@@ -32,13 +33,13 @@ afterAll(async () => {
 
 function open() {
   const reader = new RecipeReader({
-    client: () => other,
+    tree: clientTree(() => other),
     replica: () => null,
     aliasOf: () => 's-1',
     wallMs: Date.now,
     endOf: () => null,
   });
-  return { survey: new RecipeSurvey(reader, 10_000), look: vi.spyOn(reader, 'look') };
+  return { survey: new RecipeSurvey(reader, 10_000), examine: vi.spyOn(reader, 'examine') };
 }
 
 it('reports a large znode of a connected ensemble without a tap when the Overview is open', async () => {
@@ -50,22 +51,22 @@ it('reports a large znode of a connected ensemble without a tap when the Overvie
 });
 
 it('finds locks, queues and large znodes, and follows them for ten minutes without a search', async () => {
-  const { survey, look } = open();
+  const { survey, examine } = open();
   expect(await survey.read(0, 200)).toMatchObject({
     locks: [{ path: '/lock', facts: { waiters: [{}] } }, { path: '/busy-lock' }],
     queues: [{ path: '/jobs', facts: { depth: 600 } }],
     large: [{ path: '/config' }, { path: '/jobs', what: 'children', bytes: 600 * 17 }],
   });
-  look.mockClear();
+  examine.mockClear();
   await addItems(10);
   await other.setData('/config', 'small');
   expect(await survey.read(599_000, 200)).toMatchObject({
     queues: [{ facts: { depth: 610 } }],
     large: [{ path: '/jobs', bytes: 610 * 17 }],
   });
-  expect(look).not.toHaveBeenCalled();
+  expect(examine).not.toHaveBeenCalled();
   await survey.read(600_000, 200);
-  expect(look).toHaveBeenCalled();
+  expect(examine).toHaveBeenCalled();
 });
 
 it('reads no further lock once the requests of a survey are used up', async () => {

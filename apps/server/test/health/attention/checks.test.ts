@@ -18,6 +18,7 @@ import { longLockCheck } from '../../../src/health/attention/long-locks.ts';
 import { memberCheck } from '../../../src/health/attention/members.ts';
 import { silentSessionCheck } from '../../../src/health/attention/silent-sessions.ts';
 import type { EnsembleViewModel } from '../../../src/source/ensemble/view-model.ts';
+import { clientTree } from '../../../src/tree/client-tree.ts';
 import { LimitedSample, type SampledNode, type TreeSample } from '../../../src/tree/tree-sample.ts';
 
 const MINUTE_MS = 60_000;
@@ -273,8 +274,7 @@ describe('Kafka with more partitions than one run may read', () => {
       applications: async () => [{ root: '/', facts: { kind: 'kafka' } } as unknown as ApplicationView],
       sample: () =>
         new LimitedSample(
-          () => client,
-          () => null,
+          clientTree(() => client),
           200,
         ),
       isFree: () => false,

@@ -80,6 +80,14 @@ async function costOf(path: string, body: unknown) {
   return { job, cost: (await asked()) - before };
 }
 
+it('returns empty data for a znode without data when several znodes are read from the replica', async () => {
+  await other.create('/no-data', null);
+  // The kind is known only once the replica has the znode.
+  expect(await node('/no-data')).toMatchObject({ kindKnown: true });
+  const answer = await asker.post('/api/tree/data', { paths: ['/no-data', '/missing'] });
+  expect(answer.json()).toEqual({ data: ['', null] });
+});
+
 describe('containers and TTL nodes, which clients cannot distinguish', () => {
   it('are shown with their kind and TTL', async () => {
     expect(await owners('/kinds')).toEqual(KEPT);

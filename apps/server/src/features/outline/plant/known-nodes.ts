@@ -1,18 +1,12 @@
-import type { Change } from '@vivarium/contract';
-import { NO_SESSION, parentOrNull, type Stat } from '@vivarium/jute';
+import type { Change, PlantNode } from '@vivarium/contract';
+import { hex64, NO_SESSION, nameOf, parentOf, parentOrNull, type Stat } from '@vivarium/jute';
 import { type KindSource, type NodeKind, nodeKind } from '../../../tree/node-kind.ts';
+import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
+import { holders } from './choose.ts';
+import type { Recency } from './recency.ts';
 
 /** If a node has more children than this, their names are not read. */
 export const LISTED_CHILDREN_MAX = 1_000;
-
-/** Reads znodes for the Overview page. On failure, each function rejects with a ZooKeeperError. */
-export interface NodeReader {
-  /** Returns null if the node does not exist, and 'closed' if the server refuses its stat for lack of permission. */
-  stat(path: string): Promise<Stat | 'closed' | null>;
-  readonly kindOf: KindSource;
-  /** Returns null if the ACL denies `getChildren`, or if the node does not exist. */
-  childNames(path: string): Promise<readonly string[] | null>;
-}
 
 export interface Known {
   readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
@@ -28,38 +22,51 @@ const CLOSED: Known = {
   names: null,
 };
 
-/** Cache of znodes read over the client connection. A znode is read again only after it has changed. */
+/** Cache of the znodes that the Overview draws. A znode is read again only after it has changed. */
 export class KnownNodes {
-  readonly #reader: NodeReader;
+  readonly #tree: TreeReader;
+  readonly #kindOf: KindSource;
   readonly #nodes = new Map<string, Known>();
 
-  constructor(reader: NodeReader) {
-    this.#reader = reader;
+  /** @param tree must not lag behind the changes passed to `evict`, or a stale znode would stay cached */
+  constructor(tree: TreeReader, kindOf: KindSource) {
+    this.#tree = tree;
+    this.#kindOf = kindOf;
   }
 
   /** Returns null if the node does not exist. */
   async read(path: string): Promise<Known | null> {
     const kept = this.#nodes.get(path);
     if (kept !== undefined) return kept;
-    const stat = await this.#reader.stat(path);
-    if (stat === null) return null;
+    const stat = await this.#tree.stat(path);
+    if (stat === 'NONODE') return null;
     // Do not cache an unreadable node: no watch would report the ACL change that makes it readable.
-    if (stat === 'closed') return CLOSED;
+    if (stat === 'NOAUTH') return CLOSED;
     const isListed = stat.numChildren > 0 && stat.numChildren <= LISTED_CHILDREN_MAX;
-    const names = isListed ? await this.#reader.childNames(path) : [];
-    const made = await this.#reader.kindOf(path, stat);
-    const known = { stat, made, names: names === null ? null : new Set(names) };
+    const names = isListed ? orNull(await this.#tree.children(path))?.children : [];
+    const made = await this.#kindOf(path, stat);
+    const known = { stat, made, names: names === undefined ? null : new Set(names) };
     this.#nodes.set(path, known);
     return known;
   }
 
-  /** Returns a node from the cache, without asking the server. */
-  get(path: string): Known | undefined {
-    return this.#nodes.get(path);
+  /** Converts a znode to the form that pages draw. Its siblings are looked up in the cache. */
+  draw(path: string, { stat, made, names }: Known, recency: Recency): PlantNode {
+    const isEphemeral = made.kind === 'ephemeral';
+    const siblings = isEphemeral ? this.#nodes.get(parentOf(path))?.names : null;
+    return {
+      path,
+      kind: made.kind,
+      owner: isEphemeral ? hex64(stat.ephemeralOwner) : null,
+      children: stat.numChildren,
+      isClosed: names === null,
+      holds: siblings != null && holders([...siblings]).has(nameOf(path)),
+      changedAtMs: recency.at(path),
+    };
   }
 
   /** Evicts the cached znodes that a change makes stale. */
-  take(change: Extract<Change, { kind: 'znode' }>): void {
+  evict(change: Extract<Change, { kind: 'znode' }>): void {
     const { path } = change;
     const parent = parentOrNull(path);
     if (change.change !== 'created') this.#nodes.delete(path);

@@ -1,10 +1,12 @@
 import { type Change, PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
-import { hex64, joinPath, nameOf, parentOf, parentOrNull } from '@vivarium/jute';
+import { joinPath, nameOf, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
-import { inParallel } from '../../../base/in-parallel.ts';
 import type { Hub } from '../../../stream/hub.ts';
-import { chooseChildren, holders } from './choose.ts';
-import { type Known, KnownNodes, LISTED_CHILDREN_MAX, type NodeReader } from './known-nodes.ts';
+import type { KindSource } from '../../../tree/node-kind.ts';
+import type { TreeReader } from '../../../tree/tree-reader.ts';
+import { collect } from '../../../tree/walk.ts';
+import { chooseChildren } from './choose.ts';
+import { type Known, KnownNodes, LISTED_CHILDREN_MAX } from './known-nodes.ts';
 import { Recency } from './recency.ts';
 
 /** Shortest time between two updates of the tree drawing, ms. */
@@ -28,14 +30,14 @@ export class Plant {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #view: PlantView | null = null;
 
-  constructor(hub: Hub, reader: NodeReader) {
+  constructor(hub: Hub, tree: TreeReader, kindOf: KindSource) {
     this.#hub = hub;
-    this.#known = new KnownNodes(reader);
+    this.#known = new KnownNodes(tree, kindOf);
     this.#unfollow = hub.follow((changes) => this.#follow(changes));
   }
 
   /** Call when a page starts to show the tree drawing. Sends the last drawing at once and schedules an update. */
-  look(): void {
+  refresh(): void {
     if (this.#view !== null) this.#hub.publish({ kind: 'plant', plant: this.#view });
     this.#isDirty = true;
     this.#schedule();
@@ -48,17 +50,17 @@ export class Plant {
 
   #follow(changes: readonly Change[] | null): void {
     if (changes === null) this.#forgetAll();
-    else for (const change of changes) this.#take(change);
+    else for (const change of changes) this.#onChange(change);
     this.#schedule();
   }
 
-  #take(change: Change): void {
+  #onChange(change: Change): void {
     if (change.kind === 'reread') this.#forgetAll();
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
     const { path } = change;
     if (change.change === 'deleted') this.#recency.forget(path);
     else if (change.change !== 'children') this.#recency.touch(path, this.#hub.nowMs);
-    this.#known.take(change);
+    this.#known.evict(change);
     this.#isDirty = true;
   }
 
@@ -94,21 +96,20 @@ export class Plant {
 
   async #nodes(): Promise<PlantNode[]> {
     const alive = this.#alive();
-    const drawn: PlantNode[] = [];
-    let level = ['/'];
-    for (let depth = 0; level.length > 0 && depth <= DEPTH_MAX; depth += 1) {
-      const room = PLANT_NODES_MAX - drawn.length;
-      const known = await inParallel(level.slice(0, room), READS_IN_FLIGHT, (path) => this.#known.read(path));
-      const next: string[] = [];
-      for (const [at, path] of level.slice(0, room).entries()) {
-        const found = known[at];
-        if (found === undefined || found === null) continue;
-        drawn.push(this.#draw(path, found));
-        next.push(...this.#branches(path, found, alive));
-      }
+    const visit = async (path: string) => {
+      const node = await this.#known.read(path);
+      return (
+        node && {
+          found: this.#known.draw(path, node, this.#recency),
+          next: this.#branches(path, node, alive),
+        }
+      );
+    };
+    const { found: drawn } = await collect(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
       // If there is not enough room, recently changed nodes come first.
-      level = next.sort((a, b) => Number(alive.has(b)) - Number(alive.has(a)));
-    }
+      level.sort((a, b) => Number(alive.has(b)) - Number(alive.has(a)));
+      return depth > DEPTH_MAX ? [] : level.slice(0, PLANT_NODES_MAX - found.length);
+    });
     this.#known.keepOnly(new Set(drawn.map(({ path }) => path)));
     return drawn;
   }
@@ -127,24 +128,5 @@ export class Plant {
       return chooseChildren(path, [...names], this.#recency, alive).map((name) => joinPath(path, name));
     const lively = [...alive].filter((each) => parentOrNull(each) === path).map(nameOf);
     return chooseChildren(path, lively, this.#recency, alive).map((name) => joinPath(path, name));
-  }
-
-  #draw(path: string, { stat, made, names }: Known): PlantNode {
-    const { kind } = made;
-    const isEphemeral = kind === 'ephemeral';
-    return {
-      path,
-      kind,
-      owner: isEphemeral ? hex64(stat.ephemeralOwner) : null,
-      children: stat.numChildren,
-      isClosed: names === null,
-      holds: isEphemeral && this.#isFirst(path),
-      changedAtMs: this.#recency.at(path),
-    };
-  }
-
-  #isFirst(path: string): boolean {
-    const siblings = this.#known.get(parentOf(path))?.names;
-    return siblings !== null && siblings !== undefined && holders([...siblings]).has(nameOf(path));
   }
 }

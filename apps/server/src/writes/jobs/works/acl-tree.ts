@@ -1,7 +1,7 @@
 import type { AclTreeBody } from '@vivarium/contract';
 import type { Job } from '../job.ts';
 import { writeAll } from '../job-writes.ts';
-import { type Walked, walk } from '../walk.ts';
+import { readSubtree, type Walked } from '../read-subtree.ts';
 import { type AclBefore, aclInverse, aclWrite } from './acl-write.ts';
 import type { Tools } from './tools.ts';
 
@@ -12,7 +12,7 @@ export async function aclTree(job: Job, tools: Tools): Promise<void> {
   const wanted = JSON.stringify(acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })));
   const ledger = await tools.undo.begin(job.id);
   try {
-    for await (const chunk of walk(job, tools, job.spec.path, { data: false, acl: true })) {
+    for await (const chunk of readSubtree(job, tools, job.spec.path, { data: false, acl: true })) {
       const others = chunk.filter((node) => node.acl === undefined || JSON.stringify(node.acl) !== wanted);
       job.add('same', chunk.length - others.length);
       const results = await writeAll(

@@ -2,6 +2,8 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import type { NodeKind } from '../../../tree/node-kind.ts';
+import { maskDigests } from '../../../tree/replica-tree.ts';
+import { unlessMissing } from '../../../tree/tree-reader.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
@@ -52,26 +54,16 @@ export function isNews({ node, difference }: Compared): boolean {
   return !node.isImplied || difference !== 'same';
 }
 
-async function find({ client: connected, kindOf }: Tools, path: string): Promise<Found | null> {
-  const client = connected();
+async function find({ tree, kindOf }: Tools, path: string): Promise<Found | null> {
   try {
-    const [{ data, stat }, acl] = await Promise.all([
-      client.getData(path),
-      client.getACL(path).catch((error: unknown) => {
-        if (error instanceof ZooKeeperError && error.codeName === 'NOAUTH') return null;
-        throw error;
-      }),
-    ]);
-    const made = await kindOf(path, stat);
-    return {
-      data,
-      stat,
-      made,
-      acl: acl === null ? null : withoutMark(acl.acl),
-      isUnfinished: acl !== null && hasMark(acl.acl),
-    };
+    const [read, list] = await Promise.all([tree.data(path).then(unlessMissing), tree.acl(path)]);
+    if (read === null || list === 'NONODE') return null;
+    const acl = list === 'NOAUTH' ? null : list.acl;
+    const made = await kindOf(path, read.stat);
+    return { ...read, made, acl: acl && withoutMark(acl), isUnfinished: acl !== null && hasMark(acl) };
   } catch (error) {
-    if (error instanceof ZooKeeperError && ['NONODE', 'BADARGUMENTS'].includes(error.codeName)) return null;
+    // No znode exists at an invalid path.
+    if (error instanceof ZooKeeperError && error.codeName === 'BADARGUMENTS') return null;
     throw error;
   }
 }
@@ -111,12 +103,6 @@ function isAclSame({ acl, isImplied }: UploadNode, now: Found): boolean {
   if (acl === null || isImplied) return true;
   if (now.acl === null) return false;
   // Servers hide the hash in digest ids from clients without the admin permission. Then compare only the user names.
-  const shown = isMasked(now.acl) ? masked(acl) : acl;
+  const shown = isMasked(now.acl) ? maskDigests(acl) : acl;
   return JSON.stringify(now.acl) === JSON.stringify(shown);
-}
-
-function masked(acl: readonly AclView[]): AclView[] {
-  return acl.map((entry) =>
-    entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:.*$/, ':x') } : entry,
-  );
 }

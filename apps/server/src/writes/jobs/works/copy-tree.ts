@@ -1,12 +1,13 @@
 import { type CopyTreeBody, UNDO_BYTES_MAX } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
+import { unlessMissing } from '../../../tree/tree-reader.ts';
 import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
+import { readSubtree, type Walked } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
-import { type Walked, walk } from '../walk.ts';
 import type { NewNode } from './create-write.ts';
 import { deleteAll } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
@@ -20,7 +21,7 @@ export async function copyTree(job: Job, tools: Tools): Promise<void> {
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);
   try {
-    for await (const chunk of walk(job, tools, job.spec.path, { data: true, acl: true })) {
+    for await (const chunk of readSubtree(job, tools, job.spec.path, { data: true, acl: true })) {
       await copyAll(job, tools, chunk, maker, ledger);
     }
     await maker.finish();
@@ -33,7 +34,7 @@ export async function copyTree(job: Job, tools: Tools): Promise<void> {
 /** Copies the whole subtree and then deletes the source. A node whose data changed meanwhile is not deleted. */
 export async function moveTree(job: Job, tools: Tools): Promise<void> {
   job.names('copied', 'same', 'skipped', 'deleted', 'gone', 'failed');
-  const isMoved = async () => (await tools.client().exists(job.spec.path)) === null;
+  const isMoved = async () => unlessMissing(await tools.tree.stat(job.spec.path)) === null;
   if (tools.undo.has(job.id) && (await job.patiently(isMoved))) {
     // The source is gone, so an earlier run finished the move but was killed before it could mark the job as done.
     job.offer(await tools.undo.offerOf(job.id));
@@ -41,7 +42,7 @@ export async function moveTree(job: Job, tools: Tools): Promise<void> {
   }
   const nodes: Walked[] = [];
   let bytes = 0;
-  for await (const chunk of walk(job, tools, job.spec.path, { data: true, acl: true })) {
+  for await (const chunk of readSubtree(job, tools, job.spec.path, { data: true, acl: true })) {
     bytes += chunk.reduce((sum, { stat }) => sum + stat.dataLength, 0);
     if (chunk.some(({ made }) => made.kind === 'ephemeral')) throw refuse('EPHEMERALS_INSIDE');
     nodes.push(...chunk);

@@ -8,10 +8,10 @@ import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from '../job-writes.ts';
-import { type Sources, type Walked, walk } from '../walk.ts';
+import { readSubtree, type Sources, type Walked } from '../read-subtree.ts';
 import type { Tools } from './tools.ts';
 
-const LOOK = { data: false, acl: false, isOnlyLook: true };
+const STATS_ONLY = { data: false, acl: false, mayUseReplica: true };
 
 /**
  * Counts what deleting the subtree would remove. Also computes a digest of the subtree, so that the delete job can
@@ -22,7 +22,7 @@ export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   const digest = createHash('sha256');
   const owners = new Set<bigint>();
   const paths: string[] = [];
-  for await (const chunk of walk(job, tools, job.spec.path, LOOK)) {
+  for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
     for (const node of chunk) {
       const { kind } = node.made;
       job.add(kind);
@@ -48,7 +48,7 @@ export async function deletePlan(job: Job, tools: Tools): Promise<void> {
 export async function digestOfTree(job: Job, sources: Sources, path: string): Promise<string> {
   const digest = createHash('sha256');
   try {
-    for await (const chunk of walk(job, sources, path, LOOK))
+    for await (const chunk of readSubtree(job, sources, path, STATS_ONLY))
       for (const node of chunk) digestNode(digest, node);
   } catch (error) {
     if (asFaultError(error).fault.code === 'NONODE') return '';
@@ -64,7 +64,7 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
   const nodes: Walked[] = [];
   const digest = createHash('sha256');
   let bytes = 0;
-  for await (const chunk of walk(job, tools, job.spec.path, { data: true, acl: true })) {
+  for await (const chunk of readSubtree(job, tools, job.spec.path, { data: true, acl: true })) {
     for (const node of chunk) {
       digestNode(digest, node);
       bytes += node.stat.dataLength;

@@ -14,7 +14,7 @@ import { statViewOf } from '../../../tree/stat-view.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
 import { aclText, dataField } from '../../transfer/node-line.ts';
 import type { Job } from '../job.ts';
-import { type Walked, walk } from '../walk.ts';
+import { readSubtree, type Walked } from '../read-subtree.ts';
 import { base64 } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 
@@ -52,7 +52,7 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
     // When exporting `/`, skip `/zookeeper`: ZooKeeper's own nodes are of no use in another ensemble.
     const except = root === '/' ? [ALWAYS_PROTECTED] : [];
     for (const path of except) miss(path, 'PROTECTED');
-    for await (const chunk of walk(job, tools, root, { data: true, acl: true, except })) {
+    for await (const chunk of readSubtree(job, tools, root, { data: true, acl: true, except })) {
       const nodes: ExportLine[] = [];
       for (const node of chunk) {
         const isHidden = tools.hides(job.author, node.path);

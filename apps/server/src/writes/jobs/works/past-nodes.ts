@@ -1,7 +1,7 @@
 import { parentOrNull } from '@vivarium/jute';
 import type { PastTree, ReplicaReader } from '@vivarium/observe';
-import { nodeKind } from '../../../tree/node-kind.ts';
-import type { Replica, ReplicaNode } from '../../../tree/replica.ts';
+import { kindIn } from '../../../tree/node-kind.ts';
+import type { ReplicaNode } from '../../../tree/replica.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import { withoutMark } from '../unfinished-mark.ts';
 
@@ -52,14 +52,4 @@ function nodeOf(reader: ReplicaReader, { path, stat, data, isReadable }: Replica
     hasChildren: stat.numChildren > 0,
     isHidden: !isReadable,
   };
-}
-
-/** Returns the kind of a node of a replica. */
-export function kindIn(
-  replica: Pick<Replica, 'kindOf'>,
-  path: string,
-  { czxid, ephemeralOwner }: ReplicaNode['stat'],
-) {
-  const found = replica.kindOf(path, czxid);
-  return found === null ? nodeKind(ephemeralOwner) : { ...found, isKnown: true };
 }

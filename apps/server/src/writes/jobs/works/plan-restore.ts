@@ -3,9 +3,10 @@ import { ZooKeeperError } from '@vivarium/client';
 import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
+import { kindIn } from '../../../tree/node-kind.ts';
 import type { Replica } from '../../../tree/replica.ts';
 import { compare, type Found } from './compare-nodes.ts';
-import { kindIn, type PastNode, pastNodes } from './past-nodes.ts';
+import { type PastNode, pastNodes } from './past-nodes.ts';
 
 /**
  * Compares a past znode (with `isWhole`, its whole subtree) with the current tree in the replica, and lists what a

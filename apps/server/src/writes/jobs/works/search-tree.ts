@@ -3,7 +3,7 @@ import { nameOf } from '@vivarium/jute';
 import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { type Matcher, matcherOf } from '../matcher.ts';
-import { upToDate, walk } from '../walk.ts';
+import { readSubtree, upToDate } from '../read-subtree.ts';
 import type { Tools } from './tools.ts';
 
 const AROUND = 40;
@@ -15,12 +15,12 @@ const TEXT_BYTES_MAX = 1_048_576;
 export async function searchTree(job: Job, tools: Tools): Promise<void> {
   const body = job.spec.body as SearchBody;
   const match = matcherOf(body);
-  const wants = { data: body.in.includes('data'), acl: false, isOnlyLook: true };
+  const wants = { data: body.in.includes('data'), acl: false, mayUseReplica: true };
   job.names('looked', 'names', 'data', 'hidden');
   const replica = isForReplica(body) ? await upToDate(job, tools, body.under) : null;
   const isHidden = (path: string): boolean => tools.hides(job.author, path);
   if (replica !== null) return searchReplica(job, replica, body, isHidden);
-  for await (const chunk of walk(job, tools, body.under, wants)) {
+  for await (const chunk of readSubtree(job, tools, body.under, wants)) {
     for (const { path, data, stat, fault } of chunk) {
       job.add('looked');
       if (fault !== null) job.add('hidden');

@@ -1,7 +1,7 @@
 import type { SizesBody } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 import type { Job } from '../job.ts';
-import { walk } from '../walk.ts';
+import { readSubtree } from '../read-subtree.ts';
 import type { Tools } from './tools.ts';
 
 const LISTED = 100;
@@ -17,7 +17,11 @@ export async function sizeTree(job: Job, tools: Tools): Promise<void> {
   const { under } = job.spec.body as SizesBody;
   job.names('nodes', 'bytes', 'hidden');
   const own: { readonly path: string; readonly bytes: number; readonly children: number }[] = [];
-  for await (const chunk of walk(job, tools, under, { data: false, acl: false, isOnlyLook: true })) {
+  for await (const chunk of readSubtree(job, tools, under, {
+    data: false,
+    acl: false,
+    mayUseReplica: true,
+  })) {
     for (const { path, stat, fault } of chunk) {
       job.add('nodes');
       job.add('bytes', stat.dataLength);

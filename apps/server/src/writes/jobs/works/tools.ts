@@ -4,6 +4,7 @@ import type { Author } from '../../../base/author.ts';
 import type { AuditLog } from '../../../storage/audit/audit-log.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../../tree/replica.ts';
+import type { TreeReader } from '../../../tree/tree-reader.ts';
 import type { GuardedWrites } from '../../guard/guarded-writes.ts';
 import type { UndoStore } from '../../guard/undo-store.ts';
 import type { JobRunner } from '../job-runner.ts';
@@ -13,7 +14,9 @@ import type { Uploads } from '../uploads.ts';
 /** Dependencies of the jobs. */
 export interface Tools {
   readonly client: () => ZooKeeper;
-  /** Returns the local replica of the tree. If it returns null, jobs read through `client` instead. */
+  /** Reads from the ensemble itself, because writes depend on the results. */
+  readonly tree: TreeReader;
+  /** Returns the local replica of the tree. If it returns null, jobs read from `tree` instead. */
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
   readonly writes: GuardedWrites;

@@ -7,8 +7,8 @@ import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from '../job-writes.ts';
+import { catchUp, readNode, type Walked } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
-import { catchUp, readNode, type Walked } from '../walk.ts';
 import { base64, inverseOf as madeAgain } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 

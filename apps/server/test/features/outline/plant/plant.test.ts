@@ -1,10 +1,10 @@
 import type { Change, PlantView } from '@vivarium/contract';
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { NodeReader } from '../../../../src/features/outline/plant/known-nodes.ts';
 import { Plant } from '../../../../src/features/outline/plant/plant.ts';
 import { Hub } from '../../../../src/stream/hub.ts';
-import { type KindStat, nodeKind } from '../../../../src/tree/node-kind.ts';
+import { kindsOf } from '../../../../src/tree/node-kind.ts';
+import type { TreeReader } from '../../../../src/tree/tree-reader.ts';
 
 const STAT: Stat = {
   czxid: 1 as Zxid,
@@ -21,7 +21,7 @@ const STAT: Stat = {
 };
 
 /** A znode tree in memory. `nodes` maps each path to its ephemeral owner, or to 0 for a persistent node. */
-class Garden implements NodeReader {
+class MemoryTree implements TreeReader {
   readonly nodes = new Map<string, bigint>([['/', 0n]]);
   reads = 0;
 
@@ -35,16 +35,17 @@ class Garden implements NodeReader {
   async stat(path: string) {
     this.reads += 1;
     const ephemeralOwner = this.nodes.get(path) as SessionId | undefined;
-    if (ephemeralOwner === undefined) return null;
+    if (ephemeralOwner === undefined) return 'NONODE' as const;
     return { ...STAT, ephemeralOwner, numChildren: this.names(path).length };
   }
 
-  readonly kindOf = async (_path: string, { ephemeralOwner }: KindStat) => nodeKind(ephemeralOwner);
-
-  async childNames(path: string) {
+  async children(path: string) {
     this.reads += 1;
-    return this.names(path);
+    return { children: this.names(path), stat: STAT };
   }
+
+  readonly data = () => Promise.reject(new Error('the drawing must not read data'));
+  readonly acl = () => Promise.reject(new Error('the drawing must not read ACLs'));
 }
 
 /** A fake page that subscribes to the drawing of the znode tree (the "plant"). */
@@ -80,9 +81,13 @@ class Onlooker {
 
 describe('background of the overview', () => {
   const garden = () => {
-    const reader = new Garden();
+    const reader = new MemoryTree();
     const hub = new Hub(() => 7);
-    const plant = new Plant(hub, reader);
+    const plant = new Plant(
+      hub,
+      reader,
+      kindsOf(() => null),
+    );
     ends.push(() => {
       plant.close();
       hub.close();
@@ -98,7 +103,7 @@ describe('background of the overview', () => {
     const { reader, hub, plant } = garden();
     reader.nodes.set('/locks', 0n).set('/locks/x-0000000003', 5n).set('/locks/x-0000000002', 6n);
     const page = new Onlooker(hub);
-    plant.look();
+    plant.refresh();
     const { nodes } = await page.next();
     expect(nodes.map(({ path, owner, holds }) => [path, owner, holds])).toEqual([
       ['/', null, false],
@@ -112,7 +117,7 @@ describe('background of the overview', () => {
     const { reader, hub, plant } = garden();
     for (let at = 0; at < 30; at += 1) reader.nodes.set(`/n${at % 5}`, 0n).set(`/n${at % 5}/m${at}`, 0n);
     const page = new Onlooker(hub);
-    plant.look();
+    plant.refresh();
     await page.next();
     reader.reads = 0;
     reader.nodes.set('/n1/new', 0n);
@@ -132,7 +137,7 @@ describe('background of the overview', () => {
     reader.nodes.set('/6/6/6/6', 0n);
     hub.publish({ kind: 'znode', change: 'created', path: '/6/6/6/6', stat: null });
     const page = new Onlooker(hub);
-    plant.look();
+    plant.refresh();
     const { nodes } = await page.next();
     expect(nodes.length).toBeLessThanOrEqual(140);
     expect(nodes.map(({ path }) => path)).toContain('/6/6/6');

@@ -1,11 +1,11 @@
-import { ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
-import { inParallel } from '../../base/in-parallel.ts';
-import { type NodeKind, nodeKind } from '../../tree/node-kind.ts';
+import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../tree/replica.ts';
+import { unlessMissing } from '../../tree/tree-reader.ts';
+import { type Visit, walk } from '../../tree/walk.ts';
 import type { Job } from './job.ts';
 import { withoutMark } from './unfinished-mark.ts';
 import type { Tools } from './works/tools.ts';
@@ -41,10 +41,10 @@ export interface WalkWants {
    * Allows reading the nodes from the local copy of the tree, if that copy catches up with the ensemble in time. Set
    * this only if no write depends on the result.
    */
-  readonly isOnlyLook?: boolean;
+  readonly mayUseReplica?: boolean;
 }
 
-export type Sources = Pick<Tools, 'client' | 'replica' | 'kindOf'>;
+export type Sources = Pick<Tools, 'client' | 'tree' | 'replica' | 'kindOf'>;
 
 /**
  * Returns a subtree in chunks, parents before children and siblings by name. Nodes that are deleted meanwhile are left
@@ -52,42 +52,29 @@ export type Sources = Pick<Tools, 'client' | 'replica' | 'kindOf'>;
  *
  * @throws NONODE if `top` does not exist
  */
-export async function* walk(
+export async function* readSubtree(
   job: Job,
   sources: Sources,
   top: string,
   wants: WalkWants,
 ): AsyncGenerator<Walked[]> {
-  const replica = wants.isOnlyLook === true ? await upToDate(job, sources, top) : null;
+  const replica = wants.mayUseReplica === true ? await upToDate(job, sources, top) : null;
   if (replica !== null) {
+    // The replica's own walk reads a whole chunk synchronously, without a promise for each of a million znodes.
     for await (const chunk of replica.walk(top, wants.data, job.signal))
       yield chunk.map(fromReplica(replica));
     return;
   }
   await catchUp(job, sources);
-  const queue: string[] = [top];
-  for (let at = 0; at < queue.length; ) {
-    const paths = queue.slice(at, at + CHUNK);
-    at += paths.length;
-    // Remove processed paths from the queue in large blocks, to free their memory.
-    if (at > 65_536) {
-      queue.splice(0, at);
-      at = 0;
-    }
-    const read = await inParallel(paths, IN_FLIGHT, (path) =>
-      job.patiently(() => readNode(sources, path, wants)),
-    );
-    const found: Walked[] = [];
-    for (const each of read) {
-      if (each === null) continue;
-      found.push(each.node);
-      for (const name of each.children) {
-        const path = joinPath(each.node.path, name);
-        if (wants.except?.includes(path) !== true) queue.push(path);
-      }
-    }
-    if (paths[0] === top && found.length === 0) throw refuse('NONODE');
-    if (queue.length > NODES_MAX) throw refuse('TOO_MANY_NODES');
+  const visit: Visit<Walked> = async (path) => {
+    const read = await job.patiently(() => readNode(sources, path, wants));
+    if (read === null && path === top) throw refuse('NONODE');
+    if (read === null) return null;
+    const children = read.children.map((name) => joinPath(path, name));
+    return { found: read.node, next: children.filter((child) => wants.except?.includes(child) !== true) };
+  };
+  for await (const { found, queued } of walk(top, visit, { inFlight: IN_FLIGHT, batchSize: CHUNK })) {
+    if (queued > NODES_MAX) throw refuse('TOO_MANY_NODES');
     yield found;
   }
 }
@@ -119,24 +106,22 @@ export async function upToDate(job: Job, { client, replica }: Sources, top: stri
 
 function fromReplica(replica: Replica): (node: ReplicaNode) => Walked {
   return ({ path, stat, isReadable, data }) => {
-    const found = replica.kindOf(path, stat.czxid);
-    const made = found === null ? nodeKind(stat.ephemeralOwner) : { ...found, isKnown: true };
+    const made = kindIn(replica, path, stat);
     return { path, stat, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
   };
 }
 
 /** Returns the current znode and the names of its children; null if it does not exist. */
 export async function readNode(
-  { client: connected, kindOf }: Sources,
+  { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
   path: string,
   wants: WalkWants,
 ): Promise<{ node: Walked; children: string[] } | null> {
-  const client = connected();
   const [stat, listed, read, acl] = await Promise.all([
-    client.exists(path),
-    orCode(client.getChildren(path)),
-    wants.data ? orCode(client.getData(path)) : undefined,
-    wants.acl ? orCode(client.getACL(path)) : undefined,
+    tree.stat(path).then(unlessMissing),
+    tree.children(path),
+    wants.data ? tree.data(path) : undefined,
+    wants.acl ? tree.acl(path) : undefined,
   ]);
   if (stat === null || listed === 'NONODE' || read === 'NONODE' || acl === 'NONODE') return null;
   const codes = [listed, read, acl].filter((each) => typeof each === 'string');
@@ -155,15 +140,4 @@ export async function readNode(
     },
     children: typeof listed === 'object' ? listed.children.sort() : [],
   };
-}
-
-/** Returns the result of a read, or the code NONODE or NOAUTH. Other errors may be temporary and are thrown. */
-async function orCode<T extends object>(reading: Promise<T>): Promise<T | string> {
-  try {
-    return await reading;
-  } catch (error) {
-    if (error instanceof ZooKeeperError && ['NONODE', 'NOAUTH'].includes(error.codeName))
-      return error.codeName;
-    throw error;
-  }
 }
