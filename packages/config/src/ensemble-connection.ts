@@ -1,8 +1,8 @@
 import type { ConnectionOptions } from 'node:tls';
 import { ConfigError } from './config-error.ts';
-import type { DeclaredEnsemble, DeclaredTls, SecretSource } from './declared-ensemble.ts';
+import type { DeclaredEnsemble, DeclaredTls } from './ensemble.ts';
 import { KeyStores } from './key-store.ts';
-import { type Environment, readSecret } from './read-secret.ts';
+import { type Environment, readSecret, type SecretSource } from './read-secret.ts';
 
 /**
  * Parameters for a client of `@vivarium/client`: a connect string, and options that read secrets and files

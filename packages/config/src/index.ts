@@ -1,29 +1,14 @@
+export type { DeclaredAccess, Role } from './access.ts';
+export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind } from './alerts.ts';
 export { ConfigError } from './config-error.ts';
-export type {
-  DeclaredAlerts,
-  DeclaredDestination,
-  DeclaredRule,
-  DestinationKind,
-} from './declared-alerts.ts';
-export type {
-  DeclaredEnsemble,
-  DeclaredLogin,
-  DeclaredTls,
-  SecretSource,
-} from './declared-ensemble.ts';
-export type {
-  DeclaredAccess,
-  DeclaredServer,
-  DeclaredSignIn,
-  DeclaredTeam,
-  Role,
-} from './declared-team.ts';
+export { destinationAddress } from './destination-address.ts';
+export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
 export { connectionOf, type EnsembleConnection } from './ensemble-connection.ts';
 export { KeyStores, stateOf } from './key-store.ts';
-export { destinationAddress, loadAlerts } from './load-alerts.ts';
-export { loadEnsemble } from './load-ensemble.ts';
-export { loadTeam } from './load-team.ts';
+export { loadAlerts, loadEnsemble, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';
-export { readSecret } from './read-secret.ts';
+export { readSecret, type SecretSource } from './read-secret.ts';
+export type { DeclaredServer } from './server.ts';
+export type { DeclaredSignIn } from './sign-in.ts';
 export type { StoreContents } from './store-contents.ts';
-export { TEAM_SCHEMA } from './team-schema.ts';
+export { type DeclaredTeam, TEAM_SCHEMA } from './team.ts';

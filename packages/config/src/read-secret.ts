@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { ConfigError } from './config-error.ts';
-import type { SecretSource } from './declared-ensemble.ts';
+
+/** The file or environment variable that holds a secret. The configuration file never contains secrets. */
+export type SecretSource = { readonly file: string } | { readonly env: string };
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -175,6 +175,11 @@ describe('a mistake in a vivarium.yaml is reported with its line, column and fix
       '14:20: login.session.idle: 20 is not a duration: write a number with ms, s, m, h or d, as 5s',
     ],
     [
+      'a property of every object as a switch',
+      changed('local: true', 'local: constructor'),
+      '13:10: login.local: must be true or false',
+    ],
+    [
       'an unknown role',
       changed('viewer', 'reader'),
       '23:13: access[0].role: reader is none of viewer, editor, operator, admin',

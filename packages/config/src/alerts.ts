@@ -1,0 +1,72 @@
+import { Field, list, mapping, type ValueOf } from './field.ts';
+import { chosen, count, duration, secret, text, texts } from './field-types.ts';
+import type { SecretSource } from './read-secret.ts';
+import { isWebAddress } from './web-address.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+export type DeclaredAlerts = ValueOf<typeof alerts>;
+/** A destination for notifications. `place` is its YAML path, for error messages. */
+export type DeclaredDestination = ValueOf<typeof destination>;
+export type DestinationKind = keyof typeof addresses;
+/** An alert rule. If `forMs` or `limit` is null, the rule's default value applies. */
+export type DeclaredRule = ValueOf<typeof rule>;
+
+/** Declares a URL that is written in the file or, if it is secret, in a file or variable of its own. */
+function address(description: string): Field<SecretSource | { readonly text: string } | null> {
+  const hidden = secret('The same, if it is secret.');
+  return new Field({ description, anyOf: [{ type: 'string' }, hidden.schema] }, (at) => {
+    if (at.kind !== 'scalar') return hidden.read(at);
+    const url = at.text() as string;
+    if (!isWebAddress(url)) throw at.wrong(`"${url}" is not an address that begins with http:// or https://`);
+    return { text: url };
+  });
+}
+
+const addresses = {
+  webhook: address('Address that gets JSON.'),
+  // Always a secret, because anyone who knows the URL can post to the channel.
+  slack: secret('Address of a Slack webhook.'),
+  alertmanager: address('Address of Alertmanager.'),
+};
+
+const destination = mapping('One of these.', addresses).map((urls, at) => {
+  const kinds = Object.keys(addresses) as DestinationKind[];
+  const [kind, second] = kinds.filter((each) => urls[each] !== null);
+  if (kind === undefined || second !== undefined)
+    throw at.wrong(`write one of ${kinds.join(', ')}, with its address`);
+  return { kind, url: urls[kind]!, place: at.key(kind).path } as const;
+});
+
+const ruleNames = (at: YamlValue): string[] => [...at.file.rules.keys()];
+
+const rule = mapping('A rule.', {
+  when: text('Name of the rule.')
+    .map((name, at) => chosen(name, ruleNames(at), at))
+    .required(({ at }) => `one of ${ruleNames(at).join(', ')}`),
+  for: duration('How long the problem must last before it is reported.').as('forMs'),
+  limit: count('Its limit.'),
+  /** Empty for all ensembles. */
+  on: texts('Ensembles.', 'Name or tag:.').map((names): readonly string[] =>
+    names.filter((name) => name !== '*'),
+  ),
+}).check(({ when, limit }, at) =>
+  limit === null || at.file.rules.get(when)
+    ? null
+    : at.key('limit').wrong(`${when} has no threshold: remove it`),
+);
+const rules = list('Rules.', rule);
+
+export const alerts = mapping('Messages about problems.', {
+  to: list('Destinations.', destination),
+  /** Null means that the default rules apply. */
+  rules: new Field(
+    { description: 'default, or a list of rules.', anyOf: [{ const: 'default' }, rules.schema] },
+    rulesAt,
+  ),
+});
+
+function rulesAt(at: YamlValue): readonly DeclaredRule[] | null {
+  if (at.kind !== 'scalar') return rules.optional().read(at);
+  if (at.text() === 'default') return null;
+  throw at.wrong(`write default, or a list as [{ when: ${ruleNames(at)[0]}, for: 10s }]`);
+}

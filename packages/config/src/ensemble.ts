@@ -1,0 +1,131 @@
+import { Field, list, mapping, type ValueOf } from './field.ts';
+import {
+  absolute,
+  choice,
+  count,
+  duration,
+  filePath,
+  flag,
+  flagAt,
+  secret,
+  text,
+  texts,
+  znodePaths,
+} from './field-types.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+/** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
+export type DeclaredEnsemble = ValueOf<typeof ensemble>;
+export type DeclaredLogin = ValueOf<typeof plainLogin> | ValueOf<typeof saslLogin>;
+export type DeclaredTls = ValueOf<typeof tlsFiles>;
+
+const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
+/** The stricter rule for the names in a vivarium.yaml, which are also the names of folders. */
+export const FOLDER_NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
+
+const schemeOf = (login: YamlValue): string | undefined => login.key('scheme').text()?.toLowerCase();
+
+const loginKeys = {
+  scheme: text('digest or sasl.')
+    .map((scheme) => scheme.toLowerCase())
+    .required('digest, or sasl with a username'),
+  secret: secret('user:password, or the password for sasl.').required(({ at, mapping }) => {
+    const file = schemeOf(mapping) === 'digest' ? 'a file that holds user:password' : 'a file';
+    return at.wrong(`is missing: ${file}, as { file: … }`);
+  }),
+};
+const plainLogin = mapping('A login.', loginKeys);
+const saslLogin = mapping('A login.', {
+  ...loginKeys,
+  username: text('For sasl.').required('the user of the jaas file'),
+}).map(({ scheme: _, ...keys }) => ({ scheme: 'sasl', ...keys }) as const);
+const login = new Field<DeclaredLogin>({ ...saslLogin.schema, required: plainLogin.schema.required }, (at) =>
+  (schemeOf(at) === 'sasl' ? saslLogin : plainLogin).read(at),
+);
+
+const tlsFiles = mapping('Files in PEM, PKCS#12 or JKS format.', {
+  /** Null for the authorities that Node.js trusts. */
+  ca: filePath('Certificates of the authority.'),
+  caPassword: secret('Password of that file.'),
+  cert: filePath('Own certificate.'),
+  key: filePath('Private key, if it is not in the file of the certificate.'),
+  password: secret('Password of the private key.'),
+  /** Null to expect the host that we connect to. */
+  serverName: text('Name in the certificates of the servers.'),
+  checkName: flag('false accepts any name.').default(true),
+}).check(({ cert, key }, at) =>
+  key !== null && cert === null ? at.key('key').wrong('cert is missing: the certificate of this key') : null,
+);
+
+export const ensemble = mapping('An ensemble that runs elsewhere.', {
+  name: text('Used in URLs and as the folder name. Never change it.')
+    .withSchema({ pattern: FOLDER_NAME.source })
+    .check((name) =>
+      NAME.test(name) ? null : `"${name}" is used in URLs: write letters, digits, dots and hyphens`,
+    )
+    .required('a short one that never changes, as in name: prod'),
+  title: text('Name to show.'),
+  tag: text('Such as PROD: its writes are locked until somebody unlocks them.'),
+  connect: text('host:port of its servers, with commas between them.').required(
+    'host:port of its servers, with commas between them',
+  ),
+  chroot: text('Root of all paths.'),
+  auth: list('Credentials that are sent on every connection.', login).check((logins) =>
+    logins.filter(({ scheme }) => scheme === 'sasl').length > 1
+      ? 'a session has one login of scheme sasl'
+      : null,
+  ),
+  /** Null for plain TCP. */
+  tls: new Field(
+    { description: 'TLS to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
+    tlsAt,
+  ),
+  watch: mapping('How it is observed.', {
+    poll: duration('Interval of four-letter commands.').as('pollMs'),
+    probe: flag('Asks for votes at the election ports.'),
+    tap: flag('Observes every transaction at the leader.'),
+    maxReadsPerSecond: count('Budget for pages, jobs and shells.'),
+    zookeeperAudit: texts('Audit logs of the servers.', 'Path of a file.').map(
+      (files, at): readonly string[] => files.map((file) => absolute(file, at)),
+    ),
+  }),
+  writes: mapping('Safeguards for writes.', {
+    mode: choice('The least strict mode that the page may select.', ['open', 'review', 'locked']),
+    protect: znodePaths('Paths whose writes must be confirmed.'),
+    reason: choice('Whether each write needs a reason.', ['required', 'optional'])
+      .map((reason) => reason === 'required')
+      .default(false)
+      .as('isReasonRequired'),
+    approval: choice('subtree: a second person approves writes to whole subtrees.', [
+      'none',
+      'subtree',
+    ]).default('none'),
+  }),
+  mask: znodePaths('Paths whose values are hidden.'),
+}).map(({ chroot, ...keys }, at) => ({ ...keys, connect: withChroot(keys.connect, chroot, at) }) as const);
+
+function tlsAt(at: YamlValue): DeclaredTls | null {
+  if (at.kind === 'mapping') return tlsFiles.read(at.with({ path: 'tls' }));
+  return flagAt(at) === true ? tlsFiles.read(at.with({ isMissing: true })) : null;
+}
+
+/** Returns the servers and the chroot as one connect string. */
+function withChroot(servers: string, chroot: string | null, entry: YamlValue): string {
+  const inServers = chrootIn(servers, entry.key('connect'));
+  if (chroot === null || chroot === '/') return servers;
+  const at = entry.key('chroot');
+  if (!chroot.startsWith('/')) throw at.wrong(`${chroot} does not begin with /`);
+  if (inServers !== '') throw at.wrong(`connect names ${inServers} already: write one of them`);
+  const whole = servers.trim().replace(/\/$/, '') + chroot;
+  chrootIn(whole, at);
+  return whole;
+}
+
+/** @throws ConfigError if the connect string is invalid */
+function chrootIn(connect: string, at: YamlValue): string {
+  try {
+    return at.file.parseConnect(connect).chroot;
+  } catch (error) {
+    throw at.wrong((error as Error).message);
+  }
+}

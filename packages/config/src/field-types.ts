@@ -1,0 +1,90 @@
+import { resolve } from 'node:path';
+import { Field, list, mapping, type Rule } from './field.ts';
+import type { SecretSource } from './read-secret.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+const DURATION = /^(\d+)\s*(ms|s|m|h|d)$/;
+const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+export function text(description: string): Field<string | null> {
+  return new Field({ type: 'string', description }, (at) => at.text());
+}
+
+export function flag(description: string): Field<boolean | null> {
+  return new Field({ type: 'boolean', description }, flagAt);
+}
+
+export function flagAt(at: YamlValue): boolean | null {
+  const written = at.text();
+  if (written === null) return null;
+  if (!/^(?:true|yes|on|false|no|off)$/i.test(written)) throw at.wrong('must be true or false');
+  return /^(?:true|yes|on)$/i.test(written);
+}
+
+export function choice<const T extends string>(description: string, allowed: readonly T[]): Field<T | null> {
+  return new Field({ enum: allowed, description }, (at) => at.text()).map((written, at) =>
+    chosen(written, allowed, at),
+  );
+}
+
+/** Returns the one of `allowed` that is written, in any letter case. */
+export function chosen<T extends string>(written: string, allowed: readonly T[], at: YamlValue): T {
+  const found = allowed.find((each) => each === written.toLowerCase());
+  if (found === undefined) throw at.wrong(`${written.toLowerCase()} is none of ${allowed.join(', ')}`);
+  return found;
+}
+
+export function count(description: string): Field<number | null> {
+  return text(description)
+    .withSchema({ type: 'integer', minimum: 1 })
+    .check((digits) =>
+      /^[1-9]\d{0,8}$/.test(digits) ? null : `${digits} is not a whole number of 1 or more`,
+    )
+    .map(Number);
+}
+
+/** Reads `500ms`, `1s` or `5m` as ms. */
+export function duration(description: string): Field<number | null> {
+  return text(description)
+    .withSchema({ pattern: '^\\d+\\s*(ms|s|m|h|d)$' })
+    .map((written, at) => {
+      const [, digits, unit] = DURATION.exec(written) ?? [];
+      if (digits === undefined)
+        throw at.wrong(`${written} is not a duration: write a number with ms, s, m, h or d, as 5s`);
+      return Number(digits) * (UNIT_MS[unit as string] as number);
+    });
+}
+
+/** Resolves a path against the folder of the configuration file. */
+export const absolute = (path: string, at: YamlValue): string => resolve(at.file.folder, path);
+
+export const filePath = (description: string): Field<string | null> => text(description).map(absolute);
+
+/** Reads a reference to a secret, `{ file: … }` or `{ env: … }`. Rejects an inline value. */
+export function secret(description: string): Field<SecretSource | null> {
+  const sources = mapping(description, {
+    file: filePath('Path of a file that holds it.'),
+    env: text('Name of an environment variable.'),
+  });
+  return new Field({ ...sources.schema, minProperties: 1, maxProperties: 1 }, (at): SecretSource => {
+    if (at.kind !== 'mapping')
+      throw at.wrong('secrets do not belong in this file: write { file: /path } or { env: NAME }');
+    const { file, env } = sources.read(at);
+    if (file !== null && env === null) return { file };
+    if (env !== null && file === null) return { env };
+    throw at.wrong('write either { file: /path } or { env: NAME }');
+  }).optional();
+}
+
+/** Declares a list of texts, each of which must pass `rule`. Messages name the key without the index of the item. */
+export function texts(description: string, item: string, rule?: Rule<string>): Field<readonly string[]> {
+  return new Field<readonly string[]>(list(description, text(item)).schema, (at) =>
+    at.items().map((each) => each.with({ path: at.path }).text() as string),
+  ).check((all, at) => all.map((each) => rule?.(each, at)).find(Boolean) ?? null);
+}
+
+export function znodePaths(description: string): Field<readonly string[]> {
+  return texts(description, 'A path.', (path) =>
+    /^\/(?:.*[^/])?$/s.test(path) ? null : `${path} is not a path: it must begin with / and not end with it`,
+  );
+}

@@ -1,0 +1,126 @@
+import type { ConfigError } from './config-error.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+export type Schema = Readonly<Record<string, unknown>>;
+
+/** Returns what is wrong with a value and how to fix it, or an error at another key; null if the value is valid. */
+export type Rule<T> = (value: T, at: YamlValue) => string | ConfigError | null;
+
+/**
+ * Returns the fix for "KEY is missing: FIX", or another error. `unknownKey` is the error for a key that `mapping`
+ * should not have, if there is one.
+ */
+type Missing = (key: {
+  readonly at: YamlValue;
+  readonly mapping: YamlValue;
+  readonly unknownKey: ConfigError | null;
+}) => string | ConfigError;
+
+/** The type that a field reads. */
+export type ValueOf<F extends Key> = NonNullable<ReturnType<F['read']>>;
+
+interface Key<T = unknown> {
+  readonly schema: Schema;
+  /** @throws ConfigError with line, column and fix */
+  readonly read: (at: YamlValue) => T;
+  /** Null unless the key is required. */
+  readonly missing: Missing | null;
+  readonly property?: string;
+}
+
+type Values<Keys extends Record<string, Key>> = {
+  readonly [K in keyof Keys as Keys[K] extends { property: infer Name extends string }
+    ? Name
+    : K]: ReturnType<Keys[K]['read']>;
+};
+
+/** The declaration of a key: its JSON Schema, its reader, and through the reader its type. Null means not set. */
+export class Field<T> implements Key<T> {
+  readonly schema: Schema;
+  readonly read: (at: YamlValue) => T;
+  readonly missing: Missing | null;
+
+  constructor(schema: Schema, read: (at: YamlValue) => T, missing: Missing | null = null) {
+    this.schema = schema;
+    this.read = read;
+    this.missing = missing;
+  }
+
+  /** Converts the value if it is set. `convert` rejects a value by throwing `at.wrong()`. */
+  map<U>(convert: (value: NonNullable<T>, at: YamlValue) => U): Field<U | Extract<T, null>> {
+    return this.reading((at) => {
+      const value = this.read(at);
+      return value === null ? (value as Extract<T, null>) : convert(value as NonNullable<T>, at);
+    });
+  }
+
+  /** Adds a rule for the value if it is set. On a mapping, the rule can compare keys. */
+  check(rule: Rule<NonNullable<T>>): Field<T> {
+    return this.map((value, at) => {
+      const mistake = rule(value, at);
+      if (mistake === null) return value;
+      throw typeof mistake === 'string' ? at.wrong(mistake) : mistake;
+    });
+  }
+
+  default(value: NonNullable<T>): Field<NonNullable<T>> {
+    return this.reading((at) => this.read(at) ?? value);
+  }
+
+  /** Reads a missing mapping as null, and not as the defaults of its keys. */
+  optional(): Field<T | null> {
+    return this.reading((at) => (at.isMissing ? null : this.read(at)));
+  }
+
+  /** Makes the mapping reject a missing value and an empty list. */
+  required(fix: string | Missing): Field<NonNullable<T>> {
+    const read = this.read as (at: YamlValue) => NonNullable<T>;
+    return new Field(this.schema, read, typeof fix === 'string' ? () => fix : fix);
+  }
+
+  /** Adds keywords to the JSON Schema, for editors. The reader ignores them. */
+  withSchema(keywords: Schema): Field<T> {
+    return new Field({ ...this.schema, ...keywords }, this.read, this.missing);
+  }
+
+  /** Stores the value in a property whose name differs from the key. */
+  as<Name extends string>(property: Name): Key<T> & { readonly property: Name } {
+    return { ...this, property };
+  }
+
+  private reading<U>(read: (at: YamlValue) => U): Field<U> {
+    return new Field(this.schema, read, this.missing);
+  }
+}
+
+/** Declares a mapping, which reads its keys in this order and then rejects all others. */
+export function mapping<Keys extends Record<string, Key>>(
+  description: string,
+  keys: Keys,
+): Field<Values<Keys>> {
+  const known = Object.keys(keys);
+  const entries = Object.entries<Key>(keys);
+  const properties = Object.fromEntries(entries.map(([name, { schema }]) => [name, schema]));
+  const required = known.filter((name) => keys[name]?.missing !== null);
+  const schema = { type: 'object', description, properties, required, additionalProperties: false };
+  return new Field(schema, (mapping) => {
+    const unknownKey = mapping.unknownKey(known);
+    const values = entries.map(([name, { read, missing, property = name }]) => {
+      const at = mapping.key(name);
+      const value = read(at);
+      const isEmpty = value === null || (Array.isArray(value) && value.length === 0);
+      if (missing === null || !isEmpty) return [property, value];
+      const fix = missing({ at, mapping, unknownKey });
+      if (typeof fix !== 'string') throw fix;
+      throw mapping.unknownKey(known, name) ?? mapping.wrong(`${name} is missing: ${fix}`);
+    });
+    if (unknownKey !== null) throw unknownKey;
+    return Object.fromEntries(values);
+  });
+}
+
+/** Declares a list, which may also be written as a single item. A missing list is empty. */
+export function list<T>(description: string, item: Field<T>): Field<readonly T[]> {
+  const schema = { description, anyOf: [{ type: 'array', items: item.schema }, item.schema] };
+  return new Field(schema, (at) => at.items().map(item.read));
+}

@@ -1,0 +1,64 @@
+// Each function throws a ConfigError with file, line, column and how to fix it.
+import { alerts, type DeclaredAlerts } from './alerts.ts';
+import { destinationAddress } from './destination-address.ts';
+import { type DeclaredEnsemble, ensemble } from './ensemble.ts';
+import { type DeclaredTeam, SECTIONS, team } from './team.ts';
+import type { Parsers, YamlValue } from './yaml-value.ts';
+
+/** Top-level keys that are allowed in a file of which only `alerts:` or `ensembles:` is read. */
+const SKIPPED_SECTIONS = [...SECTIONS, 'audit'];
+
+/** Reads a vivarium.yaml. */
+export async function loadTeam(path: string, parsers: Parsers): Promise<DeclaredTeam> {
+  const root = await rootOf(path, parsers);
+  if (root.kind === 'none') throw root.wrong('the file is empty: begin with "version: 1" and "ensembles:"');
+  return team.read(withOnly(SECTIONS, root));
+}
+
+/**
+ * Reads one ensemble from a file that contains either entries of `ensembles:` or a whole vivarium.yaml.
+ *
+ * @param wanted name of the ensemble; may be null if the file declares only one
+ */
+export async function loadEnsemble(
+  path: string,
+  wanted: string | null,
+  parseConnect: Parsers['parseConnect'],
+): Promise<DeclaredEnsemble> {
+  const root = await rootOf(path, { parseConnect, rules: new Map() });
+  const isWhole = root.kind === 'mapping' && root.keys().includes('ensembles');
+  const entries = (isWhole ? withOnly(SKIPPED_SECTIONS, root).key('ensembles') : root)
+    .items()
+    .map((entry, at, all) => ensemble.read(entry.with({ path: all.length === 1 ? '' : `ensembles[${at}]` })));
+  if (entries.length === 0) throw root.wrong('no ensemble is defined here: write name: and connect:');
+  const names = entries.map(({ name }) => name);
+  const double = names.find((name, at) => names.indexOf(name) !== at);
+  if (double !== undefined) throw root.wrong(`ensembles: the name ${double} is used twice`);
+  if (wanted === null && entries.length > 1) throw root.wrong(`ensembles: choose one of ${names.join(', ')}`);
+  const found = entries.find(({ name }) => wanted === null || name === wanted);
+  if (found === undefined) throw root.wrong(`there is no ensemble ${wanted}, but ${names.join(', ')}`);
+  return found;
+}
+
+/** Reads the section `alerts:` of a file. Also reads each secret URL once, so that mistakes show at startup. */
+export async function loadAlerts(path: string, rules: Parsers['rules']): Promise<DeclaredAlerts> {
+  const root = await rootOf(path, { parseConnect: () => ({ chroot: '' }), rules });
+  const section = withOnly([...new Set(['alerts', ...SKIPPED_SECTIONS])], root).key('alerts');
+  if (section.isMissing) throw root.wrong('there is no section "alerts:"');
+  const found = alerts.read(section);
+  for (const destination of found.to) destinationAddress(destination);
+  return found;
+}
+
+async function rootOf(path: string, parsers: Parsers): Promise<YamlValue> {
+  // Imported on demand, because nothing else at startup needs a YAML parser.
+  const { readYaml } = await import('./yaml-value.ts');
+  return readYaml(path, parsers);
+}
+
+/** Rejects an unknown section before any is read, because it often explains what the others lack. */
+function withOnly(sections: readonly string[], root: YamlValue): YamlValue {
+  const unknownKey = root.unknownKey(sections);
+  if (unknownKey !== null) throw unknownKey;
+  return root;
+}

@@ -1,0 +1,100 @@
+import { accessRule } from './access.ts';
+import { alerts } from './alerts.ts';
+import type { ConfigError } from './config-error.ts';
+import { type DeclaredEnsemble, ensemble, FOLDER_NAME } from './ensemble.ts';
+import { Field, list, mapping, type Schema, type ValueOf } from './field.ts';
+import { isLoopback } from './loopback.ts';
+import { isWildcard, server } from './server.ts';
+import { signIn } from './sign-in.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+/** The validated content of vivarium.yaml, which configures a dashboard shared by a team. Paths are absolute. */
+export type DeclaredTeam = ValueOf<typeof content>;
+
+const VERSION = 1;
+/**
+ * No ensemble may use this name. In API URLs it is an alias for the first ensemble. In the data folder it is reserved
+ * for the embedded members.
+ */
+const RESERVED_NAME = 'local';
+
+const sections = {
+  version: new Field({ const: VERSION }, (at) => at.text())
+    .check((version) => (version === String(VERSION) ? null : `this release reads version ${VERSION}`))
+    .required(`begin the file with "version: ${VERSION}"`),
+  server,
+  login: signIn.as('signIn'),
+  ensembles: list('The ensembles.', ensemble)
+    .check(checkNames)
+    .required(({ at }) => at.wrong('no ensemble is declared: write [{ name: prod, connect: zk1:2181 }]')),
+  access: list('Who has which role. Anything not listed here is denied.', accessRule),
+  alerts: alerts.optional(),
+};
+export const SECTIONS: readonly string[] = Object.keys(sections);
+
+const content = mapping('One server for a team.', sections).map(
+  ({ version: _, ...keys }) => ({ ...keys }) as const,
+);
+export const team: Field<DeclaredTeam> = content
+  .check(({ access, ensembles }, at) => checkTargets(access, ensembles, at.key('access')))
+  .check(checkProtection)
+  .check(({ alerts, ensembles }, at) =>
+    checkTargets(alerts?.rules ?? [], ensembles, at.key('alerts').key('rules')),
+  );
+
+/** JSON Schema of a vivarium.yaml, for editors. */
+export const TEAM_SCHEMA: Schema = {
+  $schema: 'http://json-schema.org/draft-07/schema#',
+  title: 'vivarium.yaml',
+  ...team.schema,
+};
+
+function checkNames(ensembles: readonly DeclaredEnsemble[], at: YamlValue): ConfigError | null {
+  const names = ensembles.map(({ name }) => name);
+  for (const [index, name] of names.entries()) {
+    const key = at.items()[index]!.key('name');
+    if (!FOLDER_NAME.test(name))
+      return key.wrong(`"${name}" is also the name of a folder: write lower-case letters`);
+    if (name === RESERVED_NAME) return key.wrong(`"${name}" is reserved: choose another name`);
+    if (names.indexOf(name) < index) return key.wrong(`another ensemble is called ${name} already`);
+  }
+  return null;
+}
+
+/** Checks that access or alert rules refer only to names and tags of the ensembles. */
+function checkTargets(
+  rules: readonly { readonly on: readonly string[] }[],
+  ensembles: readonly DeclaredEnsemble[],
+  at: YamlValue,
+): ConfigError | null {
+  const tags = new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [`tag:${tag}`])));
+  const names = [...ensembles.map(({ name }) => name), ...tags];
+  for (const [index, { on }] of rules.entries()) {
+    const unknown = on.find((name) => name !== '*' && !names.includes(name));
+    const key = at.items()[index]!.key('on');
+    if (unknown !== undefined)
+      return key.wrong(`no ensemble matches ${unknown}: there are ${names.join(', ')}, or '*'`);
+  }
+  return null;
+}
+
+/** Checks that a server that other machines can reach has sign-in, access rules and TLS. */
+function checkProtection({ server, access }: DeclaredTeam, at: YamlValue): ConfigError | null {
+  const { host } = server.listen;
+  if (isLoopback(host)) return null;
+  const missing = [
+    ...(at.key('login').isMissing ? ['login'] : []),
+    ...(access.length === 0 ? ['access'] : []),
+    ...(server.tls === null && server.trustedProxies.length === 0
+      ? ['server.tls or server.trustedProxies']
+      : []),
+  ];
+  const listen = at.key('server').key('listen');
+  if (missing.length > 0)
+    return listen.wrong(
+      `other machines can reach ${host}, and that needs ${missing.join(', and ')}: add it, or listen on 127.0.0.1`,
+    );
+  const publicUrl = at.key('server').key('publicUrl');
+  if (!publicUrl.isMissing || !isWildcard(host)) return null;
+  return publicUrl.wrong('is missing: the address that people open, as https://zk.example.com');
+}

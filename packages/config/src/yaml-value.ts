@@ -1,0 +1,132 @@
+import { dirname } from 'node:path';
+import { isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, type YAMLMap } from 'yaml';
+import { ConfigError } from './config-error.ts';
+import { decodedText } from './decoded-text.ts';
+import { lookalikeIn, mistakeOf } from './yaml-mistake.ts';
+
+/** What the rules of the keys need from other packages. */
+export interface Parsers {
+  /** `parseConnectString` of `@vivarium/client`. @throws TypeError that says what is wrong with the text */
+  readonly parseConnect: (text: string) => { readonly chroot: string };
+  /** Maps the name of each supported alert rule to whether the rule takes a `limit`. */
+  readonly rules: ReadonlyMap<string, boolean>;
+}
+
+interface YamlFile extends Parsers {
+  readonly name: string;
+  /** Relative paths are resolved against this folder. */
+  readonly folder: string;
+  readonly lines: LineCounter;
+}
+
+/** Returns the top-level value of a file. @throws ConfigError if the file is unreadable or not valid YAML */
+export function readYaml(name: string, parsers: Parsers): YamlValue {
+  const text = decodedText(name);
+  const file = { ...parsers, name, folder: dirname(name), lines: new LineCounter() };
+  const { contents, errors } = parseDocument(text, { lineCounter: file.lines, prettyErrors: false });
+  const mistake = lookalikeIn(text) ?? (errors[0] === undefined ? null : mistakeOf(errors[0]));
+  if (mistake !== null) throw errorAt(file, mistake.offset, mistake.message);
+  return new YamlValue(file, contents, '', false);
+}
+
+/** A value in a YAML file, or the place where one is missing. Its errors have the line and column. */
+export class YamlValue {
+  readonly file: YamlFile;
+  /** The keys that lead to the value, such as `tls.ca`; "" for the whole file. */
+  readonly path: string;
+  /** Whether the key is absent or has no value. */
+  readonly isMissing: boolean;
+  /** For an absent key, the mapping that lacks it; null in an empty file. */
+  private readonly node: Node | null;
+
+  constructor(file: YamlFile, node: Node | null, path: string, isMissing: boolean) {
+    this.file = file;
+    this.node = node;
+    this.path = path;
+    this.isMissing = isMissing;
+  }
+
+  get kind(): 'scalar' | 'list' | 'mapping' | 'alias' | 'none' {
+    const { node } = this;
+    if (this.isMissing || node === null) return 'none';
+    return isScalar(node) ? 'scalar' : isSeq(node) ? 'list' : isMap(node) ? 'mapping' : 'alias';
+  }
+
+  get line(): number {
+    return this.file.lines.linePos(this.node?.range?.[0] ?? 0).line;
+  }
+
+  with({ path = this.path, isMissing = this.isMissing }: Partial<YamlValue>): YamlValue {
+    return new YamlValue(this.file, this.node, path, isMissing);
+  }
+
+  /** Returns a scalar as it is written, so that 007 and 1.10 stay as they are; null if it is missing. */
+  text(): string | null {
+    const { node } = this;
+    if (this.isMissing) return null;
+    if (!isScalar(node)) throw this.wrong('must be a single value, not a list or a mapping');
+    return typeof node.value === 'string' ? node.value : (node.source ?? String(node.value));
+  }
+
+  /** Returns the items of a list. A single value counts as a list of one item. */
+  items(): YamlValue[] {
+    const { node } = this;
+    if (!isSeq<Node>(node)) return this.kind === 'none' ? [] : [this];
+    return node.items.map((item, at) => new YamlValue(this.file, item, `${this.path}[${at}]`, false));
+  }
+
+  keys(): string[] {
+    return this.pairs().map(({ key }) => (isScalar(key) ? String(key.value) : ''));
+  }
+
+  key(name: string): YamlValue {
+    const found = this.pairs()[this.keys().indexOf(name)]?.value ?? null;
+    const isMissing = found === null || (isScalar(found) && found.value === null);
+    const path = this.path === '' ? name : `${this.path}.${name}`;
+    return new YamlValue(this.file, found ?? this.node, path, isMissing);
+  }
+
+  /**
+   * Returns an error for the first key that is not `known`, which suggests a similar key or lists all; null if there
+   * is none. With `meant`, reports only a misspelling of that key.
+   */
+  unknownKey(known: readonly string[], meant?: string): ConfigError | null {
+    const names = this.keys();
+    const name = names.find(
+      (each) => !known.includes(each) && (meant === undefined || isAlmost(meant, each)),
+    );
+    if (name === undefined) return null;
+    const similar = meant ?? known.find((each) => isAlmost(each, name));
+    const fix = similar === undefined ? `there are ${known.join(', ')}` : `write ${similar}`;
+    const key = new YamlValue(this.file, this.pairs()[names.indexOf(name)]?.key ?? null, this.path, false);
+    return key.wrong(`there is no key "${name}": ${fix}`);
+  }
+
+  wrong(message: string): ConfigError {
+    const text = this.path === '' ? message : `${this.path}: ${message}`;
+    return errorAt(this.file, this.node?.range?.[0] ?? 0, text);
+  }
+
+  private pairs(): YAMLMap<Node, Node>['items'] {
+    if (this.isMissing) return [];
+    if (!isMap<Node, Node>(this.node)) throw this.wrong('must be keys with values, as in "name: prod"');
+    return this.node.items;
+  }
+}
+
+function errorAt({ name, lines }: YamlFile, offset: number, message: string): ConfigError {
+  const { line, col } = lines.linePos(offset);
+  return new ConfigError(`${name}:${line}:${col}: ${message}`);
+}
+
+/** True if two keys differ only in letter case and punctuation, or in one letter. */
+function isAlmost(known: string, typed: string): boolean {
+  const bare = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
+  const [a, b] = [bare(known), bare(typed)];
+  if (a === b) return true;
+  if (Math.abs(a.length - b.length) > 1 || b.length < 3) return false;
+  let start = 0;
+  while (start < a.length && a[start] === b[start]) start += 1;
+  const [restA, restB] = [a.slice(start), b.slice(start)];
+  return restA.slice(1) === restB.slice(1) || restA.slice(1) === restB || restA === restB.slice(1);
+}
