@@ -10,7 +10,7 @@ import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { faultOf } from '../shared/wire/call.ts';
+import { faultOf } from '../shared/wire/fault.ts';
 
 /**
  * Banner shown when the ensemble's znode tree does not match the one that the dashboard saw earlier. It asks whether

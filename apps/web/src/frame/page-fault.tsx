@@ -6,7 +6,7 @@ import { isOutdated, isTextAtStake } from '../shared/stores/version.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { faultOf } from '../shared/wire/call.ts';
+import { faultOf } from '../shared/wire/fault.ts';
 
 /**
  * Error view for a page that failed to render. If the server runs a newer version of the dashboard, reloads the page

@@ -9,7 +9,7 @@ import { Dialog, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { base } from '../shared/wire/address.ts';
 import { api } from '../shared/wire/api.ts';
-import { faultOf } from '../shared/wire/call.ts';
+import { faultOf } from '../shared/wire/fault.ts';
 import { forgetKey } from '../shared/wire/key.ts';
 import css from './sign-out.module.css';
 

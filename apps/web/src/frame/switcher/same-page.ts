@@ -1,5 +1,6 @@
 import { pageAddress } from '../../shared/wire/address.ts';
-import { ApiFault, get } from '../../shared/wire/call.ts';
+import { get } from '../../shared/wire/call.ts';
+import { ApiFault } from '../../shared/wire/fault.ts';
 import { parseSearchText, searchText } from '../search-text.ts';
 
 /**

@@ -10,7 +10,7 @@ import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { PAGES, paramsOf } from '../pages.ts';
 import { openThere, samePage } from './same-page.ts';
 import css from './switcher.module.css';

@@ -13,7 +13,7 @@ import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
 import { DetailsPane } from './details-pane.tsx';

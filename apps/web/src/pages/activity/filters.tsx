@@ -6,7 +6,7 @@ import { isPublic, readQuery } from '../../shared/session-query.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { activityApi } from './activity-api.ts';
 import { useActivityTexts } from './en.ts';
 import { FilterBox } from './filter-box.tsx';

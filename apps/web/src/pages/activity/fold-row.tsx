@@ -8,7 +8,7 @@ import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './activity.module.css';
 import { activityApi } from './activity-api.ts';
 import { clientName, writeLine } from './entry-line.ts';

@@ -10,7 +10,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './audit.module.css';
 import { AuditAnswers } from './audit-answers.tsx';
 import { auditApi } from './audit-api.ts';

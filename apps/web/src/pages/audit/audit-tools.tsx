@@ -6,7 +6,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { auditApi } from './audit-api.ts';
 import { useAuditTexts } from './en.ts';
 import { exportLines } from './export-file.ts';

@@ -12,7 +12,7 @@ import { useLabel } from '../../shared/stores/use-label.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 import { DataSourceList } from './data-source-list.tsx';
 import { ReachPane } from './reach-pane.tsx';

@@ -11,7 +11,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { say } from '../../shared/ui/toast.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
 

@@ -5,7 +5,7 @@ import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 
 const PARTS = ['members', 'history', 'records', 'audit', 'log'] as const;

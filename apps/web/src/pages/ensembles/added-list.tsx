@@ -8,7 +8,8 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { pageAddress } from '../../shared/wire/address.ts';
-import { faultOf, post } from '../../shared/wire/call.ts';
+import { post } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 

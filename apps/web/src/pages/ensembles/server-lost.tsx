@@ -8,7 +8,7 @@ import { useNowMs } from '../../shared/stores/clock.ts';
 import banner from '../../shared/ui/banner.module.css';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useListTexts } from './en.ts';
 
 /** Banner for a failed refresh: says when the list was last updated and when the next retry is. */

@@ -14,7 +14,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import css from './failover.module.css';
 import { OpenedFile, OpenFile } from './open-file.tsx';
 import { openedRecording } from './opened-file.ts';

@@ -15,7 +15,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import type { KafkaSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import { here } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { BrokersPane } from './brokers-pane.tsx';
 import { type KafkaTranslate, useKafkaTexts } from './en.ts';
 import css from './kafka.module.css';

@@ -2,7 +2,7 @@ import { DATA_PATHS_MAX, type NodeView } from '@vivarium/contract';
 import { joinPath } from '../../shared/path.ts';
 import { api } from '../../shared/wire/api.ts';
 import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
-import { ApiFault } from '../../shared/wire/call.ts';
+import { ApiFault } from '../../shared/wire/fault.ts';
 import {
   type Assignment,
   type Broker,

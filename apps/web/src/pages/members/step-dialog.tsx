@@ -6,7 +6,7 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { api } from '../../shared/wire/api.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useMembersTexts } from './en.ts';
 import { Margins } from './margins.tsx';
 import type { Step } from './plan.ts';

@@ -11,7 +11,7 @@ import { Button, Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { MetricRange, MetricsSearch } from '../../shared/url/metrics-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { answerText, summaryText } from './answer-text.ts';
 import { answersOf } from './answers.ts';
 import type { Question } from './chart-kinds.ts';

@@ -11,7 +11,7 @@ import { say } from '../../shared/ui/toast.ts';
 import { here } from '../../shared/wire/address.ts';
 import { api } from '../../shared/wire/api.ts';
 import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';

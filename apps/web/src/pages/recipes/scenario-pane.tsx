@@ -6,7 +6,7 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { factSentence } from './fact-sentence.ts';
 import css from './scenario.module.css';
 import { stageOf } from './scenario-stage.ts';

@@ -5,7 +5,7 @@ import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
 

@@ -13,7 +13,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { SearchSearch } from '../../shared/url/search-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useSearchTexts } from './en.ts';
 import { LargestNow } from './largest-now.tsx';
 import css from './search.module.css';

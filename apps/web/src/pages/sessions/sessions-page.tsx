@@ -16,7 +16,7 @@ import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { GROUPINGS, type SessionsSearch } from '../../shared/url/page-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { Answers } from './answers-pane.tsx';
 import { clientName } from './client-name.ts';
 import { CloseDialog } from './close-dialog.tsx';

@@ -5,7 +5,7 @@ import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
 import { sessionsApi } from './sessions-api.ts';

@@ -1,7 +1,7 @@
 import type { Fault, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
 import { createStore } from '../../shared/store.ts';
 import { keyHere } from '../../shared/wire/address.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
 import { shellApi } from './shell-api.ts';
 

@@ -15,7 +15,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { WatchesSearch } from '../../shared/url/page-search.ts';
-import { faultOf } from '../../shared/wire/call.ts';
+import { faultOf } from '../../shared/wire/fault.ts';
 import { useWatchTexts } from './en.ts';
 import { exactPathCount } from './path-count.ts';
 import { WatchAnswers } from './watch-answers.tsx';

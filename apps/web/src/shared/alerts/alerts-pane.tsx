@@ -4,7 +4,7 @@ import { CircleAlert, Dot } from 'lucide-react';
 import { formatStamp } from '../i18n/format.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
 import { alertsApi } from './alerts-api.ts';
 import css from './alerts-pane.module.css';

@@ -3,7 +3,7 @@ import type { AlertsView } from '@vivarium/contract';
 import { useState } from 'react';
 import { useFaultText } from '../i18n/language.ts';
 import { Button } from '../ui/button.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { alertsApi } from './alerts-api.ts';
 import css from './alerts-pane.module.css';
 import { deliveryCauseText } from './delivery-cause.ts';

@@ -2,7 +2,7 @@ import type { ControlBody, EnsembleView, Fault } from '@vivarium/contract';
 import { useState } from 'react';
 import { say } from '../ui/toast.ts';
 import { api } from '../wire/api.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
 import { type ControlTranslate, useControlTexts } from './en.ts';

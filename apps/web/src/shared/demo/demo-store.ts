@@ -5,7 +5,7 @@ import { createStore, useStore } from '../store.ts';
 import { useCan } from '../stores/capabilities.ts';
 import { changes } from '../stores/changes.ts';
 import { say } from '../ui/toast.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { demoApi } from './demo-api.ts';
 
 export interface DemoState {

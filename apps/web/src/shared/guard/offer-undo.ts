@@ -2,7 +2,7 @@ import type { UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { useFaultText } from '../i18n/language.ts';
 import { say } from '../ui/toast.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import { guardApi } from './guard-api.ts';
 

@@ -8,7 +8,7 @@ import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
 import { say } from '../ui/toast.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';

@@ -11,7 +11,7 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
 import { guardApi } from './guard-api.ts';

@@ -5,7 +5,7 @@ import { live } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { Field } from '../ui/field.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import { jobsApi } from './jobs-api.ts';
 

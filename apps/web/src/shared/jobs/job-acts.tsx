@@ -5,7 +5,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, isHeld } from './job-words.ts';

@@ -5,7 +5,7 @@ import { useLabel } from '../stores/use-label.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import { jobTitle, writtenPaths } from './job-words.ts';
 import { jobsApi } from './jobs-api.ts';

@@ -1,7 +1,8 @@
 import type { NodeHistory } from '@vivarium/contract';
 import { api } from '../wire/api.ts';
 import { bytesOfBase64 } from '../wire/bytes.ts';
-import { ApiFault, get } from '../wire/call.ts';
+import { get } from '../wire/call.ts';
+import { ApiFault } from '../wire/fault.ts';
 
 /** Fetches the recorded versions of a znode. Rejects with `ApiFault`. */
 export function fetchHistory(path: string, signal?: AbortSignal): Promise<NodeHistory> {

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import { PastContext, type PastMoment } from '../url/past-moment.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
 import css from './past.module.css';
 import { pastApi } from './past-api.ts';

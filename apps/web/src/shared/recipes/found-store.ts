@@ -5,7 +5,7 @@ import { createStore, useStore } from '../store.ts';
 import { changes } from '../stores/changes.ts';
 import { everyWhileSeen } from '../stores/while-seen.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { recipesApi } from './recipes-api.ts';
 
 export interface Found {

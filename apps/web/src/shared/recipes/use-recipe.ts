@@ -4,7 +4,7 @@ import { changes } from '../stores/changes.ts';
 import type { Session } from '../stores/session.ts';
 import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { recipesApi } from './recipes-api.ts';
 
 export interface Followed {

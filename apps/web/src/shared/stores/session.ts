@@ -2,7 +2,7 @@ import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS, OPEN_PATHS_MAX } from '@vivarium/contract';
 import { getAddress } from '../wire/address.ts';
 import { api } from '../wire/api.ts';
-import { ApiFault } from '../wire/call.ts';
+import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { foldMessage, live } from './live.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';

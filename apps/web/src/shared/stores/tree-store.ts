@@ -10,7 +10,7 @@ import type {
 import { lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { api } from '../wire/api.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
 import { live } from './live.ts';

@@ -7,7 +7,7 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { say } from '../ui/toast.ts';
-import { faultOf } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
 import { useUndoTexts } from './en.ts';
 import { undoApi } from './undo-api.ts';
 import css from './undo-dialog.module.css';

@@ -14,7 +14,7 @@ import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Scroller } from '../../../shared/ui/scroller.tsx';
 import table from '../../../shared/ui/table.module.css';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import css from './four-letter.module.css';
 
 export interface WordAnswerProps {

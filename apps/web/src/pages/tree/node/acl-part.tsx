@@ -10,7 +10,7 @@ import { useJob, useJobEnd } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';

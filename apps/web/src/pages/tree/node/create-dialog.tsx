@@ -10,7 +10,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { api } from '../../../shared/wire/api.ts';
 import { base64OfBytes, bytesOfText } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { ALL_PERMS, aclText } from './perms.ts';

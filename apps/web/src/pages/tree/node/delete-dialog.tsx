@@ -9,7 +9,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { api } from '../../../shared/wire/api.ts';
 import { bytesOfText } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import { DeleteTree } from './delete-tree.tsx';

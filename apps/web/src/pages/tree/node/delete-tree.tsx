@@ -13,7 +13,7 @@ import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { RawName } from './delete-dialog.tsx';
 import nodeCss from './node.module.css';

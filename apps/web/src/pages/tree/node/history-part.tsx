@@ -10,7 +10,7 @@ import { Diff } from '../../../shared/ui/diff.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { latin1, utf8 } from './decode/charsets.ts';
 import { draftOf } from './draft.ts';

@@ -17,7 +17,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { api } from '../../../shared/wire/api.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import { AclPart } from './acl-part.tsx';

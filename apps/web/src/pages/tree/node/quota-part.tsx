@@ -9,7 +9,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { say } from '../../../shared/ui/toast.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { nodeApi } from './node-api.ts';

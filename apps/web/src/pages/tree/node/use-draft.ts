@@ -8,7 +8,7 @@ import { say } from '../../../shared/ui/toast.ts';
 import type { View } from '../../../shared/url/tree-search.ts';
 import { api } from '../../../shared/wire/api.ts';
 import { base64OfBytes } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import type { Charset } from './decode/charsets.ts';
 import { draftOf, draftState, rebased } from './draft.ts';

@@ -3,7 +3,7 @@ import type { BlindSpot, NodeView } from '@vivarium/contract';
 import { useExplain } from '../../../shared/i18n/language.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { nodeApi } from './node-api.ts';

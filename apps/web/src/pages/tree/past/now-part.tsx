@@ -7,7 +7,7 @@ import { useSettled } from '../../../shared/past/use-settled.ts';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { utf8 } from '../node/decode/charsets.ts';
 import { useNode } from '../node/node-pane.tsx';
 import { momentText } from './compare-menu.tsx';

@@ -8,7 +8,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclTable } from '../node/acl-table.tsx';
 import { DataPart } from '../node/data-part.tsx';

@@ -19,7 +19,7 @@ import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import { utf8 } from '../node/decode/charsets.ts';
 import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';

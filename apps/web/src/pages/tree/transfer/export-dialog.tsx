@@ -8,7 +8,7 @@ import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../../shared/wire/call.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 
 export function ExportDialog({ path, onClose }: { readonly path: string; readonly onClose: () => void }) {
   const t = useTransferTexts();

@@ -1,6 +1,6 @@
 import { FAULT_TEXTS, type Fault, UPLOAD_TYPE, type UploadResult } from '@vivarium/contract';
 import { postAddress } from '../../../shared/wire/address.ts';
-import { ApiFault } from '../../../shared/wire/call.ts';
+import { ApiFault } from '../../../shared/wire/fault.ts';
 import { keyHeaders } from '../../../shared/wire/key.ts';
 
 /** Uploads a file with XMLHttpRequest, because `fetch` cannot report upload progress. Rejects with `ApiFault`. */
