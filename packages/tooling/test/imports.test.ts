@@ -47,6 +47,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
   'apps/web/src': [
     ['shared'],
     ['shared/i18n', 'shared/url', 'shared/wire'],
+    ['shared/api'],
     ['shared/applications', 'shared/stores'],
     ['shared/ui'],
     [

@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query';
 import type { Fault, Me } from '@vivarium/contract';
 import { LogOut } from 'lucide-react';
 import { useState } from 'react';
+import { meQuery, signOutMutation } from '../shared/api/sign-in.ts';
+import { useSubmit } from '../shared/api/use-submit.ts';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { base } from '../shared/wire/address.ts';
-import { api } from '../shared/wire/api.ts';
-import { faultOf } from '../shared/wire/fault.ts';
 import { forgetKey } from '../shared/wire/key.ts';
 import css from './sign-out.module.css';
 
@@ -17,21 +17,14 @@ import css from './sign-out.module.css';
 export function SignOut() {
   const t = useGuardTexts();
   const [isOpen, setOpen] = useState(false);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const { data: me } = useQuery({ queryKey: ['me'], queryFn: api.me });
+  const { submit, fault } = useSubmit(signOutMutation);
+  const { data: me } = useQuery(meQuery);
   const name = me?.name ?? null;
-  const leave = async (): Promise<void> => {
-    let next: string | undefined;
-    try {
-      ({ next } = await api.leave());
-    } catch (error) {
-      const answer = faultOf(error);
-      // If the session has already ended, treat it as signed out.
-      if (answer.code !== 'NO_SESSION' && answer.code !== 'SESSION_ENDED') return setFault(answer);
-    }
-    forgetKey();
-    location.replace(next ?? base);
-  };
+  const signOut = () =>
+    submit(undefined, {
+      onSuccess: ({ next }) => leave(next),
+      onError: (refusal) => isSignedOut(refusal) && leave(),
+    });
   return (
     <>
       <Button
@@ -47,10 +40,10 @@ export function SignOut() {
           <p className={dialogCss.note}>
             {me === undefined || name === null ? t('signOut.note') : sinceOf(me, t)}
           </p>
-          {fault === null ? null : <FaultNote fault={fault} />}
+          {fault === null || isSignedOut(fault) ? null : <FaultNote fault={fault} />}
           <div className={dialogCss.actions}>
             <Button onClick={() => setOpen(false)}>{t('signOut.stay')}</Button>
-            <Button look="primary" onClick={() => void leave()}>
+            <Button look="primary" onClick={() => void signOut()}>
               {t('signOut')}
             </Button>
           </div>
@@ -58,6 +51,14 @@ export function SignOut() {
       ) : null}
     </>
   );
+}
+
+/** Whether the session had already ended, which counts as signed out. */
+const isSignedOut = ({ code }: Fault): boolean => code === 'NO_SESSION' || code === 'SESSION_ENDED';
+
+function leave(next = base): void {
+  forgetKey();
+  location.replace(next);
 }
 
 function sinceOf({ how, since }: Me, t: ReturnType<typeof useGuardTexts>): string {

@@ -14,3 +14,8 @@ export function isNewerStat(stat: StatView, other: StatView): boolean {
   if (stat.czxid !== other.czxid) return BigInt(stat.czxid) > BigInt(other.czxid);
   return stat.version > other.version || stat.cversion > other.cversion || stat.aversion > other.aversion;
 }
+
+/** Returns the zxid just before this one. Reading the tree there gives the state before the transaction. */
+export function zxidBefore(zxid: string): string {
+  return `0x${(BigInt(zxid) - 1n).toString(16)}`;
+}

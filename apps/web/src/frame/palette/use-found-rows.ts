@@ -1,14 +1,14 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { useFound, useSettled } from '../../pages/sessions/use-found.ts';
 import { useSessions } from '../../pages/sessions/use-sessions.ts';
+import { nodesByNameQuery } from '../../shared/api/tree.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { nameOf, visible } from '../../shared/path.ts';
 import { isPublic, matching, readQuery } from '../../shared/session-query.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import { api } from '../../shared/wire/api.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
@@ -30,13 +30,7 @@ export function useFoundRows(typed: string): readonly Command[] {
   // Do not search znodes for text that may be a session id. It is a credential and must not appear in the request URL.
   const name = isPublic(text) ? text : '';
   const settled = useSettled(name);
-  const nodes = useQuery({
-    queryKey: ['nodes-found', settled],
-    queryFn: ({ signal }) => api.find(settled, signal),
-    enabled: settled !== '',
-    placeholderData: keepPreviousData,
-    staleTime: 5_000,
-  });
+  const nodes = useQuery(nodesByNameQuery(settled));
   const sessions = useSessions(text !== '').data?.sessions ?? [];
   const roles = useSessionRoles({ isEnabled: text !== '' });
   const query = readQuery(text);

@@ -1,8 +1,8 @@
 import { useNavigate } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
+import { fetchChildren } from '../../shared/api/tree.ts';
 import { joinPath, nameOf, parentOf, visible } from '../../shared/path.ts';
 import { here } from '../../shared/wire/address.ts';
-import { api } from '../../shared/wire/api.ts';
 import type { Command } from './commands.ts';
 
 const SHOWN_MAX = 50;
@@ -19,7 +19,7 @@ export function usePathRows(typed: string): readonly Command[] {
   useEffect(() => {
     if (folder === null) return;
     let isStale = false;
-    api.children(folder).then(
+    fetchChildren({ path: folder }).then(
       ({ rows }) => {
         if (!isStale) setListed({ folder, names: rows.map(({ name }) => name) });
       },

@@ -1,5 +1,5 @@
+import { fetchNodeOf } from '../../shared/api/tree.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
-import { get } from '../../shared/wire/call.ts';
 import { ApiFault } from '../../shared/wire/fault.ts';
 import { parseSearchText, searchText } from '../search-text.ts';
 
@@ -40,7 +40,7 @@ export async function openThere(name: string, address: string): Promise<void> {
 
 async function isMissing(name: string, path: string): Promise<boolean> {
   try {
-    await get('/api/tree/node', { path }, undefined, name);
+    await fetchNodeOf(name, path);
     return false;
   } catch (error) {
     return error instanceof ApiFault && error.fault.code === 'NONODE';

@@ -1,6 +1,6 @@
 import type { ActivityEntry } from '@vivarium/contract';
-import { zxidBefore } from '../../shared/past/node-history.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
+import { zxidBefore } from '../../shared/zxid.ts';
 
 /**
  * Returns the URL parameters that show the tree as it was just before an entry of the activity feed. Returns null if

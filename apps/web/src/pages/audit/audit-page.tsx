@@ -2,6 +2,7 @@ import { useInfiniteQuery, useQueryClient } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { AUDIT_PAGE } from '@vivarium/contract';
 import { useEffect } from 'react';
+import { auditQuery, invalidateAudit } from '../../shared/api/audit.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { changes } from '../../shared/stores/changes.ts';
@@ -13,7 +14,6 @@ import type { AuditSearch } from '../../shared/url/page-search.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './audit.module.css';
 import { AuditAnswers } from './audit-answers.tsx';
-import { auditApi } from './audit-api.ts';
 import { AuditFilter } from './audit-filter.tsx';
 import { queryOf } from './audit-query.ts';
 import { AuditTable } from './audit-table.tsx';
@@ -21,8 +21,6 @@ import { AuditTools } from './audit-tools.tsx';
 import { useAuditTexts } from './en.ts';
 import { RecordPane } from './record-pane.tsx';
 import { unhurried } from './unhurried.ts';
-
-const KEY = 'audit';
 
 /** Shows who changed what from this dashboard. */
 export function AuditPage() {
@@ -34,21 +32,10 @@ export function AuditPage() {
     void navigate({ search: (now: AuditSearch) => ({ ...now, ...next }) as AuditSearch, replace });
   const query = queryOf(search);
   const queries = useQueryClient();
-  const again = () => void queries.invalidateQueries({ queryKey: [KEY] });
-  const pages = useInfiniteQuery({
-    queryKey: [KEY, query],
-    queryFn: ({ pageParam, signal }) =>
-      auditApi.search(
-        { ...query, partial: 'true', ...(pageParam === null ? {} : { before: pageParam }) },
-        signal,
-      ),
-    initialPageParam: null as string | null,
-    getNextPageParam: ({ next }) => next ?? null,
-    staleTime: 0,
-  });
+  const pages = useInfiniteQuery(auditQuery(query));
   // Refetch when the write protection or a job changes, because both add audit records.
   useEffect(() => {
-    const reread = unhurried(() => queries.invalidateQueries({ queryKey: [KEY] }));
+    const reread = unhurried(() => invalidateAudit(queries));
     const stops = [changes.on('guard', reread), changes.on('job', reread), changes.onMissed(reread)];
     return () => {
       for (const stop of stops) stop();
@@ -103,7 +90,7 @@ export function AuditPage() {
           )}
         </Pane>
         {open !== undefined ? (
-          <RecordPane record={open} onUndone={again} />
+          <RecordPane record={open} />
         ) : records === undefined ? null : (
           <AuditAnswers
             records={records}

@@ -1,52 +1,41 @@
-import type { AuditCheck, AuditQuery } from '@vivarium/contract';
+import type { AuditCheck, AuditQuery, Fault } from '@vivarium/contract';
 import { Download, ShieldCheck } from 'lucide-react';
-import { useState } from 'react';
+import { checkAuditMutation, exportAuditMutation } from '../../shared/api/audit.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { say } from '../../shared/ui/toast.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
-import { auditApi } from './audit-api.ts';
 import { useAuditTexts } from './en.ts';
-import { exportLines } from './export-file.ts';
 
 /** Buttons that verify the audit log and export the filtered records. */
 export function AuditTools({ query }: { readonly query: AuditQuery }) {
   const at = useAuditTexts();
   const faultText = useFaultText();
-  const [busy, setBusy] = useState<'check' | 'export' | null>(null);
-  const [check, setCheck] = useState<AuditCheck | null>(null);
-  const run = async (what: 'check' | 'export', act: () => Promise<void>) => {
-    setBusy(what);
-    try {
-      await act();
-    } catch (error) {
-      const fault = faultOf(error);
-      say(`${fault.code}: ${faultText(fault).meaning}`);
-    } finally {
-      setBusy(null);
-    }
-  };
-  const save = async () => {
-    const { text, n, more } = await exportLines(query);
-    saveText('vivarium-audit.jsonl', text, 'application/x-ndjson');
-    say(at(more ? 'exportedSome' : 'exported', { n }));
-  };
+  const check = useSubmit(checkAuditMutation);
+  const exporting = useSubmit(exportAuditMutation);
+  const isBusy = check.isPending || exporting.isPending;
+  const onError = (fault: Fault) => say(`${fault.code}: ${faultText(fault).meaning}`);
+  const save = () =>
+    exporting.submit(query, {
+      onSuccess: ({ text, n, more }) => {
+        saveText('vivarium-audit.jsonl', text, 'application/x-ndjson');
+        say(at(more ? 'exportedSome' : 'exported', { n }));
+      },
+      onError,
+    });
   return (
     <>
-      <Button
-        disabled={busy !== null}
-        onClick={() => void run('check', async () => setCheck(await auditApi.check()))}
-      >
+      <Button disabled={isBusy} onClick={() => void check.submit(undefined, { onError })}>
         <ShieldCheck size={14} strokeWidth={1.75} aria-hidden="true" />
-        <span className="unseen-on-phone">{at(busy === 'check' ? 'checking' : 'check')}</span>
+        <span className="unseen-on-phone">{at(check.isPending ? 'checking' : 'check')}</span>
       </Button>
-      <Button disabled={busy !== null} onClick={() => void run('export', save)}>
+      <Button disabled={isBusy} onClick={() => void save()}>
         <Download size={14} strokeWidth={1.75} aria-hidden="true" />
-        <span className="unseen-on-phone">{at(busy === 'export' ? 'exporting' : 'export')}</span>
+        <span className="unseen-on-phone">{at(exporting.isPending ? 'exporting' : 'export')}</span>
       </Button>
-      {check === null ? null : <CheckDialog check={check} onClose={() => setCheck(null)} />}
+      {check.data === undefined ? null : <CheckDialog check={check.data} onClose={check.reset} />}
     </>
   );
 }

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AuditRecord } from '@vivarium/contract';
 import { useState } from 'react';
+import { auditedDataQuery } from '../../shared/api/history.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
@@ -16,18 +17,16 @@ import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
 import { Outcome } from './audit-table.tsx';
 import { useAuditTexts } from './en.ts';
-import { findKept } from './kept-data.ts';
 
 /** Jobs that change nothing, so there is nothing to undo. */
 const LOOKS: ReadonlySet<string> = new Set(['search', 'sizes', 'export', 'deletePlan', 'importPlan']);
 
 export interface RecordPaneProps {
   readonly record: AuditRecord;
-  readonly onUndone: () => void;
 }
 
 /** Shows a record in full and offers to undo it. */
-export function RecordPane({ record, onUndone }: RecordPaneProps) {
+export function RecordPane({ record }: RecordPaneProps) {
   const at = useAuditTexts();
   const block = useWriteBlock();
   const [isAsking, setAsking] = useState(false);
@@ -52,14 +51,7 @@ export function RecordPane({ record, onUndone }: RecordPaneProps) {
         )}
       </section>
       {isAsking && record.undo !== null ? (
-        <UndoDialog
-          id={record.undo}
-          onClose={() => setAsking(false)}
-          onDone={() => {
-            setAsking(false);
-            onUndone();
-          }}
-        />
+        <UndoDialog id={record.undo} onClose={() => setAsking(false)} onDone={() => setAsking(false)} />
       ) : null}
     </Pane>
   );
@@ -135,11 +127,7 @@ function Facts({ record }: { readonly record: AuditRecord }) {
  */
 function Change({ record }: { readonly record: AuditRecord }) {
   const at = useAuditTexts();
-  const { data, isPending } = useQuery({
-    queryKey: ['audit-kept', record.seq],
-    queryFn: ({ signal }) => findKept(record, signal),
-    gcTime: 0,
-  });
+  const { data, isPending } = useQuery(auditedDataQuery(record));
   const wantsBefore = record.oldSha256 !== null;
   const wantsAfter = record.newSha256 !== null;
   const before = wantsBefore ? (data?.before ?? null) : new Uint8Array();

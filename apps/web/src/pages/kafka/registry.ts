@@ -1,6 +1,6 @@
 import { DATA_PATHS_MAX, type NodeView } from '@vivarium/contract';
+import { fetchChildren, fetchData, fetchNode } from '../../shared/api/tree.ts';
 import { joinPath } from '../../shared/path.ts';
-import { api } from '../../shared/wire/api.ts';
 import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
 import { ApiFault } from '../../shared/wire/fault.ts';
 import {
@@ -148,7 +148,7 @@ async function readTopics(
 async function textsAt(paths: readonly string[], at: string | null): Promise<(string | null)[]> {
   const texts: (string | null)[] = [];
   for (let from = 0; from < paths.length; from += DATA_PATHS_MAX) {
-    const { data } = await api.data(paths.slice(from, from + DATA_PATHS_MAX), at);
+    const { data } = await fetchData(paths.slice(from, from + DATA_PATHS_MAX), at);
     for (const each of data) texts.push(each === null ? null : decoded(each));
   }
   return texts;
@@ -173,7 +173,7 @@ async function readPending(admin: string, at: string | null): Promise<PendingNod
 /** Returns null if the node does not exist. */
 async function nodeAt(path: string, at: string | null): Promise<NodeView | null> {
   try {
-    return await api.node(path, undefined, at);
+    return await fetchNode(path, at);
   } catch (error) {
     if (error instanceof ApiFault && error.fault.code === 'NONODE') return null;
     throw error;
@@ -182,7 +182,7 @@ async function nodeAt(path: string, at: string | null): Promise<NodeView | null>
 
 async function namesAt(path: string, at: string | null): Promise<{ names: string[]; total: number }> {
   try {
-    const page = await api.children(path, undefined, { at });
+    const page = await fetchChildren({ path, at });
     return { names: page.rows.map(({ name }) => name), total: page.total };
   } catch (error) {
     if (error instanceof ApiFault && error.fault.code === 'NONODE') return { names: [], total: 0 };
@@ -194,7 +194,7 @@ async function namesAt(path: string, at: string | null): Promise<{ names: string
 async function allNamesAt(path: string, at: string | null): Promise<string[]> {
   const { names, total } = await namesAt(path, at);
   while (names.length < total) {
-    const { rows } = await api.children(path, names.at(-1), { at });
+    const { rows } = await fetchChildren({ path, after: names.at(-1), at });
     if (rows.length === 0) break;
     names.push(...rows.map(({ name }) => name));
   }

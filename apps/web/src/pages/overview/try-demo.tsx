@@ -1,6 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { RecipeParticipant } from '@vivarium/contract';
-import { useState } from 'react';
+import type { Fault, RecipeParticipant } from '@vivarium/contract';
+import { createNodeMutation, deleteNodeMutation } from '../../shared/api/tree.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useKnown } from '../../shared/recipes/use-known.ts';
@@ -9,9 +10,7 @@ import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { here } from '../../shared/wire/address.ts';
-import { api } from '../../shared/wire/api.ts';
 import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';
@@ -58,42 +57,32 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
   const ct = useOverviewTexts();
   const block = useWriteBlock();
   const { view } = useRecipe(path, 'lock');
-  const [isSending, setSending] = useState(false);
+  const create = useSubmit(createNodeMutation);
+  const remove = useSubmit(deleteNodeMutation);
   const line = view?.facts.kind === 'lock' ? [...view.facts.holders, ...view.facts.waiters] : [];
   const at = line.findIndex(({ text }) => text === MARK);
   const mine = line[at];
-  const send = async (act: () => Promise<string>) => {
-    setSending(true);
-    try {
-      say(await act());
-    } catch (error) {
-      const { code, meaning } = faultOf(error);
-      say(`${code}: ${meaning}`);
-    } finally {
-      setSending(false);
-    }
-  };
-  const take = async () => {
-    const made = await api.create({
-      path: `${path}/lock-`,
-      data: base64OfBytes(bytesOfText(MARK)),
-      kind: 'ephemeral-sequential',
-    });
-    onSelect(made.path);
-    return ct('take.taken', { name: recipeName(made.path) });
-  };
-  const leave = async (place: RecipeParticipant) => {
-    await api.delete({ path: place.path, version: 0, czxid: place.token });
-    return ct('take.left');
-  };
-  const isDisabled = isSending || block !== null;
+  const onError = ({ code, meaning }: Fault) => say(`${code}: ${meaning}`);
+  const take = () =>
+    create.submit(
+      { path: `${path}/lock-`, data: base64OfBytes(bytesOfText(MARK)), kind: 'ephemeral-sequential' },
+      {
+        onSuccess: (made) => {
+          onSelect(made.path);
+          say(ct('take.taken', { name: recipeName(made.path) }));
+        },
+        onError,
+      },
+    );
+  const leave = (place: RecipeParticipant) =>
+    remove.submit(
+      { path: place.path, version: 0, czxid: place.token },
+      { onSuccess: () => say(ct('take.left')), onError },
+    );
+  const isDisabled = create.isPending || remove.isPending || block !== null;
   if (mine === undefined)
     return (
-      <Button
-        disabled={isDisabled}
-        title={block ?? ct('take.will', { path })}
-        onClick={() => void send(take)}
-      >
+      <Button disabled={isDisabled} title={block ?? ct('take.will', { path })} onClick={() => void take()}>
         {ct('take')}
       </Button>
     );
@@ -101,7 +90,7 @@ function TakeLock({ path, onSelect }: TakeLockProps) {
     <Button
       disabled={isDisabled}
       title={block ?? ct('take.leave', { path: mine.path })}
-      onClick={() => void send(() => leave(mine))}
+      onClick={() => void leave(mine)}
     >
       {mine.watches === null ? ct('take.holds') : ct('take.waits', { n: at })}
     </Button>

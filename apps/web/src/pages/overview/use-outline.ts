@@ -1,22 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import type { OutlineView } from '@vivarium/contract';
 import { useEffect } from 'react';
+import { pastOutlineQuery } from '../../shared/api/past.ts';
 import { createStore, useStore } from '../../shared/store.ts';
 import { changes } from '../../shared/stores/changes.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { get } from '../../shared/wire/call.ts';
 
 const outline = createStore<OutlineView | null>(null);
 
 /** Returns the tree summary for the past time that the page shows; null in the live view and while loading. */
 export function usePastOutline(): OutlineView | null {
   const at = usePastMoment()?.zxid ?? null;
-  const { data } = useQuery({
-    queryKey: ['past outline', at],
-    queryFn: ({ signal }) => get('/api/past/outline', { at: at ?? '' }, signal),
-    enabled: at !== null,
-  });
+  const { data } = useQuery(pastOutlineQuery(at));
   return data ?? null;
 }
 

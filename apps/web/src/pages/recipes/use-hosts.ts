@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { recipesApi } from '../../shared/recipes/recipes-api.ts';
+import { sessionHostsQuery } from '../../shared/api/sessions.ts';
 
 /** Minimum time between two requests for the session list, ms. */
 const AGAIN_MS = 5_000;
@@ -10,13 +10,7 @@ const AGAIN_MS = 5_000;
  * the session list while one of `aliases` has no known address.
  */
 export function useHosts(aliases: readonly string[]): ReadonlyMap<string, string> {
-  const { data, dataUpdatedAt, refetch, isFetching } = useQuery({
-    queryKey: ['recipe-hosts'],
-    queryFn: async () => {
-      const { sessions } = await recipesApi.sessions();
-      return new Map(sessions.flatMap(({ alias, address }) => (address === null ? [] : [[alias, address]])));
-    },
-  });
+  const { data, dataUpdatedAt, refetch, isFetching } = useQuery(sessionHostsQuery);
   const isMissing = aliases.some((alias) => data?.has(alias) !== true);
   useEffect(() => {
     if (!isMissing || isFetching || dataUpdatedAt === 0) return;

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { recipesApi } from '../../shared/recipes/recipes-api.ts';
+import { versionSessionsQuery } from '../../shared/api/sessions.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -27,10 +27,8 @@ export function Watchers({ path, version, rt }: WatchersProps) {
   const isFree = useCan('freeQueries');
   const [isAsked, setAsked] = useState(false);
   const { data, error, isLoading } = useQuery({
-    queryKey: ['recipe-watchers', path, version],
-    queryFn: () => recipesApi.sessionsOf(path),
+    ...versionSessionsQuery(path, version),
     enabled: isFree || isAsked,
-    placeholderData: (before) => (before?.path === path ? before : undefined),
   });
   const spots = data?.blind ?? [];
   return (

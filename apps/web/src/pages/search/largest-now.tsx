@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
+import { largestNodesQuery } from '../../shared/api/tree.ts';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
 import { AnswerList, AnswerRow } from '../../shared/ui/answer-list.tsx';
 import { here } from '../../shared/wire/address.ts';
-import { api } from '../../shared/wire/api.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 
@@ -15,7 +15,7 @@ export function LargestNow() {
   const tt = useTranslate();
   const language = useLanguage();
   const navigate = useNavigate();
-  const { data } = useQuery({ queryKey: ['largest'], queryFn: ({ signal }) => api.largest(signal) });
+  const { data } = useQuery(largestNodesQuery);
   if (data === undefined || data.nodes === null || data.subtrees === null) return null;
   const { nodes, subtrees } = data;
   const open = (path: string) =>

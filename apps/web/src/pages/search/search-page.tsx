@@ -1,10 +1,10 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { Fault, JobView } from '@vivarium/contract';
-import { useEffect, useRef, useState } from 'react';
+import type { JobView, SearchBody, SizesBody } from '@vivarium/contract';
+import { useEffect, useRef } from 'react';
+import { searchMutation } from '../../shared/api/jobs.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
-import { jobsApi } from '../../shared/jobs/jobs-api.ts';
-import { useJob, useJobItems } from '../../shared/jobs/use-job.ts';
+import { useJob, useJobItems, useJobSubmit } from '../../shared/jobs/use-job.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -13,7 +13,6 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { SearchSearch } from '../../shared/url/search-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useSearchTexts } from './en.ts';
 import { LargestNow } from './largest-now.tsx';
 import css from './search.module.css';
@@ -25,18 +24,13 @@ export function SearchPage() {
   const t = useSearchTexts();
   const search: SearchSearch = useSearch({ from: '/c/$conn/search', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/search' });
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit, fault } = useJobSubmit(searchMutation, { isConcurrent: true });
   const job = useJob(search.job ?? null);
   const isSizes = search.view === 'sizes';
-  const start = async (asked: SearchSearch): Promise<void> => {
-    setFault(null);
-    try {
-      const { id } = await begin(asked);
-      await navigate({ search: { ...asked, job: id } });
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
+  const start = (asked: SearchSearch): void =>
+    void submit(bodyOf(asked), {
+      onSuccess: (started) => navigate({ search: { ...asked, job: started.job.id } }),
+    });
   useFollowLink(search, start);
   // Focus the text field, so that the user can type at once.
   useEffect(() => document.getElementById('search-text')?.focus(), []);
@@ -65,7 +59,7 @@ export function SearchPage() {
           <SearchForm
             key={JSON.stringify([search.q, search.under, search.view])}
             search={search}
-            onStart={(asked) => void start(asked)}
+            onStart={start}
           />
           {job === undefined ? <p className={css.hint}>{isSizes ? t('sizesHint') : t('hint')}</p> : null}
           {fault === null ? null : <FaultNote fault={fault} />}
@@ -82,23 +76,23 @@ export function SearchPage() {
   );
 }
 
-function begin(asked: SearchSearch): Promise<JobView> {
+function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
   const under = asked.under ?? '/';
-  if (asked.view === 'sizes') return jobsApi.sizes({ under });
-  return jobsApi.search({
+  if (asked.view === 'sizes') return { under };
+  return {
     under,
     query: asked.q ?? '',
     in: asked.in === undefined ? ['name', 'data'] : [asked.in],
     as: asked.as ?? 'text',
     matchCase: asked.case === '1',
-  });
+  };
 }
 
 /**
  * Starts the search that the URL describes, at most once. Does nothing if the URL names a search job that the server
  * still has.
  */
-function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => Promise<void>): void {
+function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
   const isKnown = useStore(live, (now) => now.ensemble !== null);
   const kept = useStore(live, ({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
@@ -107,7 +101,7 @@ function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => Pro
     const key = JSON.stringify(asked);
     if (!isKnown || kept || asked.q === undefined || followed.current === key) return;
     followed.current = key;
-    void start(asked);
+    start(asked);
   });
 }
 

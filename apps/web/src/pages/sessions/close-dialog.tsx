@@ -1,5 +1,6 @@
-import type { BlastRadius, Fault } from '@vivarium/contract';
-import { useState } from 'react';
+import type { BlastRadius } from '@vivarium/contract';
+import { closeSessionMutation } from '../../shared/api/sessions.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../shared/guard/guard-fields.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
@@ -8,9 +9,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { say } from '../../shared/ui/toast.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useSessionTexts } from './en.ts';
-import { sessionsApi } from './sessions-api.ts';
 
 export interface CloseDialogProps {
   readonly blast: BlastRadius;
@@ -28,20 +27,17 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
   const { alias, ephemeralCount } = session;
   const name = useStore(live, (now) => now.ensemble?.members.find(({ id }) => id === session.member)?.name);
   const draft = useGuardDraft();
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [isSending, setSending] = useState(false);
-  const close = async () => {
-    setSending(true);
-    setFault(null);
-    try {
-      const { vanished } = await sessionsApi.close({ alias, guard: draft.guard });
-      say(vanished === null ? st('closed', { alias }) : st('closedVanished', { alias, n: vanished }));
-      onDone();
-    } catch (error) {
-      setFault(faultOf(error));
-      setSending(false);
-    }
-  };
+  const { submit, isPending, fault } = useSubmit(closeSessionMutation);
+  const close = () =>
+    submit(
+      { alias, guard: draft.guard },
+      {
+        onSuccess: ({ vanished }) => {
+          say(vanished === null ? st('closed', { alias }) : st('closedVanished', { alias, n: vanished }));
+          onDone();
+        },
+      },
+    );
   return (
     <Dialog
       title={st('closeTitle', { alias: role === null ? alias : `${role} (${alias})` })}
@@ -61,7 +57,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
         <Button onClick={onClose} autoFocus>
           {st('keep')}
         </Button>
-        <Button look="danger" disabled={isSending} onClick={() => void close()}>
+        <Button look="danger" disabled={isPending} onClick={() => void close()}>
           {st('close')}
         </Button>
       </div>

@@ -1,6 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { RefreshCw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import { blastQuery, listOrLastKnown } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatTime } from '../../shared/i18n/format.ts';
@@ -29,7 +31,7 @@ import { SourceNote } from './source-note.tsx';
 import { useFound } from './use-found.ts';
 import { useLeaderless } from './use-leaderless.ts';
 import { useSearchText } from './use-search-text.ts';
-import { isWhole, shownOf, useBlast, useSessions } from './use-sessions.ts';
+import { isWhole, useSessions } from './use-sessions.ts';
 import { ZnodeNote } from './znode-note.tsx';
 
 const grouping = keptChoice('vivarium.sessions.by', GROUPINGS);
@@ -48,9 +50,9 @@ export function SessionsPage() {
   const roles = useSessionRoles({ isLive: true });
   const lastBy = useStore(grouping, (now) => now);
   const by = search.by ?? lastBy;
-  const blast = useBlast(search.id ?? null);
+  const blast = useQuery(blastQuery(search.id ?? null));
   const [isClosing, setClosing] = useState(false);
-  const shown = sessions.data === undefined ? null : shownOf(sessions.data);
+  const shown = sessions.data === undefined ? null : listOrLastKnown(sessions.data);
   const list = shown?.list;
   // If some member did not answer, an empty list does not prove that there are no sessions.
   const isUntold = list?.sessions.length === 0 && list.blind.length > 0;
@@ -184,7 +186,6 @@ export function SessionsPage() {
           onDone={() => {
             setClosing(false);
             go({ id: undefined }, true);
-            void sessions.refetch();
           }}
           onClose={() => setClosing(false)}
         />

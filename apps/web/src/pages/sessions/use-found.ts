@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SessionView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
+import { foundSessionsQuery } from '../../shared/api/sessions.ts';
 import type { SessionQuery } from '../../shared/session-query.ts';
-import { sessionsApi } from './sessions-api.ts';
 
 /** Debounce delay between typing and querying the server, ms. */
 const PAUSE_MS = 250;
@@ -24,13 +24,7 @@ export function useFound(query: SessionQuery, sessions: readonly SessionView[]):
   const id = isWholeId && !seesIds ? `0x${digits}` : undefined;
   const wanted = id ?? path ?? '';
   const settled = useSettled(wanted);
-  const { data, error, isFetching } = useQuery({
-    queryKey: ['sessions-found', settled],
-    queryFn: () => sessionsApi.find(settled.startsWith('/') ? { path: settled } : { id: settled }),
-    enabled: settled !== '',
-    staleTime: 5_000,
-    gcTime: 0,
-  });
+  const { data, error, isFetching } = useQuery(foundSessionsQuery(settled));
   if (wanted === '') return { aliases: NONE, isAsking: false, error: null };
   const isAsking = settled !== wanted || (isFetching && data === undefined);
   return { aliases: isAsking ? NONE : (data?.aliases ?? NONE), isAsking, error: isAsking ? null : error };

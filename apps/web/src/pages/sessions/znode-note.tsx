@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { X } from 'lucide-react';
+import { freshNodeSessionsQuery } from '../../shared/api/sessions.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -8,17 +9,11 @@ import { PathLink, SessionName } from '../../shared/ui/links.tsx';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
-import { sessionsApi } from './sessions-api.ts';
 
 /** Shows the owner of a znode and the sessions that watch it. */
 export function ZnodeNote({ path, onClose }: { readonly path: string; readonly onClose: () => void }) {
   const st = useSessionTexts();
-  const { data, error } = useQuery({
-    queryKey: ['znode-sessions', path],
-    queryFn: ({ signal }) => sessionsApi.of(path, signal),
-    staleTime: 0,
-    gcTime: 0,
-  });
+  const { data, error } = useQuery(freshNodeSessionsQuery(path));
   return (
     <section className={css.znode} aria-label={st('of', { path: visible(path) })} data-testid="znode-note">
       <PathLink path={path} />

@@ -1,5 +1,7 @@
+import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { lazy, useEffect, useState } from 'react';
+import { nodeQuery } from '../../shared/api/tree.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { EventsPane } from '../../shared/member/events-pane.tsx';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -17,7 +19,7 @@ import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
 import { MemberPane } from './member-pane.tsx';
 import { NODE_ACTS_ID, type NodeAct } from './node/node-acts.tsx';
-import { NodePane, useNode } from './node/node-pane.tsx';
+import { NodePane } from './node/node-pane.tsx';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-page.module.css';
 import { TreePane } from './tree-pane.tsx';
@@ -59,7 +61,7 @@ function LiveTreePage() {
   const nt = useNodeTexts();
   const tree = useTree();
   const { path, search, go } = usePlace();
-  const { data: node } = useNode(path);
+  const { data: node } = useQuery(nodeQuery(path));
   const [asked, setAsked] = useState<Asked | null>(null);
   // Phones show one pane at a time. A link to a znode without children opens its data.
   const [linked] = useState(path);

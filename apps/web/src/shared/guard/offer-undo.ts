@@ -1,10 +1,10 @@
 import type { UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
+import { sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
-import { guardApi } from './guard-api.ts';
 
 /**
  * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
@@ -22,7 +22,7 @@ export function useOfferUndo() {
       try {
         // Undo needs no second confirmation. The user already confirmed the original write, which includes typing the
         // path prefix if the path is protected.
-        const { job } = await guardApi.undo({ id: offer.id, guard: { ...guard, reviewed: true } });
+        const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
       } catch (error) {
         const fault = faultOf(error);

@@ -1,13 +1,13 @@
 import { type Fault, type JobView, REASON_MIN } from '@vivarium/contract';
 import { useState } from 'react';
+import { approveJobMutation } from '../api/jobs.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { Field } from '../ui/field.tsx';
-import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
-import { jobsApi } from './jobs-api.ts';
+import { useJobSubmit } from './use-job.ts';
 
 export interface ApproveProps {
   readonly job: JobView;
@@ -19,14 +19,11 @@ export function Approve({ job, onFault }: ApproveProps) {
   const t = useJobTexts();
   const isAdmin = useStore(live, (now) => now.guard?.access?.rights.includes('admin') === true);
   const [reason, setReason] = useState<string | null>(null);
-  const approve = async (alone?: string): Promise<void> => {
+  const { submit } = useJobSubmit(approveJobMutation);
+  const approve = (alone?: string): Promise<boolean> => {
     onFault(null);
     setReason(null);
-    try {
-      await jobsApi.approve({ id: job.id, ...(alone === undefined ? {} : { alone }) });
-    } catch (error) {
-      onFault(faultOf(error));
-    }
+    return submit({ id: job.id, ...(alone === undefined ? {} : { alone }) }, { onError: onFault });
   };
   return (
     <>

@@ -1,17 +1,19 @@
 import type { Fault, JobView } from '@vivarium/contract';
 import { lazy, useState } from 'react';
+import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
+import { useSubmit } from '../api/use-submit.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
-import { faultOf } from '../wire/fault.ts';
+import { saveFrom } from '../ui/save-file.ts';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, isHeld } from './job-words.ts';
 import css from './jobs.module.css';
-import { jobsApi } from './jobs-api.ts';
 import { ResumeDialog } from './resume-dialog.tsx';
+import { useJobSubmit } from './use-job.ts';
 
 const UndoDialog = lazy(async () => ({
   default: (await fetched(() => import('../undo/undo-dialog.tsx'))).UndoDialog,
@@ -28,19 +30,24 @@ export function JobActs({ job, onFault }: JobActsProps) {
   const tt = useTranslate();
   const [asked, setAsked] = useState<'undo' | 'resume' | null>(null);
   const { undo } = job;
-  const attempt = (run: () => Promise<unknown>) => async () => {
+  const cancelling = useJobSubmit(cancelJobMutation);
+  const file = useSubmit(jobFileMutation);
+  const cancel = (): void => {
     onFault(null);
-    try {
-      await run();
-    } catch (error) {
-      onFault(faultOf(error));
-    }
+    void cancelling.submit(job.id, { onError: onFault });
+  };
+  const download = (): void => {
+    onFault(null);
+    void file.submit(job.id, {
+      onSuccess: (address) => saveFrom(address, `znodes-${job.id}.jsonl`),
+      onError: onFault,
+    });
   };
   if (job.endedAtMs === null) {
     return (
       <div className={css.acts}>
         <span className={css.stays}>{cancelSentence(job, t)}</span>
-        <Button onClick={attempt(() => jobsApi.cancel(job.id))}>{t('cancel')}</Button>
+        <Button onClick={cancel}>{t('cancel')}</Button>
         {isHeld(job) ? <Approve job={job} onFault={onFault} /> : null}
       </div>
     );
@@ -49,9 +56,7 @@ export function JobActs({ job, onFault }: JobActsProps) {
   return (
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
-        <Button onClick={attempt(() => jobsApi.download(job.id))}>
-          {t('download', { size: formatBytes(job.fileBytes, tt) })}
-        </Button>
+        <Button onClick={download}>{t('download', { size: formatBytes(job.fileBytes, tt) })}</Button>
       )}
       {undo === null ? null : (
         <Button onClick={() => setAsked('undo')}>{t('undo', { n: undo.writes })}</Button>

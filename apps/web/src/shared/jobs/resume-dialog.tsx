@@ -1,36 +1,25 @@
-import type { Fault, JobView } from '@vivarium/contract';
-import { useState } from 'react';
+import type { JobView } from '@vivarium/contract';
+import { resumeJobMutation } from '../api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
 import { useLabel } from '../stores/use-label.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
-import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import { jobTitle, writtenPaths } from './job-words.ts';
-import { jobsApi } from './jobs-api.ts';
+import { useJobSubmit } from './use-job.ts';
 
 /** Asks for confirmation before resuming a job. Shows what the job does, its ensemble and its progress. */
 export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly onClose: () => void }) {
   const t = useJobTexts();
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [isSending, setSending] = useState(false);
+  const { submit, isPending, fault } = useJobSubmit(resumeJobMutation);
   const { done, total } = job;
   const connection = useLabel() ?? '';
   const written = writtenPaths(job);
   const draft = useGuardDraft(...written);
   const isReading = written.length === 0;
-  const resume = async () => {
-    setSending(true);
-    setFault(null);
-    try {
-      await jobsApi.resume(isReading ? { id: job.id } : { id: job.id, guard: draft.guard });
-      onClose();
-    } catch (error) {
-      setFault(faultOf(error));
-      setSending(false);
-    }
-  };
+  const resume = () =>
+    submit(isReading ? { id: job.id } : { id: job.id, guard: draft.guard }, { onSuccess: onClose });
   return (
     <Dialog title={t('resume.title')} onClose={onClose}>
       <p className={dialogCss.op}>{jobTitle(job, t)}</p>
@@ -44,7 +33,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
         </Button>
         <Button
           look="primary"
-          disabled={isSending || !(isReading || draft.isReady)}
+          disabled={isPending || !(isReading || draft.isReady)}
           onClick={() => void resume()}
         >
           {t('resume')}

@@ -1,12 +1,26 @@
-import type { JobItem, JobView } from '@vivarium/contract';
+import type { UseMutationOptions } from '@tanstack/react-query';
+import type { JobItem, JobResult, JobView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
+import { fetchJobItems } from '../api/jobs.ts';
+import { type Submission, type SubmitOptions, useSubmit } from '../api/use-submit.ts';
 import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
-import { jobsApi } from './jobs-api.ts';
+import { live, noteJob } from '../stores/live.ts';
 
 /** Returns a job; undefined if it is unknown or no longer stored. */
 export function useJob(id: string | null): JobView | undefined {
   return useStore(live, ({ jobs }) => jobs.find((job) => job.id === id));
+}
+
+/**
+ * Runs a mutation that starts or changes a job, and adds the returned job to the live store at once, before the
+ * WebSocket reports it. `job` follows the job of the last request.
+ */
+export function useJobSubmit<Variables>(
+  mutation: UseMutationOptions<JobResult, Error, Variables>,
+  options?: SubmitOptions,
+): Submission<JobResult, Variables> & { readonly job: JobView | undefined } {
+  const submission = useSubmit({ ...mutation, onSuccess: ({ job }) => noteJob(job) }, options);
+  return { ...submission, job: useJob(submission.data?.job.id ?? null) };
 }
 
 /** Calls `onEnd` once when a job has ended, even if this page never saw the job running. */
@@ -46,7 +60,7 @@ export function useJobItems(job: JobView | undefined): readonly JobItem[] {
     isBusy.current = true;
     let isCurrent = true;
     let again: ReturnType<typeof setTimeout> | undefined;
-    jobsApi.items(id, items.length).then(
+    fetchJobItems(id, items.length).then(
       (page) => {
         isBusy.current = false;
         if (isCurrent && page.items.length > 0) setHeld({ of, items: [...items, ...page.items] });

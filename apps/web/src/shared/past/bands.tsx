@@ -1,8 +1,9 @@
-import { skipToken, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link, useSearch } from '@tanstack/react-router';
 import type { MomentView, PastSteps } from '@vivarium/contract';
 import { ChevronLeft, ChevronRight, History } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { pastStepsQuery } from '../api/past.ts';
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
@@ -14,7 +15,6 @@ import type { PastMoment } from '../url/past-moment.ts';
 import { here } from '../wire/address.ts';
 import { usePastTexts } from './en.ts';
 import css from './past.module.css';
-import { pastApi } from './past-api.ts';
 import { formatDate, formatDay } from './past-day.ts';
 import { useSettled } from './use-settled.ts';
 
@@ -92,11 +92,7 @@ function Steps({ zxid }: { readonly zxid: string | null }) {
   const search = useSearch({ strict: false });
   const path = search.path ?? '/';
   const settled = useSettled(path);
-  const { data } = useQuery({
-    queryKey: ['past steps', zxid, path],
-    queryFn: zxid === null ? skipToken : ({ signal }) => pastApi.steps(zxid, path, signal),
-    enabled: path === settled,
-  });
+  const { data } = useQuery({ ...pastStepsQuery(zxid, path), enabled: path === settled });
   return (
     <div className={css.steps}>
       <Step way="before" txn={data?.before} Icon={ChevronLeft} name={t('before')} none={t('before.none')} />

@@ -1,21 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import type { PastMembers as Members } from '@vivarium/contract';
+import { pastMembersQuery } from '../api/past.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { Glyph } from '../ui/glyph.tsx';
 import { Pane } from '../ui/pane.tsx';
 import type { PastMoment } from '../url/past-moment.ts';
 import { usePastTexts } from './en.ts';
 import css from './past.module.css';
-import { pastApi } from './past-api.ts';
 
 /** Shows the members and their roles at a past point in time, if they were recorded. */
 export function PastMembers({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
   const pt = usePastTexts();
-  const { data } = useQuery({
-    queryKey: ['past members', moment.zxid],
-    queryFn: ({ signal }) => pastApi.members(moment.zxid, signal),
-  });
+  const { data } = useQuery(pastMembersQuery(moment.zxid));
   const epoch = data?.epoch ?? null;
   return (
     <Pane

@@ -1,12 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
+import { momentQuery } from '../api/past.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useTravel } from '../url/moment-search.ts';
 import { PastContext, type PastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
 import { MissingBand, NoTapBand, PastBand, WaitingBand } from './bands.tsx';
 import css from './past.module.css';
-import { pastApi } from './past-api.ts';
 
 const AGAIN_MS = 5_000;
 
@@ -25,8 +25,7 @@ export function PastView({ at, children }: PastViewProps) {
   const travel = useTravel();
   const goLive = () => travel(undefined);
   const { data, error, isPlaceholderData } = useQuery({
-    queryKey: ['moment', at],
-    queryFn: ({ signal }) => pastApi.moment(at, signal),
+    ...momentQuery(at),
     // Keep showing the banner while another point in time loads.
     placeholderData: keepPreviousData,
     // Poll while the observer tap (the feed of transactions) is unavailable, because it may still be starting.

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Fault, FoundRecipes } from '@vivarium/contract';
 import { useEffect } from 'react';
+import { fetchFoundRecipes, pastRecipesQuery } from '../api/recipes.ts';
 import { createStore, useStore } from '../store.ts';
 import { changes } from '../stores/changes.ts';
 import { everyWhileSeen } from '../stores/while-seen.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
-import { recipesApi } from './recipes-api.ts';
 
 export interface Found {
   readonly list: FoundRecipes | null;
@@ -39,7 +39,7 @@ export async function lookEverywhere(): Promise<void> {
 export async function lookForRecipes(): Promise<void> {
   searchedAtMs = performance.now();
   try {
-    found.set({ list: await recipesApi.found(isAll), fault: null });
+    found.set({ list: await fetchFoundRecipes(isAll), fault: null });
   } catch (error) {
     found.set({ ...found.get(), fault: faultOf(error) });
   }
@@ -72,11 +72,7 @@ export function searchEvery(intervalMs: number): () => void {
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useFound(): Found {
   const at = usePastMoment()?.zxid ?? null;
-  const past = useQuery({
-    queryKey: ['recipes found', at],
-    queryFn: ({ signal }) => recipesApi.foundAt(at ?? '', signal),
-    enabled: at !== null,
-  });
+  const past = useQuery(pastRecipesQuery(at));
   useEffect(() => {
     if (at !== null) return;
     const stops = [searchEvery(LOOK_MS), changes.onMissed(() => void lookForRecipes())];

@@ -1,11 +1,11 @@
 import type { Fault, FollowedRecipe, RecipeKind, RecipeView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
+import { fetchRecipe } from '../api/recipes.ts';
 import { changes } from '../stores/changes.ts';
 import type { Session } from '../stores/session.ts';
 import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
-import { recipesApi } from './recipes-api.ts';
 
 export interface Followed {
   readonly view: RecipeView | null;
@@ -50,7 +50,7 @@ export function useRecipe(path: string | null, as: RecipeKind | null): Followed 
         return isGone ? { ...before, isGone: true } : { view, fault: null, isGone: false };
       });
     const read = () => {
-      recipesApi.view(path, as, abort.signal, at).then(take, (error: unknown) => {
+      fetchRecipe(path, as, at, abort.signal).then(take, (error: unknown) => {
         if (!abort.signal.aborted) setState((before) => ({ ...before, fault: faultOf(error) }));
       });
     };

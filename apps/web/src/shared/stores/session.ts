@@ -1,7 +1,6 @@
 import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS, OPEN_PATHS_MAX } from '@vivarium/contract';
-import { getAddress } from '../wire/address.ts';
-import { api } from '../wire/api.ts';
+import { fetchTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { foldMessage, live } from './live.ts';
@@ -76,7 +75,7 @@ export class Session {
   async #connect(): Promise<void> {
     let ticket: string;
     try {
-      ticket = (await api.ticket()).ticket;
+      ticket = await fetchTicket();
     } catch (error) {
       if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
       live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
@@ -84,9 +83,7 @@ export class Session {
     }
     if (this.#closed) return;
     this.#entered?.postMessage(null);
-    const socket = new WebSocket(
-      `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}${getAddress('/api/stream')}`,
-    );
+    const socket = new WebSocket(streamAddress());
     this.#socket = socket;
     socket.onopen = () => {
       this.#send({ type: 'hello', ticket, ...(this.#since ? { since: this.#since } : {}) });

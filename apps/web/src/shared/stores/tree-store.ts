@@ -1,15 +1,9 @@
 import type { QueryClient } from '@tanstack/react-query';
-import type {
-  Change,
-  ChildrenPage,
-  ChildrenQuery,
-  NodeView,
-  StatView,
-  ZnodeChange,
-} from '@vivarium/contract';
+import type { Change, ChildrenPage, ChildrenQuery, StatView, ZnodeChange } from '@vivarium/contract';
+import { fetchPastChildren } from '../api/past.ts';
+import { cacheNode, fetchChildren, refetchNodes, settledNode } from '../api/tree.ts';
 import { lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
-import { api } from '../wire/api.ts';
 import { faultOf } from '../wire/fault.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
@@ -136,7 +130,7 @@ export class TreeStore {
     this.#generation += 1;
     this.#look();
     for (const path of this.model.openPaths()) void this.#reload(path);
-    if (this.#at === null) void this.#readAgain(['node']);
+    if (this.#at === null) void refetchNodes(this.#queries);
   }
 
   /** Refetches all loaded pages of a znode's children. */
@@ -160,8 +154,8 @@ export class TreeStore {
     this.model.loading(path);
     try {
       const page = await (this.#at === null
-        ? api.children(path, after, ORDERS[this.model.order])
-        : api.pastChildren(this.#at, this.#later, path, after));
+        ? fetchChildren({ path, after, ...ORDERS[this.model.order] })
+        : fetchPastChildren(this.#at, this.#later, path, after));
       if (generation !== this.#generation) return null;
       if (this.model.order !== 'name' && page.readFrom !== 'replica') this.unsorted.set(true);
       this.model.page(page, after, Date.now());
@@ -196,7 +190,8 @@ export class TreeStore {
       const { path, stat } = change;
       this.#noteMissed({ kind: 'stat', path, stat });
       this.model.stat(path, stat);
-      if (path === this.#focus && stat !== null && change.data !== undefined) this.#show(stat, change.data);
+      if (path === this.#focus && stat !== null && change.data !== undefined)
+        this.#show(path, stat, change.data);
     }
     this.#settleSoon();
   }
@@ -228,15 +223,13 @@ export class TreeStore {
    * Writes a data change into the cache of the selected node and cancels the scheduled refetch. If the node was
    * recreated, its ACL changed or the cache is newer, does nothing and lets the refetch run.
    */
-  #show(stat: StatView, data: string): void {
-    const queryKey = ['node', this.#focus];
-    const now = this.#queries.getQueryData<NodeView>(queryKey);
-    // Update the cache only if it has the node and no fetch is in flight: an older response would undo the update.
-    if (now === undefined || this.#queries.isFetching({ queryKey }) > 0) return;
+  #show(path: string, stat: StatView, data: string): void {
+    const now = settledNode(this.#queries, path);
+    if (now === undefined) return;
     const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
     if (!isSame || isNewerStat(now.stat, stat)) return;
     const readAtMs = Date.now() + live.get().skewMs;
-    this.#queries.setQueryData<NodeView>(queryKey, { ...now, data, stat, readAtMs });
+    cacheNode(this.#queries, path, { ...now, data, stat, readAtMs });
     clearTimeout(this.#rereading);
     this.#rereading = undefined;
   }
@@ -248,17 +241,8 @@ export class TreeStore {
     this.#rereading = setTimeout(() => {
       this.#rereading = undefined;
       this.#rereadAtMs = performance.now();
-      void this.#readAgain(['node', this.#focus]);
+      if (this.#focus !== null) void refetchNodes(this.#queries, this.#focus);
     }, waitMs);
-  }
-
-  /** Refetches a query. Waits for an initial fetch in flight first, because its result may predate the change. */
-  async #readAgain(queryKey: readonly (string | null)[]): Promise<void> {
-    const fetching = this.#queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
-    // `invalidateQueries` does not restart an initial fetch, so wait for it. `fetch()` returns its pending promise.
-    const first = fetching.filter(({ state }) => state.data === undefined).map((query) => query.fetch());
-    await Promise.allSettled(first);
-    await this.#queries.invalidateQueries({ queryKey });
   }
 
   #look(): void {

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import type { Fault } from '@vivarium/contract';
-import { useState } from 'react';
+import { undoMutation, undoQuery } from '../api/undo.ts';
+import { useSubmit } from '../api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
 import { visible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
@@ -9,7 +9,6 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useUndoTexts } from './en.ts';
-import { undoApi } from './undo-api.ts';
 import css from './undo-dialog.module.css';
 
 export interface UndoDialogProps {
@@ -21,26 +20,19 @@ export interface UndoDialogProps {
 /** Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. */
 export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
   const ut = useUndoTexts();
-  const { data, error } = useQuery({
-    queryKey: ['undo', id],
-    queryFn: ({ signal }) => undoApi.view(id, signal),
-    gcTime: 0,
-  });
+  const { data, error } = useQuery(undoQuery(id));
   const draft = useGuardDraft(...(data?.steps.map(({ path }) => path) ?? []));
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [isSending, setSending] = useState(false);
-  const undo = async () => {
-    setSending(true);
-    setFault(null);
-    try {
-      const { job } = await undoApi.undo({ id, guard: draft.guard });
-      say(ut(job === null ? 'undone' : 'undoing'));
-      onDone();
-    } catch (problem) {
-      setFault(faultOf(problem));
-      setSending(false);
-    }
-  };
+  const { submit, isPending, fault } = useSubmit(undoMutation);
+  const undo = () =>
+    submit(
+      { id, guard: draft.guard },
+      {
+        onSuccess: ({ job }) => {
+          say(ut(job === null ? 'undone' : 'undoing'));
+          onDone();
+        },
+      },
+    );
   const shown = fault ?? (error === null ? null : faultOf(error));
   return (
     <Dialog title={ut('title')} onClose={onClose}>
@@ -68,7 +60,7 @@ export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
         </Button>
         <Button
           look="primary"
-          disabled={isSending || data === undefined || !draft.isReady}
+          disabled={isPending || data === undefined || !draft.isReady}
           onClick={() => void undo()}
         >
           {ut('undo')}

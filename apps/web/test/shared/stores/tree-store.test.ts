@@ -3,7 +3,7 @@ import type { ChildrenPage, NodeView, StatView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import { api } from '../../../src/shared/wire/api.ts';
+import * as treeApi from '../../../src/shared/api/tree.ts';
 
 const stat: StatView = {
   czxid: '0x1',
@@ -47,7 +47,7 @@ afterEach(() => {
 
 it('a child created while its folder loads keeps its stat', async () => {
   const read = pending();
-  vi.spyOn(api, 'children').mockReturnValue(read.promise);
+  vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(read.promise);
   const opened = store.open('/');
   changes.tell({ kind: 'znode', change: 'created', path: '/worker', stat: null });
   changes.tell({ kind: 'znode', change: 'stat', path: '/worker', stat });
@@ -59,7 +59,7 @@ it('a child created while its folder loads keeps its stat', async () => {
 
 it('a loaded stat is not replaced by an older one', async () => {
   const read = pending();
-  vi.spyOn(api, 'children').mockReturnValue(read.promise);
+  vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(read.promise);
   const opened = store.open('/');
   changes.tell({ kind: 'znode', change: 'stat', path: '/worker', stat });
   const listed = { ...stat, version: 1, mzxid: '0x2' };
@@ -77,7 +77,7 @@ it('a loaded stat is not replaced by an older one', async () => {
 
 it('a page of children that was read earlier does not undo newer stats', async () => {
   const read = pending();
-  vi.spyOn(api, 'children').mockReturnValue(read.promise);
+  vi.spyOn(treeApi, 'fetchChildren').mockReturnValue(read.promise);
   const opened = store.open('/');
   const folder = { ...stat, cversion: 1, numChildren: 2 };
   const child = { ...stat, version: 1 };
@@ -90,7 +90,7 @@ it('a page of children that was read earlier does not undo newer stats', async (
 
 it('a change reaches all pages of a folder that are loading', async () => {
   const [first, second] = [pending(), pending()];
-  vi.spyOn(api, 'children').mockReturnValueOnce(first.promise).mockReturnValueOnce(second.promise);
+  vi.spyOn(treeApi, 'fetchChildren').mockReturnValueOnce(first.promise).mockReturnValueOnce(second.promise);
   const [opened, more] = [store.open('/'), store.more('/')];
   changes.tell({ kind: 'znode', change: 'created', path: '/worker', stat: null });
   const empty = { path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 };

@@ -1,22 +1,23 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import type { AclView, Fault, NodeView } from '@vivarium/contract';
+import type { AclView, NodeView } from '@vivarium/contract';
 import { useState } from 'react';
+import { identityQuery } from '../../../shared/api/identity.ts';
+import { setTreeAclMutation } from '../../../shared/api/jobs.ts';
+import { invalidateNode, setAclMutation } from '../../../shared/api/tree.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
-import { jobsApi } from '../../../shared/jobs/jobs-api.ts';
-import { useJob, useJobEnd } from '../../../shared/jobs/use-job.ts';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 import { aclText, isMasked, PERMS, permsFor } from './perms.ts';
 
 /** Error codes for an ACL that would lock someone out. The user may override them. */
@@ -50,7 +51,7 @@ export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly 
 export function Identities({ acl }: { readonly acl: readonly AclView[] | null }) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const { data } = useQuery({ queryKey: ['identity'], queryFn: ({ signal }) => nodeApi.identity(signal) });
+  const { data } = useQuery(identityQuery);
   if (data === undefined) return null;
   const perms = permsFor(acl ?? [], data.identities);
   const may = PERMS.filter(({ bit }) => (perms & bit) !== 0).map(({ key }) => nt(key));
@@ -82,44 +83,41 @@ function AclEditor({ node, acl, onChange, onEnd }: AclEditorProps) {
   const guard = useGuardDraft(node.path);
   const [isBelow, setBelow] = useState(false);
   const [seen, setSeen] = useState(node.stat);
-  const [fault, setFault] = useState<Fault | null>(null);
   const [isSure, setSure] = useState(false);
-  const [jobId, setJobId] = useState<string | null>(null);
-  const job = useJob(jobId);
+  const single = useSubmit(setAclMutation);
+  const subtree = useJobSubmit(setTreeAclMutation);
+  const { job } = subtree;
+  const fault = single.fault ?? subtree.fault;
   const path = visible(node.path);
-  const reread = () => queries.invalidateQueries({ queryKey: ['node', node.path] });
-  useJobEnd(job, () => void reread());
+  useJobEnd(job, () => void invalidateNode(queries, node.path));
+  const clearFault = (): void => {
+    for (const each of [single, subtree]) if (each.fault !== null) each.reset();
+  };
   const change = (next: AclView[]): void => {
     setSure(false);
-    setFault(null);
+    clearFault();
     onChange(next);
   };
   const isLockOut = fault !== null && LOCK_OUTS.includes(fault.code);
-  const send = async (): Promise<void> => {
-    const sent = isSure ? { ...guard.guard, lockOut: true } : guard.guard;
-    setFault(null);
-    try {
-      if (isBelow) {
-        setJobId((await jobsApi.acl({ path: node.path, acl: [...acl], guard: sent })).id);
-        return;
-      }
-      const { aversion, czxid } = seen;
-      const { undo } = await nodeApi.setAcl({
-        path: node.path,
-        acl: [...acl],
-        aversion,
-        czxid,
-        guard: sent,
-      });
-      await reread();
-      offerUndo(nt('acl.done', { path }), undo, guard.guard);
-      onEnd();
-    } catch (error) {
-      const answer = faultOf(error);
-      setFault(answer);
-      // The error includes the znode's current stat. Show it, and use its version if the user retries.
-      if (answer.current) setSeen(answer.current.stat);
-    }
+  const send = (): Promise<boolean> => {
+    const body = {
+      path: node.path,
+      acl: [...acl],
+      guard: isSure ? { ...guard.guard, lockOut: true } : guard.guard,
+    };
+    clearFault();
+    if (isBelow) return subtree.submit(body);
+    return single.submit(
+      { ...body, aversion: seen.aversion, czxid: seen.czxid },
+      {
+        onSuccess: ({ undo }) => {
+          offerUndo(nt('acl.done', { path }), undo, guard.guard);
+          onEnd();
+        },
+        // The error includes the znode's current stat. Show it, and use its version if the user retries.
+        onError: ({ current }) => current && setSeen(current.stat),
+      },
+    );
   };
   const isWhole = acl.length > 0 && acl.every(({ scheme, id }) => id !== '' || scheme === 'auth');
   return (

@@ -1,17 +1,15 @@
-import type { Fault } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
+import { copyTreeMutation } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { jobsApi } from '../../../shared/jobs/jobs-api.ts';
-import { useJob, useJobEnd } from '../../../shared/jobs/use-job.ts';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { joinPath, nameOf, parentOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 
 export interface CopyDialogProps {
@@ -34,28 +32,21 @@ export function CopyDialog({ way, path, onClose, onDone }: CopyDialogProps) {
   const target = way === 'rename' ? joinPath(parentOf(path), typed) : typed;
   const kind = way === 'copy' ? 'copy' : 'move';
   const guard = useGuardDraft(target, ...(kind === 'move' ? [path] : []));
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [jobId, setJobId] = useState<string | null>(null);
-  const job = useJob(jobId);
+  const { submit: start, job, fault } = useJobSubmit(copyTreeMutation);
   useJobEnd(job, (ended) => {
     if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
     offerUndo(nt(`${kind}.done`, { path: visible(path), target: visible(target) }), ended.undo, guard.guard);
     onDone(target);
   });
   const isValid = target.startsWith('/') && target !== path && (way !== 'rename' || /^[^/]+$/.test(typed));
-  const submit = async (event: FormEvent): Promise<void> => {
+  const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!isValid || !guard.isReady || job !== undefined) return;
-    setFault(null);
-    try {
-      setJobId((await jobsApi.copy({ kind, path, target, guard: guard.guard })).id);
-    } catch (error) {
-      setFault(faultOf(error));
-    }
+    void start({ kind, path, target, guard: guard.guard });
   };
   return (
     <Dialog title={nt(`${way}.title`)} onClose={onClose}>
-      <form className={css.form} onSubmit={(event) => void submit(event)}>
+      <form className={css.form} onSubmit={submit}>
         <Field
           className={css.field}
           label={nt(way === 'rename' ? 'copy.name' : 'copy.target')}

@@ -1,5 +1,7 @@
-import { type AclView, CREATE_KINDS, type CreateKind, type Fault } from '@vivarium/contract';
+import { type AclView, CREATE_KINDS, type CreateKind } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
+import { createNodeMutation } from '../../../shared/api/tree.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -8,9 +10,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
-import { api } from '../../../shared/wire/api.ts';
 import { base64OfBytes, bytesOfText } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import { ALL_PERMS, aclText } from './perms.ts';
@@ -52,8 +52,7 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
   const [text, setText] = useState(kept?.text ?? '');
   const [ttlMs, setTtlMs] = useState(60_000);
   const [acl, setAcl] = useState<readonly AclView[] | null>(null);
-  const [isSending, setSending] = useState(false);
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit: create, isPending, fault } = useSubmit(createNodeMutation);
   const path = joinPath(parent, name);
   const guard = useGuardDraft(path);
   const isTtlWrong = isTtl(kind) && !(Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX);
@@ -63,14 +62,12 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
       : name === '' && !isSequential(kind)
         ? nt('create.needsName')
         : null;
-  const isReady = complaint === null && !isSending && !isTtlWrong && guard.isReady && acl?.length !== 0;
-  const submit = async (event: FormEvent): Promise<void> => {
+  const isReady = complaint === null && !isPending && !isTtlWrong && guard.isReady && acl?.length !== 0;
+  const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!isReady) return;
-    setSending(true);
-    setFault(null);
-    try {
-      const made = await api.create({
+    void create(
+      {
         path,
         data: base64OfBytes(bytesOfText(text)),
         kind,
@@ -78,14 +75,15 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
         ...(acl === null ? {} : { acl: [...acl] }),
         ...(name.includes('/') ? { parents: true } : {}),
         guard: guard.guard,
-      });
-      unsent = null;
-      offerUndo(nt('create.made', { path: visible(made.path) }), made.undo, guard.guard);
-      onMade(made.path);
-    } catch (error) {
-      setFault(faultOf(error));
-      setSending(false);
-    }
+      },
+      {
+        onSuccess: (made) => {
+          unsent = null;
+          offerUndo(nt('create.made', { path: visible(made.path) }), made.undo, guard.guard);
+          onMade(made.path);
+        },
+      },
+    );
   };
   const close = () => {
     unsent = { parent, name, kind, text };
@@ -93,7 +91,7 @@ export function CreateDialog({ parent, name: proposed, onClose, onMade }: Create
   };
   return (
     <Dialog title={nt('create.title')} onClose={close}>
-      <form className={css.form} onSubmit={(event) => void submit(event)}>
+      <form className={css.form} onSubmit={submit}>
         <p className={`mono ${css.note}`}>{nt('create.under', { path: visible(parent) })}</p>
         <div className={css.pair}>
           <Field

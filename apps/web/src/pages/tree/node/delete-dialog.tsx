@@ -1,5 +1,7 @@
-import type { Fault, NodeView } from '@vivarium/contract';
+import type { NodeView } from '@vivarium/contract';
 import { useState } from 'react';
+import { deleteNodeMutation } from '../../../shared/api/tree.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
@@ -7,9 +9,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
-import { api } from '../../../shared/wire/api.ts';
 import { bytesOfText } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
 import { DeleteTree } from './delete-tree.tsx';
@@ -46,29 +46,23 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
   const [seen, setSeen] = useState(node.stat);
-  const [isSending, setSending] = useState(false);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const submit = async (): Promise<void> => {
-    setSending(true);
-    setFault(null);
-    try {
-      const { version, czxid } = seen;
-      const { undo } = await api.delete({ path: node.path, version, czxid, guard: guard.guard });
-      offerUndo(nt('delete.done', { path: visible(node.path) }), undo, guard.guard);
-      onGone(node.path);
-    } catch (error) {
-      const answer = faultOf(error);
-      // The node has children now, so switch to deleting the subtree.
-      if (answer.code === 'NOTEMPTY') {
-        onChildren();
-        return;
-      }
-      setFault(answer);
-      // Show the current stat that came with the error. A retry then expects the version that the user now sees.
-      if (answer.current) setSeen(answer.current.stat);
-      setSending(false);
-    }
-  };
+  const { submit: remove, isPending, fault } = useSubmit(deleteNodeMutation);
+  const submit = () =>
+    remove(
+      { path: node.path, version: seen.version, czxid: seen.czxid, guard: guard.guard },
+      {
+        onSuccess: ({ undo }) => {
+          offerUndo(nt('delete.done', { path: visible(node.path) }), undo, guard.guard);
+          onGone(node.path);
+        },
+        onError: ({ code, current }) => {
+          // The node has children now, so switch to deleting the subtree.
+          if (code === 'NOTEMPTY') onChildren();
+          // Show the current stat that came with the error. A retry then expects the version that the user now sees.
+          else if (current) setSeen(current.stat);
+        },
+      },
+    );
   return (
     <>
       <p className={`mono ${css.op}`}>
@@ -84,7 +78,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         <Button onClick={onClose} autoFocus>
           {nt('delete.cancel')}
         </Button>
-        <IntentButton disabled={isSending || !guard.isReady} onClick={() => void submit()}>
+        <IntentButton disabled={isPending || !guard.isReady} onClick={() => void submit()}>
           {nt('delete.submit')}
         </IntentButton>
       </div>

@@ -1,19 +1,18 @@
-import { type Fault, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
+import { deleteTreeMutation, planDeleteMutation } from '../../../shared/api/jobs.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { JobCounts, JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { jobsApi } from '../../../shared/jobs/jobs-api.ts';
-import { useJob, useJobEnd, useJobItems } from '../../../shared/jobs/use-job.ts';
+import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { RawName } from './delete-dialog.tsx';
 import nodeCss from './node.module.css';
@@ -28,31 +27,22 @@ export interface DeleteTreeProps {
 export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
   const nt = useNodeTexts();
   const offerUndo = useOfferUndo();
-  const [planId, setPlanId] = useState<string | null>(null);
-  const [jobId, setJobId] = useState<string | null>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const plan = useJob(planId);
-  const job = useJob(jobId);
+  const planning = useJobSubmit(planDeleteMutation);
+  const deleting = useJobSubmit(deleteTreeMutation);
+  const plan = planning.job;
+  const { job } = deleting;
+  const fault = planning.fault ?? deleting.fault;
   const guard = useGuardDraft(path);
-  const attempt = async (run: () => Promise<void>): Promise<void> => {
-    setFault(null);
-    try {
-      await run();
-    } catch (error) {
-      setFault(faultOf(error));
-    }
+  const count = (): void => {
+    deleting.reset();
+    void planning.submit({ path });
   };
-  const look = () =>
-    attempt(async () => {
-      setJobId(null);
-      setPlanId((await jobsApi.deletePlan({ path })).id);
-    });
   const began = useRef(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: starts a single count when the dialog opens.
   useEffect(() => {
     if (began.current) return;
     began.current = true;
-    void look();
+    count();
   }, []);
   useJobEnd(job, (ended) => {
     if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
@@ -63,19 +53,16 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
     );
     onGone(path);
   });
-  const start = (typedName: string, ephemeralsToo: boolean) =>
-    attempt(async () => {
-      if (plan?.digest == null) return;
-      const { id, digest } = plan;
-      const started = await jobsApi.delete({
-        plan: id,
-        digest,
-        typedName,
-        ephemeralsToo,
-        guard: guard.guard,
-      });
-      setJobId(started.id);
+  const start = (typedName: string, ephemeralsToo: boolean): void => {
+    if (plan?.digest == null) return;
+    void deleting.submit({
+      plan: plan.id,
+      digest: plan.digest,
+      typedName,
+      ephemeralsToo,
+      guard: guard.guard,
     });
+  };
   const isStale = fault?.code === 'SUBTREE_CHANGED' || job?.fault?.code === 'SUBTREE_CHANGED';
   return (
     <>
@@ -97,7 +84,7 @@ export function DeleteTree({ path, onClose, onGone }: DeleteTreeProps) {
         </Questions>
       ) : (
         <div className={css.actions}>
-          {isStale ? <Button onClick={() => void look()}>{nt('delete.again')}</Button> : null}
+          {isStale ? <Button onClick={count}>{nt('delete.again')}</Button> : null}
           <Button onClick={onClose}>{job === undefined ? nt('delete.cancel') : nt('close')}</Button>
         </div>
       )}
@@ -130,7 +117,7 @@ interface QuestionsProps {
   readonly plan: JobView;
   readonly isReady: boolean;
   readonly onClose: () => void;
-  readonly onStart: (typedName: string, ephemeralsToo: boolean) => Promise<void>;
+  readonly onStart: (typedName: string, ephemeralsToo: boolean) => void;
   readonly children: React.ReactNode;
 }
 
@@ -162,7 +149,7 @@ function Questions({ plan, isReady, onClose, onStart, children }: QuestionsProps
       {children}
       <div className={css.actions}>
         <Button onClick={onClose}>{nt('delete.cancel')}</Button>
-        <IntentButton disabled={!mayStart} onClick={() => void onStart(typed, isSure)}>
+        <IntentButton disabled={!mayStart} onClick={() => onStart(typed, isSure)}>
           {nt('delete.start', { n: total })}
         </IntentButton>
       </div>

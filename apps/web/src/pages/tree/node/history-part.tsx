@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
 import { useState } from 'react';
+import { dataBeforeQuery, historyQuery } from '../../../shared/api/history.ts';
 import { formatStamp } from '../../../shared/i18n/format.ts';
-import { dataBefore, fetchHistory } from '../../../shared/past/node-history.ts';
 import { visible } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -30,11 +30,7 @@ export interface HistoryPartProps {
 export function HistoryPart({ node, canWrite, onRestore }: HistoryPartProps) {
   const nt = useNodeTexts();
   const [open, setOpen] = useState<string | null>(null);
-  const { data, error } = useQuery({
-    queryKey: ['history', node.path, node.stat.mzxid, node.stat.aversion],
-    queryFn: ({ signal }) => fetchHistory(node.path, signal),
-    staleTime: 0,
-  });
+  const { data, error } = useQuery(historyQuery(node));
   if (error !== null) {
     return (
       <div className={css.sheet}>
@@ -121,11 +117,7 @@ function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps
 /** Shows a version's data, as a diff if the data before it is known. */
 function DataChange({ history, version }: Pick<VersionProps, 'history' | 'version'>) {
   const nt = useNodeTexts();
-  const { data: before, isPending } = useQuery({
-    queryKey: ['data before', history.path, version.txn.zxid, version.version],
-    queryFn: ({ signal }) => dataBefore(history, history.versions.indexOf(version), signal),
-    gcTime: 0,
-  });
+  const { data: before, isPending } = useQuery(dataBeforeQuery(history, version));
   if (isPending) return <p className={css.soft}>{nt('history.reading')}</p>;
   return (
     <>

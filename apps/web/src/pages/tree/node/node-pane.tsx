@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { Plus, Trash2 } from 'lucide-react';
 import { useRef } from 'react';
+import { nodeQuery } from '../../../shared/api/tree.ts';
 import { useHold } from '../../../shared/guard/unlock-step.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatAge } from '../../../shared/i18n/format.ts';
@@ -16,7 +17,6 @@ import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { api } from '../../../shared/wire/api.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
@@ -38,15 +38,10 @@ export interface NodePaneProps {
   readonly onAct: (act: NodeAct, path: string) => void;
 }
 
-/** Fetches the selected node. It does not poll: changes reported by the WebSocket invalidate the query. */
-export function useNode(path: string) {
-  return useQuery({ queryKey: ['node', path], queryFn: ({ signal }) => api.node(path, signal) });
-}
-
 export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
   const nt = useNodeTexts();
   const { path, search, go } = usePlace();
-  const query = useNode(path);
+  const query = useQuery(nodeQuery(path));
   const block = useWriteBlock();
   const canWrite = block === null;
   const hold = useHold();

@@ -1,6 +1,8 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import type { Fault, NodeView, QuotaLimits, QuotaView } from '@vivarium/contract';
+import { useQuery } from '@tanstack/react-query';
+import type { NodeView, QuotaLimits, QuotaView } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
+import { quotaQuery, setQuotaMutation } from '../../../shared/api/quota.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
@@ -12,7 +14,6 @@ import { say } from '../../../shared/ui/toast.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 
 const FIELDS = ['nodesSoft', 'nodesHard', 'bytesSoft', 'bytesHard'] as const;
 type Limit = (typeof FIELDS)[number];
@@ -20,13 +21,7 @@ type Limit = (typeof FIELDS)[number];
 /** Shows the limits and the usage of a subtree. The quota may be set on an ancestor. */
 export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const nt = useNodeTexts();
-  const queries = useQueryClient();
-  const key = ['quota', node.path];
-  const { data, error } = useQuery({
-    queryKey: key,
-    queryFn: ({ signal }) => nodeApi.quota(node.path, signal),
-    staleTime: 0,
-  });
+  const { data, error } = useQuery(quotaQuery(node.path));
   if (error !== null) {
     return (
       <div className={css.sheet}>
@@ -50,12 +45,7 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
         <Bars quota={data} />
         <p className={css.soft}>{nt('quota.note')}</p>
         {isAbove || node.path === '/' ? null : (
-          <Limits
-            key={JSON.stringify(data.limits)}
-            quota={data}
-            canWrite={canWrite}
-            onDone={(next) => queries.setQueryData(key, next)}
-          />
+          <Limits key={JSON.stringify(data.limits)} quota={data} canWrite={canWrite} />
         )}
       </div>
     </section>
@@ -101,24 +91,19 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
 interface LimitsProps {
   readonly quota: QuotaView;
   readonly canWrite: boolean;
-  readonly onDone: (quota: QuotaView) => void;
 }
 
-function Limits({ quota, canWrite, onDone }: LimitsProps) {
+function Limits({ quota, canWrite }: LimitsProps) {
   const nt = useNodeTexts();
   // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
   const guard = useGuardDraft('/zookeeper/quota');
   const [typed, setTyped] = useState<Record<Limit, string>>(() => textsOf(quota.limits));
-  const [fault, setFault] = useState<Fault | null>(null);
-  const send = async (limits: QuotaLimits | null): Promise<void> => {
-    setFault(null);
-    try {
-      onDone(await nodeApi.setQuota({ path: quota.path, limits, guard: guard.guard }));
-      say(nt(limits === null ? 'quota.gone' : 'quota.set'));
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
+  const { submit: setQuota, fault } = useSubmit(setQuotaMutation);
+  const send = (limits: QuotaLimits | null) =>
+    setQuota(
+      { path: quota.path, limits, guard: guard.guard },
+      { onSuccess: () => say(nt(limits === null ? 'quota.gone' : 'quota.set')) },
+    );
   const limits = limitsOf(typed);
   const isReady = canWrite && guard.isReady;
   const submit = (event: FormEvent): void => {

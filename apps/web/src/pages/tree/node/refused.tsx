@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Fault } from '@vivarium/contract';
+import { nodeAccessQuery } from '../../../shared/api/tree.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -8,7 +9,6 @@ import { Identities } from './acl-part.tsx';
 import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 import { StatTable } from './stat-table.tsx';
 
 export interface RefusedProps {
@@ -46,10 +46,7 @@ export function Refused({ path, fault, canWrite, onGo, onCreate }: RefusedProps)
 /** Shows the current ACL and the dashboard's identities, and offers to authenticate as another user. */
 function NoAccess({ path, fault }: { readonly path: string; readonly fault: Fault }) {
   const nt = useNodeTexts();
-  const { data } = useQuery({
-    queryKey: ['access', path],
-    queryFn: ({ signal }) => nodeApi.access(path, signal),
-  });
+  const { data } = useQuery(nodeAccessQuery(path));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <section className={css.refused} tabIndex={0} aria-label={nt('access.label')} data-testid="refused">

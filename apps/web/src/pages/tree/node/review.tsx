@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { lazy } from 'react';
+import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { type GuardDraft, GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -11,7 +12,6 @@ import { useNodeTexts } from '../en.ts';
 import { charsetOf, type Language } from './decode/views.ts';
 import { isJson } from './json-layout.ts';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 
 const CodeDiff = lazy(async () => ({
   default: (await fetched(() => import('./code/code-diff.tsx'))).CodeDiff,
@@ -56,12 +56,7 @@ export function Review({ draft, path, language, guard }: ReviewProps) {
 /** Says how many sessions the write will notify. */
 function Told({ path }: { readonly path: string }) {
   const nt = useNodeTexts();
-  const { data } = useQuery({
-    queryKey: ['znode sessions', path, 'review'],
-    queryFn: ({ signal }) => nodeApi.sessions(path, signal),
-    staleTime: 0,
-    gcTime: 0,
-  });
+  const { data } = useQuery(freshNodeSessionsQuery(path));
   if (data === undefined) return null;
   const { watchedBy } = data;
   return (

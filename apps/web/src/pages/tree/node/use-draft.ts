@@ -1,14 +1,13 @@
-import { useQueryClient } from '@tanstack/react-query';
-import { type Fault, type NodeView, UNDO_OFFER_MS, type WriteGuard } from '@vivarium/contract';
+import { type NodeView, UNDO_OFFER_MS, type WriteGuard } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
+import { setDataMutation } from '../../../shared/api/tree.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import type { View } from '../../../shared/url/tree-search.ts';
-import { api } from '../../../shared/wire/api.ts';
 import { base64OfBytes } from '../../../shared/wire/bytes.ts';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import type { Charset } from './decode/charsets.ts';
 import { draftOf, draftState, rebased } from './draft.ts';
@@ -18,11 +17,10 @@ export type Step = 'edit' | 'review' | 'saving';
 /** Manages the draft of a node: editing, conflicts and saving. */
 export function useDraft(node: NodeView, text: string, view: View, charset: Charset) {
   const nt = useNodeTexts();
-  const queries = useQueryClient();
   const offerUndo = useOfferUndo();
   const [draft, setDraftState] = useState<Draft>(() => drafts.get(node.path) ?? draftOf(node, text, view));
   const [step, setStep] = useState<Step>('edit');
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit, fault, reset } = useSubmit(setDataMutation);
   const setDraft = (next: Draft): void => {
     if (next.text === next.baseText) drafts.delete(node.path);
     else drafts.set(node.path, next);
@@ -36,26 +34,22 @@ export function useDraft(node: NodeView, text: string, view: View, charset: Char
     const bytes = charset.encode(draft.text);
     if (bytes === null) return;
     setStep('saving');
-    setFault(null);
     const data = base64OfBytes(bytes);
     const { baseVersion: version, baseCzxid: czxid } = draft;
-    try {
-      const { stat, undo } = await api.set({ path: node.path, data, version, czxid, guard });
-      drafts.delete(node.path);
-      queries.setQueryData<NodeView>(['node', node.path], (now) => now && { ...now, data, stat });
-      setDraftState(draftOf({ ...node, data, stat }, draft.text, view));
-      offerUndo(nt('editor.saved', { version: stat.version }), undo, guard);
-    } catch (error) {
-      const answer = faultOf(error);
-      setFault(answer);
-      if (answer.current) queries.setQueryData<NodeView>(['node', node.path], answer.current);
-      else if (answer.code === 'UNKNOWN_OUTCOME')
-        void queries.invalidateQueries({ queryKey: ['node', node.path] });
-    }
+    await submit(
+      { path: node.path, data, version, czxid, guard },
+      {
+        onSuccess: ({ stat, undo }) => {
+          drafts.delete(node.path);
+          setDraftState(draftOf({ ...node, data, stat }, draft.text, view));
+          offerUndo(nt('editor.saved', { version: stat.version }), undo, guard);
+        },
+      },
+    );
     setStep('edit');
   };
   const settle = (next: Draft): void => {
-    setFault(null);
+    reset();
     setStep('edit');
     setDraft(next);
   };

@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { BlindSpot, NodeView } from '@vivarium/contract';
+import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { useExplain } from '../../../shared/i18n/language.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
-import { nodeApi } from './node-api.ts';
 
 /**
  * Shows the sessions that own or watch a znode. They are fetched only when the user opens this part, because `wchc` is
@@ -14,11 +14,7 @@ import { nodeApi } from './node-api.ts';
  */
 export function WatchesPart({ node }: { readonly node: NodeView }) {
   const nt = useNodeTexts();
-  const { data, error, refetch, isFetching } = useQuery({
-    queryKey: ['znode sessions', node.path],
-    queryFn: ({ signal }) => nodeApi.sessions(node.path, signal),
-    staleTime: 0,
-  });
+  const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));
   if (error !== null) return <Inset>{<FaultNote fault={faultOf(error)} />}</Inset>;
   if (data === undefined) return <p className={css.wait}>{nt('watches.reading')}</p>;
   const { owner, watchedBy, blind } = data;

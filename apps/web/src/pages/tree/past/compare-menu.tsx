@@ -1,9 +1,9 @@
-import { skipToken, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
+import { momentQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { type Language, useLanguage } from '../../../shared/i18n/language.ts';
-import { pastApi } from '../../../shared/past/past-api.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
@@ -18,10 +18,7 @@ const STEPS = { minute: 60_000, tenMinutes: 600_000, hour: 3_600_000, day: 86_40
 export function useLater(): PastMoment | null {
   const { search } = usePlace();
   const later = search.with;
-  const { data } = useQuery({
-    queryKey: ['moment', later],
-    queryFn: later === undefined ? skipToken : ({ signal }) => pastApi.moment(later, signal),
-  });
+  const { data } = useQuery(momentQuery(later ?? null));
   return later === undefined ? null : (data?.txn ?? null);
 }
 

@@ -1,23 +1,23 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
+import { deletedHistoryQuery } from '../../../shared/api/history.ts';
+import { pastNodeQuery } from '../../../shared/api/past.ts';
+import { nodeQuery } from '../../../shared/api/tree.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
-import { fetchHistory } from '../../../shared/past/node-history.ts';
 import { useSettled } from '../../../shared/past/use-settled.ts';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { utf8 } from '../node/decode/charsets.ts';
-import { useNode } from '../node/node-pane.tsx';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
-import { usePastNode } from './past-node.ts';
 
 /** Returns the znode's current state: `gone` if it does not exist, undefined while its state is unknown. */
 export function useNow(path: string): NodeView | 'gone' | undefined {
-  const { data, error } = useNode(path);
+  const { data, error } = useQuery(nodeQuery(path));
   if (error !== null && faultOf(error).code === 'NONODE') return 'gone';
   return data;
 }
@@ -39,7 +39,7 @@ export function NowPart({ then, moment }: { readonly then: NodeView; readonly mo
 export function LaterPart({ then, later }: { readonly then: NodeView; readonly later: PastMoment }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
-  const { data, error } = usePastNode(then.path, later);
+  const { data, error } = useQuery(pastNodeQuery(later.zxid, then.path));
   const isGone = error !== null && faultOf(error).code === 'NONODE';
   if (data === undefined && !isGone) return null;
   const time = momentText(later, language);
@@ -62,12 +62,7 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
   const t = usePastTreeTexts();
   const language = useLanguage();
   const settled = useSettled(path);
-  const { data } = useQuery({
-    enabled: path === settled,
-    queryKey: ['history', path, 'gone', moment.zxid],
-    queryFn: ({ signal }) => fetchHistory(path, signal),
-    staleTime: 0,
-  });
+  const { data } = useQuery({ ...deletedHistoryQuery(path, moment.zxid), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
   return (
     <div className={css.gone}>

@@ -1,4 +1,6 @@
+import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
+import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
@@ -17,7 +19,6 @@ import { StatTable } from '../node/stat-table.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
-import { usePastNode } from './past-node.ts';
 import { RestoreActs, type Restoring } from './restore-acts.tsx';
 
 const PARTS = ['data', 'stat', 'acl'] as const;
@@ -34,7 +35,7 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
   const nt = useNodeTexts();
   const language = useLanguage();
   const { path, search, go } = usePlace();
-  const { data: then, error } = usePastNode(path, moment);
+  const { data: then, error } = useQuery(pastNodeQuery(moment.zxid, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
   const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
   const fault = error === null ? null : faultOf(error);

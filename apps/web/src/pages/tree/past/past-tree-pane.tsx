@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useSyncExternalStore } from 'react';
+import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
-import { pastApi } from '../../../shared/past/past-api.ts';
 import type { Row } from '../../../shared/stores/known.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -16,7 +16,6 @@ import { TreeRows } from '../tree-rows.tsx';
 import { CompareMenu, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
-import { usePastNode } from './past-node.ts';
 import { RestoreActs, type Restoring } from './restore-acts.tsx';
 
 export interface PastTreePaneProps {
@@ -82,7 +81,7 @@ interface DockProps {
 
 /** Restore buttons below the tree, for phones, where the znode's detail pane is hidden. */
 function Dock({ path, moment, onRestore }: DockProps) {
-  const { data: node } = usePastNode(path, moment);
+  const { data: node } = useQuery(pastNodeQuery(moment.zxid, path));
   return node === undefined ? null : <RestoreActs node={node} moment={moment} onRestore={onRestore} />;
 }
 
@@ -93,11 +92,7 @@ function isDifferent(row: Row): boolean {
 /** Shows how many znodes in the whole tree were removed, changed or added since `zxid`. */
 function Sum({ zxid, later }: { readonly zxid: string; readonly later: string | null }) {
   const t = usePastTreeTexts();
-  const { data } = useQuery({
-    queryKey: ['past changes', zxid, later, '/'],
-    queryFn: ({ signal }) => pastApi.changes(zxid, later, '/', signal),
-    staleTime: 0,
-  });
+  const { data } = useQuery(pastChangesQuery(zxid, later, '/'));
   const { removed = 0, changed = 0, added = 0 } = data ?? {};
   return (
     <span className={css.counts} data-testid="past-counts">

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView, PastChanges } from '@vivarium/contract';
 import { Undo2 } from 'lucide-react';
-import { pastApi } from '../../../shared/past/past-api.ts';
+import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -31,11 +31,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   const block = useWriteBlock();
   const now = useNow(node.path);
   const { path, stat } = node;
-  const { data: changes } = useQuery({
-    queryKey: ['past changes', moment.zxid, null, path],
-    queryFn: ({ signal }) => pastApi.changes(moment.zxid, null, path, signal),
-    staleTime: 0,
-  });
+  const { data: changes } = useQuery(pastChangesQuery(moment.zxid, null, path));
   if (ownerKind(stat.ephemeralOwner) === 'session')
     return <p className={css.soft}>{t('restore.ephemeral')}</p>;
   if (changes === undefined || now === undefined) return null;

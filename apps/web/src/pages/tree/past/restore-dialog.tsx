@@ -1,16 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
-import { type Fault, type RestorePlan, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type RestorePlan, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
+import { pastNodeQuery, restoreMutation, restorePlanQuery } from '../../../shared/api/past.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatBytes, formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { useJob, useJobEnd } from '../../../shared/jobs/use-job.ts';
-import { pastApi } from '../../../shared/past/past-api.ts';
+import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
-import { noteJob } from '../../../shared/stores/live.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { Diff } from '../../../shared/ui/diff.tsx';
@@ -25,7 +24,6 @@ import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';
 import { useNow } from './now-part.tsx';
 import pastCss from './past.module.css';
-import { usePastNode } from './past-node.ts';
 
 export interface RestoreDialogProps {
   readonly path: string;
@@ -41,41 +39,20 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const language = useLanguage();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(path);
-  const [jobId, setJobId] = useState<string | null>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const job = useJob(jobId);
-  const {
-    data: plan,
-    error,
-    refetch,
-  } = useQuery({
-    queryKey: ['restore plan', moment.zxid, path, isWhole],
-    queryFn: ({ signal }) => pastApi.restorePlan(moment.zxid, path, isWhole, signal),
-    staleTime: 0,
-    gcTime: 0,
-  });
+  const { submit, job, isPending, fault, reset } = useJobSubmit(restoreMutation);
+  const { data: plan, error, refetch } = useQuery(restorePlanQuery(moment.zxid, path, isWhole));
   useJobEnd(job, (ended) => {
     const n = countOf(ended, 'created') + countOf(ended, 'changed');
     if (ended.state !== 'done' || countOf(ended, 'failed') > 0) return;
     offerUndo(t('dialog.done', { n, path: visible(path) }), ended.undo, guard.guard);
     onDone();
   });
-  const start = async (typedName: string): Promise<void> => {
+  const start = (typedName: string): void => {
     if (plan === undefined) return;
-    setFault(null);
-    try {
-      const { at, digest } = plan;
-      const body = { path, at, below: isWhole, digest, typedName, guard: guard.guard };
-      const result = await pastApi.restore(body);
-      noteJob(result.job);
-      setJobId(result.job.id);
-    } catch (refusal) {
-      setFault(faultOf(refusal));
-    }
+    void submit({ path, at: plan.at, below: isWhole, digest: plan.digest, typedName, guard: guard.guard });
   };
   const again = (): void => {
-    setFault(null);
-    setJobId(null);
+    reset();
     void refetch();
   };
   const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
@@ -96,7 +73,13 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
       {error === null ? null : <FaultNote fault={faultOf(error)} />}
       {fault === null ? null : <FaultNote fault={fault} />}
       {job === undefined && plan !== undefined && writes > 0 && !isStale ? (
-        <Questions path={path} writes={writes} isReady={guard.isReady} onClose={onClose} onStart={start}>
+        <Questions
+          path={path}
+          writes={writes}
+          isReady={guard.isReady && !isPending}
+          onClose={onClose}
+          onStart={start}
+        >
           <GuardFields draft={guard} />
         </Questions>
       ) : (
@@ -163,7 +146,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
   const t = usePastTreeTexts();
   const language = useLanguage();
   const now = useNow(path);
-  const { data: then } = usePastNode(path, moment);
+  const { data: then } = useQuery(pastNodeQuery(moment.zxid, path));
   if (now === undefined || now === 'gone' || then === undefined) return null;
   const { version, mtimeMs } = now.stat;
   const [before, after] = [utf8.decode(bytesOfBase64(now.data)), utf8.decode(bytesOfBase64(then.data))];
@@ -186,21 +169,15 @@ interface QuestionsProps {
   readonly writes: number;
   readonly isReady: boolean;
   readonly onClose: () => void;
-  readonly onStart: (typedName: string) => Promise<void>;
+  readonly onStart: (typedName: string) => void;
   readonly children: ReactNode;
 }
 
 function Questions({ path, writes, isReady, onClose, onStart, children }: QuestionsProps) {
   const t = usePastTreeTexts();
   const [typed, setTyped] = useState('');
-  const [isBusy, setBusy] = useState(false);
   const name = nameOf(path);
   const needsName = writes > TYPED_NAME_ABOVE;
-  const submit = async (): Promise<void> => {
-    setBusy(true);
-    await onStart(typed);
-    setBusy(false);
-  };
   return (
     <>
       {needsName ? (
@@ -214,10 +191,7 @@ function Questions({ path, writes, isReady, onClose, onStart, children }: Questi
       {children}
       <div className={css.actions}>
         <Button onClick={onClose}>{t('dialog.cancel')}</Button>
-        <IntentButton
-          disabled={isBusy || !isReady || (needsName && typed !== name)}
-          onClick={() => void submit()}
-        >
+        <IntentButton disabled={!isReady || (needsName && typed !== name)} onClick={() => onStart(typed)}>
           {t('dialog.submit', { n: writes })}
         </IntentButton>
       </div>

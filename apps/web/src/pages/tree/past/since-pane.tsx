@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { PastChanges } from '@vivarium/contract';
+import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
-import { pastApi } from '../../../shared/past/past-api.ts';
 import { lineageOf, visible } from '../../../shared/path.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -34,11 +34,7 @@ export function SincePane({ moment, later }: SincePaneProps) {
     ...(top === '/' ? {} : { path: top }),
     ...(atMs === null ? {} : searchOfTime(atMs, later?.atMs ?? Date.now() + live.get().skewMs)),
   };
-  const { data } = useQuery({
-    queryKey: ['past changes', moment.zxid, later?.zxid ?? null, top],
-    queryFn: ({ signal }) => pastApi.changes(moment.zxid, later?.zxid ?? null, top, signal),
-    staleTime: 0,
-  });
+  const { data } = useQuery(pastChangesQuery(moment.zxid, later?.zxid ?? null, top));
   return (
     <Pane
       title={later === null ? t('since.title') : t('since.until', { time: momentText(later, language) })}

@@ -1,5 +1,7 @@
-import { type Fault, IMPORT_NOTES, type UploadResult } from '@vivarium/contract';
+import { IMPORT_NOTES, type UploadResult } from '@vivarium/contract';
 import { useState } from 'react';
+import { importMutation, planImportMutation, uploadMutation } from '../../../shared/api/transfer.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
@@ -7,8 +9,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { jobsApi } from '../../../shared/jobs/jobs-api.ts';
-import { useJob, useJobEnd, useJobItems } from '../../../shared/jobs/use-job.ts';
+import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
@@ -16,9 +17,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
-import { faultOf } from '../../../shared/wire/fault.ts';
 import own from './transfer.module.css';
-import { upload } from './upload.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 
@@ -34,45 +33,36 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
   const tt = useTranslate();
   const offerUndo = useOfferUndo();
   const [file, setFile] = useState<File | null>(null);
-  const [sent, setSent] = useState<UploadResult | null>(null);
   const [share, setShare] = useState<number | null>(null);
   const [target, setTarget] = useState<string | null>(null);
-  const [planId, setPlanId] = useState<string | null>(null);
-  const [jobId, setJobId] = useState<string | null>(null);
   const [overwrite, setOverwrite] = useState(false);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const plan = useJob(planId);
-  const job = useJob(jobId);
+  const uploading = useSubmit(uploadMutation);
+  const planning = useJobSubmit(planImportMutation);
+  const importing = useJobSubmit(importMutation);
+  const sent = uploading.data ?? null;
+  const plan = planning.job;
+  const { job } = importing;
+  const fault = uploading.fault ?? planning.fault ?? importing.fault;
   const items = useJobItems(job === undefined ? plan : job);
   const guard = useGuardDraft(plan?.target ?? target ?? path);
   useJobEnd(job, (ended) => {
     if (ended.state === 'done') offerUndo(t('import.done', { n: written(ended) }), ended.undo, guard.guard);
   });
-  const attempt = async (run: () => Promise<void>): Promise<void> => {
-    setFault(null);
-    try {
-      await run();
-    } catch (error) {
-      setFault(faultOf(error));
-    }
+  const makePlan = ({ upload, root, format }: UploadResult): Promise<boolean> => {
+    // Paths in plain JSON or YAML are relative. By default, import them below the dialog's znode, `path`.
+    const isRelative = root === '/' && ['json', 'yaml'].includes(format ?? '');
+    return planning.submit({ upload, target: target ?? (isRelative ? path : root) });
+  };
+  const compare = async (): Promise<void> => {
+    if (file === null) return;
+    planning.reset();
+    importing.reset();
+    setShare(0);
+    await (sent === null
+      ? uploading.submit({ file, onProgress: setShare }, { onSuccess: makePlan })
+      : makePlan(sent));
     setShare(null);
   };
-  const compare = () =>
-    attempt(async () => {
-      if (file === null) return;
-      setShare(0);
-      const result = sent ?? (await upload(file, setShare));
-      setSent(result);
-      // Paths in plain JSON or YAML are relative. By default, import them below the dialog's znode, `path`.
-      const isRelative = result.root === '/' && ['json', 'yaml'].includes(result.format ?? '');
-      const wanted = target ?? (isRelative ? path : result.root);
-      setPlanId((await jobsApi.importPlan({ upload: result.upload, target: wanted })).id);
-    });
-  const start = () =>
-    attempt(async () => {
-      if (planId === null) return;
-      setJobId((await jobsApi.import({ plan: planId, overwrite, guard: guard.guard })).id);
-    });
   const fileFault = fault === null ? null : fileFaultText(fault, t);
   const changes = countOf(plan, 'change');
   const writes = countOf(plan, 'create') + (overwrite ? changes : 0);
@@ -97,7 +87,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
               accept=".jsonl,.ndjson,.json,.yaml,.yml,.txt,.properties,.gz"
               onChange={(event) => {
                 setFile(event.target.files?.[0] ?? null);
-                setSent(null);
+                uploading.reset();
               }}
             />
           </label>
@@ -147,11 +137,11 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
           </Button>
         ) : job === undefined ? (
           <>
-            <Button onClick={() => setPlanId(null)}>{t('import.another')}</Button>
+            <Button onClick={planning.reset}>{t('import.another')}</Button>
             <Button
               look="primary"
               disabled={!isPlanned || writes === 0 || !guard.isReady}
-              onClick={() => void start()}
+              onClick={() => void importing.submit({ plan: plan.id, overwrite, guard: guard.guard })}
             >
               {t('import.start', { n: writes })}
             </Button>

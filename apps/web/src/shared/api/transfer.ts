@@ -1,0 +1,60 @@
+import { mutationOptions } from '@tanstack/react-query';
+import {
+  type ExportBody,
+  FAULT_TEXTS,
+  type Fault,
+  type ImportBody,
+  type ImportPlanBody,
+  UPLOAD_TYPE,
+  type UploadResult,
+} from '@vivarium/contract';
+import { postAddress } from '../wire/address.ts';
+import { post } from '../wire/call.ts';
+import { ApiFault } from '../wire/fault.ts';
+import { keyHeaders } from '../wire/key.ts';
+
+export const exportMutation = mutationOptions({
+  mutationFn: (body: ExportBody) => post('/api/transfer/export', body),
+});
+
+interface Upload {
+  readonly file: Blob;
+  /** Called with the share of the file that has been sent, from 0 to 1. */
+  readonly onProgress: (share: number) => void;
+}
+
+export const uploadMutation = mutationOptions({
+  mutationFn: ({ file, onProgress }: Upload) => upload(file, onProgress),
+});
+
+export const planImportMutation = mutationOptions({
+  mutationFn: (body: ImportPlanBody) => post('/api/transfer/import-plan', body),
+});
+
+export const importMutation = mutationOptions({
+  mutationFn: (body: ImportBody) => post('/api/transfer/import', body),
+});
+
+/** Uploads a file with XMLHttpRequest, because `fetch` cannot report upload progress. Rejects with `ApiFault`. */
+function upload(file: Blob, onProgress: (share: number) => void): Promise<UploadResult> {
+  return new Promise((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    const fail = (fault: Fault, status?: number) => reject(new ApiFault(fault, status));
+    request.open('POST', postAddress('/api/transfer/upload'));
+    request.setRequestHeader('content-type', UPLOAD_TYPE);
+    for (const [name, value] of Object.entries(keyHeaders())) request.setRequestHeader(name, value);
+    request.responseType = 'json';
+    request.upload.onprogress = ({ loaded, total }) => onProgress(total === 0 ? 1 : loaded / total);
+    request.onerror = () => fail({ code: 'UNREACHABLE', ...FAULT_TEXTS.UNREACHABLE });
+    request.onload = () => {
+      if (request.status === 200) resolve(request.response as UploadResult);
+      else if (isFault(request.response)) fail(request.response, request.status);
+      else fail({ code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL });
+    };
+    request.send(file);
+  });
+}
+
+function isFault(body: unknown): body is Fault {
+  return typeof body === 'object' && body !== null && 'code' in body && 'meaning' in body;
+}

@@ -1,0 +1,117 @@
+import {
+  keepPreviousData,
+  mutationOptions,
+  type QueryClient,
+  type QueryKey,
+  queryOptions,
+} from '@tanstack/react-query';
+import type { AclBody, CreateBody, DeleteBody, NodeView, SetBody } from '@vivarium/contract';
+import type { Query } from '../wire/address.ts';
+import { get, post } from '../wire/call.ts';
+import { faultOf } from '../wire/fault.ts';
+
+const NODES = ['node'] as const;
+const NODE_ACCESS = ['node access'] as const;
+
+/** Fetches a znode, at the past time `at` or, if that is null, from the live tree. */
+export const fetchNode = (path: string, at: string | null, signal?: AbortSignal) =>
+  get('/api/tree/node', { path, at }, signal);
+
+/** Fetches a znode of another ensemble than the one that the page shows. */
+export const fetchNodeOf = (ensemble: string, path: string) =>
+  get('/api/tree/node', { path }, undefined, ensemble);
+
+export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
+
+/** Fetches the data of several znodes in one request. */
+export const fetchData = (paths: string[], at: string | null) =>
+  post('/api/tree/data', at === null ? { paths } : { paths, at });
+
+/** A znode of the live tree. It is not polled: changes reported by the WebSocket invalidate it. */
+export const nodeQuery = (path: string) =>
+  queryOptions({ queryKey: [...NODES, path], queryFn: ({ signal }) => fetchNode(path, null, signal) });
+
+/** The ACL and stat of a znode whose data may not be read. */
+export const nodeAccessQuery = (path: string) =>
+  queryOptions({
+    queryKey: [...NODE_ACCESS, path],
+    queryFn: ({ signal }) => get('/api/tree/access', { path }, signal),
+  });
+
+export const nodesByNameQuery = (name: string) =>
+  queryOptions({
+    queryKey: ['nodes by name', name],
+    queryFn: ({ signal }) => get('/api/tree/find', { name }, signal),
+    enabled: name !== '',
+    placeholderData: keepPreviousData,
+    staleTime: 5_000,
+  });
+
+export const largestNodesQuery = queryOptions({
+  queryKey: ['largest nodes'],
+  queryFn: ({ signal }) => get('/api/tree/largest', {}, signal),
+});
+
+/** Returns a cached znode; undefined while it is being fetched, because the response would overwrite any update. */
+export function settledNode(queries: QueryClient, path: string): NodeView | undefined {
+  const { queryKey } = nodeQuery(path);
+  return queries.isFetching({ queryKey }) > 0 ? undefined : queries.getQueryData(queryKey);
+}
+
+export function cacheNode(queries: QueryClient, path: string, node: NodeView): void {
+  queries.setQueryData(nodeQuery(path).queryKey, node);
+}
+
+export const invalidateNode = (queries: QueryClient, path: string) =>
+  queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey });
+
+/** Invalidates everything whose answer depends on the identities of the dashboard's ZooKeeper session. */
+export function invalidateNodeAccess(queries: QueryClient): void {
+  for (const queryKey of [NODE_ACCESS, NODES]) void queries.invalidateQueries({ queryKey });
+}
+
+/**
+ * Refetches the znode at `path`, or all znodes, after a change. Waits for an initial fetch in flight first, because its
+ * result may predate the change.
+ */
+export async function refetchNodes(queries: QueryClient, path?: string): Promise<void> {
+  const queryKey: QueryKey = path === undefined ? NODES : nodeQuery(path).queryKey;
+  const fetching = queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
+  // `invalidateQueries` does not restart an initial fetch, so wait for it. `fetch()` returns its pending promise.
+  const first = fetching.filter(({ state }) => state.data === undefined).map((query) => query.fetch());
+  await Promise.allSettled(first);
+  await queries.invalidateQueries({ queryKey });
+}
+
+/** Invalidates nothing: the WebSocket reports the new znode. */
+export const createNodeMutation = mutationOptions({
+  mutationFn: (body: CreateBody) => post('/api/tree/create', body),
+});
+
+/** Invalidates nothing: the WebSocket reports the deletion. */
+export const deleteNodeMutation = mutationOptions({
+  mutationFn: (body: DeleteBody) => post('/api/tree/delete', body),
+});
+
+export const setDataMutation = mutationOptions({
+  mutationFn: (body: SetBody) => post('/api/tree/set', body),
+  onSuccess: ({ stat }, { path, data }, _, { client }) => {
+    client.setQueryData(nodeQuery(path).queryKey, (now) => now && { ...now, data, stat });
+  },
+  onError: (error, { path }, _, { client }) => {
+    const { current, code } = faultOf(error);
+    if (current) cacheNode(client, path, current);
+    else if (code === 'UNKNOWN_OUTCOME') void invalidateNode(client, path);
+  },
+});
+
+/** Stays pending until the znode has been read again, so that the old ACL is never shown after the editor closes. */
+export const setAclMutation = mutationOptions({
+  mutationFn: (body: AclBody) => post('/api/tree/acl', body),
+  onSuccess: (_result, { path }, _, { client }) => invalidateNode(client, path),
+});
+
+/** Reads a masked znode. It is no query, because each read is audited and the data must not be cached. */
+export const revealNodeMutation = mutationOptions({
+  mutationFn: (path: string) => get('/api/tree/node', { path, reveal: 'true' }),
+});
