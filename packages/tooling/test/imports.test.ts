@@ -173,6 +173,30 @@ describe.each(Object.entries(LAYERS))('layers of %s', (root, layers) => {
   });
 });
 
+describe('requests of the page', () => {
+  const API = 'apps/web/src/shared/api/';
+  const page = sources.filter((file) => file.startsWith('apps/web/src/'));
+  const outside = page.filter(
+    (file) => !file.startsWith(API) && !file.startsWith('apps/web/src/shared/wire/'),
+  );
+
+  it('are sent only by the resource modules', () => {
+    expect(
+      outside.filter((file) => importsOf(file).some((target) => target.endsWith('/wire/call.ts'))),
+    ).toEqual([]);
+    expect(outside.filter((file) => /['"`]\/api\/|\bXMLHttpRequest\b/.test(code(file)))).toEqual([]);
+  });
+
+  it('have their query keys only in the resource modules', () => {
+    const KEYS = /\b(queryKey|[gs]etQuer(y|ies)Data|(invalidate|refetch|remove|reset)Queries)\b/;
+    expect(outside.filter((file) => KEYS.test(code(file)))).toEqual([]);
+  });
+
+  it('run mutations only through useSubmit, which never sends one twice', () => {
+    expect(page.filter((file) => /\buseMutation\b/.test(code(file)))).toEqual([`${API}use-submit.ts`]);
+  });
+});
+
 describe('pure packages', () => {
   const pure = sources.filter((file) => PURE.includes(roomOf(file)));
 

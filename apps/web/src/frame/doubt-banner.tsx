@@ -1,16 +1,14 @@
-import type { Fault, TreeDoubt } from '@vivarium/contract';
+import type { TreeDoubt } from '@vivarium/contract';
 import { ShieldAlert } from 'lucide-react';
-import { useState } from 'react';
 import { useGuardTexts } from '../shared/guard/en.ts';
 import css from '../shared/guard/guard.module.css';
-import { guardApi } from '../shared/guard/guard-api.ts';
+import { useGuardChange } from '../shared/guard/use-guard-change.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { visible } from '../shared/path.ts';
 import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { faultOf } from '../shared/wire/fault.ts';
 
 /**
  * Banner shown when the ensemble's znode tree does not match the one that the dashboard saw earlier. It asks whether
@@ -23,16 +21,8 @@ export function DoubtBanner() {
 
 function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   const t = useGuardTexts();
-  const [fault, setFault] = useState<Fault | null>(null);
-  const accept = (ensemble: 'same' | 'new') => async () => {
-    setFault(null);
-    try {
-      const guard = await guardApi.change({ action: 'accept', ensemble });
-      live.set({ ...live.get(), guard });
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
+  const { submit, fault } = useGuardChange();
+  const accept = (ensemble: 'same' | 'new') => () => void submit({ action: 'accept', ensemble });
   const path = visible(expected.node?.path ?? '/');
   const textOf = ({ zxid, node }: TreeDoubt['found']): string => {
     if (node !== null)

@@ -2,11 +2,11 @@ import { ChevronDown, Pause, Play } from 'lucide-react';
 import { lazy, useId, useMemo, useRef, useState } from 'react';
 import {
   demo,
-  pauseDemo,
-  startDemo,
   useDemoFeed,
   useIsDemoAbsent,
+  usePauseDemo,
   usePresentDemo,
+  useStartDemo,
 } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
@@ -34,6 +34,7 @@ export function DemoButton() {
   const group = useRef<HTMLSpanElement>(null);
   const menu = useRef<HTMLDivElement>(null);
   const id = useId();
+  const pauseDemo = usePauseDemo();
   if (view === null) return null;
   const place = () => {
     const box = group.current?.getBoundingClientRect();
@@ -91,6 +92,8 @@ function useDemoCommands(): void {
   const view = usePresentDemo();
   const isAbsent = useIsDemoAbsent();
   const isPaused = view?.isPaused;
+  const startDemo = useStartDemo();
+  const pauseDemo = usePauseDemo();
   const commands = useMemo((): Command[] => {
     if (isAbsent)
       return [{ id: 'demo start', text: dt('start'), note: dt('about'), run: () => void startDemo() }];
@@ -106,6 +109,6 @@ function useDemoCommands(): void {
         ? [{ id: 'demo start', text: dt('start'), note: dt('about'), run: () => void startDemo() }]
         : []),
     ];
-  }, [dt, isAbsent, isPaused]);
+  }, [dt, isAbsent, isPaused, startDemo, pauseDemo]);
   useCommands('demo', commands);
 }

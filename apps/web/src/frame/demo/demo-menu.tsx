@@ -3,8 +3,7 @@ import type { DemoActorView, DemoView } from '@vivarium/contract';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { factSentence } from '../../pages/recipes/fact-sentence.ts';
-import { demoApi } from '../../shared/demo/demo-api.ts';
-import { order, startDemo } from '../../shared/demo/demo-store.ts';
+import { useRemoveDemo, useStartDemo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
 import { type DemoTranslate, useDemoTexts } from '../../shared/demo/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
@@ -23,6 +22,7 @@ export interface DemoMenuProps {
 /** Lists a switch for each demo client and a button that removes the demo with all its data. */
 export function DemoMenu({ view, onClose }: DemoMenuProps) {
   const dt = useDemoTexts();
+  const startDemo = useStartDemo();
   const [isAsking, setAsking] = useState(false);
   const isIdle = view.actors.every(({ state }) => state === 'off');
   const rate = dt('rate', { n: view.writesPerSecond.toFixed(1), max: view.writesPerSecondMax });
@@ -60,8 +60,9 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
   const { id, state, roots, clients, isSimulated, trouble, takenRoot } = actor;
   const name = dt(`actor.${id}`);
   const isOn = clients.some((client) => client.isOn);
+  const switchDemo = useSwitchDemo();
   const switchClient = (client: string | null, on: boolean) =>
-    void order(() => demoApi.switch({ actor: id, client, isOn: on }));
+    void switchDemo({ actor: id, client, isOn: on });
   return (
     <li className={css.actor}>
       <Switch
@@ -151,9 +152,10 @@ interface RemoveProps {
 
 function Remove({ view, dt, onClose, onDone }: RemoveProps) {
   const t = useTranslate();
+  const removeDemo = useRemoveDemo();
   const remove = async () => {
     onClose();
-    if (!(await order(() => demoApi.remove({ actor: null })))) return;
+    if (!(await removeDemo())) return;
     say(dt('remove.begun'));
     onDone();
   };

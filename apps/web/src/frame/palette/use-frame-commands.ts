@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { askControl } from '../../shared/control/ask-control.ts';
 import { controlText, effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
-import { needsIntent, sendControls } from '../../shared/control/use-control.ts';
+import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
@@ -24,6 +24,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
   const pt = usePaletteTexts();
   const ct = useControlTexts();
   const faultText = useFaultText();
+  const { send } = useSendControls();
   const language = useLanguage();
   const navigate = useNavigate();
   const ensemble = useStore(live, (now) => now.ensemble);
@@ -66,14 +67,15 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       },
       { id: 'keys', text: pt('keys'), keys: '?', run: onHelp },
     ];
-    return [...pages, ...members, ...memberCommands(ensemble, ct, faultText), ...looks];
-  }, [ensemble, t, pt, ct, faultText, language, navigate, isPaused, isReduced, onHelp]);
+    return [...pages, ...members, ...memberCommands(ensemble, ct, faultText, send), ...looks];
+  }, [ensemble, t, pt, ct, faultText, send, language, navigate, isPaused, isReduced, onHelp]);
 }
 
 function memberCommands(
   ensemble: EnsembleView | null,
   ct: ControlTranslate,
   faultText: ReturnType<typeof useFaultText>,
+  send: SendControls,
 ): Command[] {
   if (ensemble === null || !can(ensemble, 'controls')) return [];
   const command = (control: ControlBody): Command => ({
@@ -82,10 +84,7 @@ function memberCommands(
     note: effectOf(ensemble, [control], ct).text,
     run: () => {
       if (needsIntent(ensemble, control)) askControl(control);
-      else
-        void sendControls(ensemble, [control], ct).then((fault) => {
-          if (fault !== null) say(`${fault.code}: ${faultText(fault).meaning}`);
-        });
+      else void send(ensemble, [control], (fault) => say(`${fault.code}: ${faultText(fault).meaning}`));
     },
   });
   return ensemble.members.flatMap(({ id, thread, isolated }) => {

@@ -1,10 +1,10 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
+import { accessQuery } from '../../shared/api/access.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { type AccessSearch, validateAccessSearch } from '../../shared/url/access-search.ts';
-import { get } from '../../shared/wire/call.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './access.module.css';
 import { AnswerPane } from './answer-pane.tsx';
@@ -17,11 +17,7 @@ export function AccessPage() {
   const t = useAccessTexts();
   const search = validateAccessSearch(useSearch({ strict: false }));
   const navigate = useNavigate();
-  const { data, error } = useQuery({
-    queryKey: ['access-page', search],
-    queryFn: ({ signal }) => get('/api/server/access', search, signal),
-    placeholderData: keepPreviousData,
-  });
+  const { data, error } = useQuery(accessQuery(search));
   usePageTitle(t('title'));
   const ask = (changed: Partial<AccessSearch>): void =>
     void navigate({ to: '/access', search: { ...search, ...changed }, replace: true });

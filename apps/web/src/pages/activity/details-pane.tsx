@@ -3,12 +3,12 @@ import { Link } from '@tanstack/react-router';
 import type { ActivityEntry, ActivityWrite } from '@vivarium/contract';
 import { History, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { here } from '../../shared/wire/address.ts';
-import { activityApi } from './activity-api.ts';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
 import { clientName, entryLine, type Single, type Speech, writeLine } from './entry-line.ts';
@@ -20,7 +20,6 @@ import { ValueChange } from './value-change.tsx';
 
 /** How far back to list earlier writes of the same session, ms. */
 const BEFORE_MS = 60_000;
-const BEFORE_ROWS = 65_536;
 const BEFORE_MAX = 8;
 const NOBODY = { who: null, job: null };
 
@@ -182,15 +181,8 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 /** Lists the writes that the same session made shortly before `write`. */
 function JustBefore({ write, speech }: { readonly write: ActivityWrite; readonly speech: Speech }) {
   const { at, language } = speech;
-  const { position, client, atMs } = write;
-  const { data } = useQuery({
-    queryKey: ['activity-before', position],
-    queryFn: ({ signal }) => {
-      const from = String(Math.max(0, Number(position) - BEFORE_ROWS));
-      const to = String(Math.max(0, Number(position) - 1));
-      return activityApi.writes({ from, to, session: client.alias, newest: 'true' }, signal);
-    },
-  });
+  const { atMs } = write;
+  const { data } = useQuery(writesBeforeQuery(write));
   // Leave out descendants that were deleted together with this znode; `DeletedBelow` lists them.
   const isBelow = (each: ActivityWrite): boolean =>
     write.op === 'delete' && each.op === 'delete' && each.path?.startsWith(`${write.path}/`) === true;

@@ -1,13 +1,13 @@
 import type { ActivityPage } from '@vivarium/contract';
 import { useState } from 'react';
+import { sessionAliasMutation } from '../../shared/api/activity.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText, useLanguage } from '../../shared/i18n/language.ts';
 import { isPublic, readQuery } from '../../shared/session-query.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-search.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
-import { activityApi } from './activity-api.ts';
 import { useActivityTexts } from './en.ts';
 import { FilterBox } from './filter-box.tsx';
 import css from './filters.module.css';
@@ -30,28 +30,25 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   const [wrong, setWrong] = useState<string | null>(null);
   const { from, to, path, session, client, who, kind } = search;
   const isLive = from === undefined || to === undefined;
-  const useClient = async (form: FormData): Promise<boolean> => {
-    const text = textOf(form, 'client');
-    let found: Pick<ActivitySearch, 'session' | 'client'> = ALIAS.test(text)
-      ? { session: text }
-      : { client: text };
-    if (!isPublic(text)) {
-      const { digits } = readQuery(text);
-      if (digits === null || digits === '') {
-        setWrong(at('client.unreadable'));
-        return false;
-      }
-      try {
-        // Put the session's alias in the URL, because the session id is a credential.
-        found = { session: (await activityApi.alias(`0x${digits}`)).alias };
-      } catch (error) {
-        setWrong(faultText(faultOf(error)).meaning);
-        return false;
-      }
-    }
+  const { submit: findAlias } = useSubmit(sessionAliasMutation);
+  const show = (found: Pick<ActivitySearch, 'session' | 'client'>): boolean => {
     setWrong(null);
     onGo({ session: found.session, client: found.client || undefined });
     return true;
+  };
+  const useClient = (form: FormData): boolean | Promise<boolean> => {
+    const text = textOf(form, 'client');
+    if (isPublic(text)) return show(ALIAS.test(text) ? { session: text } : { client: text });
+    const { digits } = readQuery(text);
+    if (digits === null || digits === '') {
+      setWrong(at('client.unreadable'));
+      return false;
+    }
+    // Put the session's alias in the URL, because the session id is a credential.
+    return findAlias(`0x${digits}`, {
+      onSuccess: ({ alias }) => show({ session: alias }),
+      onError: (fault) => setWrong(faultText(fault).meaning),
+    });
   };
   const useTime = (form: FormData): boolean => {
     const [fromMs, toMs] = [Date.parse(textOf(form, 'from')), Date.parse(textOf(form, 'to'))];

@@ -2,6 +2,7 @@ import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import type { ActivityEntry, FoldGroup } from '@vivarium/contract';
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
+import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
@@ -10,7 +11,6 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './activity.module.css';
-import { activityApi } from './activity-api.ts';
 import { clientName, writeLine } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { useSpeech } from './use-speech.ts';
@@ -79,11 +79,7 @@ function Bars({ bars }: { readonly bars: readonly number[] }) {
 
 function Groups({ rows }: { readonly rows: Rows }) {
   const { at } = useSpeech();
-  const { data, error } = useQuery({
-    queryKey: ['activity-fold', rows.from, rows.to],
-    queryFn: ({ signal }) => activityApi.fold(rows, signal),
-    placeholderData: (before) => before,
-  });
+  const { data, error } = useQuery(foldQuery(rows));
   if (error !== null) return <FaultNote fault={faultOf(error)} />;
   return (
     <ul className={css.groups}>
@@ -134,15 +130,7 @@ function Group({ group, rows }: { readonly group: FoldGroup; readonly rows: Rows
 function Writes({ query }: { readonly query: Rows & Pick<FoldGroup, 'op'> & { readonly path: string } }) {
   const speech = useSpeech();
   const { at, language } = speech;
-  const pages = useInfiniteQuery({
-    queryKey: ['activity-writes', query],
-    queryFn: ({ pageParam, signal }) => activityApi.writes({ ...query, from: pageParam }, signal),
-    initialPageParam: query.from,
-    getNextPageParam: ({ writes, more }) => {
-      const last = writes.at(-1);
-      return more && last !== undefined ? String(Number(last.position) + 1) : null;
-    },
-  });
+  const pages = useInfiniteQuery(writesQuery(query));
   const writes = pages.data?.pages.flatMap((page) => page.writes) ?? [];
   return (
     <ul className={css.singles}>

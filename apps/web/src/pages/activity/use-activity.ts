@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ActivityEntry, ActivityPage } from '@vivarium/contract';
+import type { ActivityEntry } from '@vivarium/contract';
+import { activityQuery } from '../../shared/api/activity.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import { activityApi } from './activity-api.ts';
 
 /** Length of the time range in the live view, ms. */
 const LIVE_MS = 900_000;
@@ -14,25 +14,22 @@ const PAUSED_MS = 5_000;
 const LATE_MS = 10_000;
 
 /** Fetches the entries of the selected time range, and polls until the range has ended. */
-export function useActivity({ sel: _selected, from, to, ...filters }: ActivitySearch) {
+export function useActivity({ sel: _selected, ...search }: ActivitySearch) {
   const { isPaused } = useMotion();
+  const { from, to } = search;
   const isLive = from === undefined || to === undefined;
   return useQuery({
-    queryKey: ['activity', from ?? null, to ?? null, filters],
-    queryFn: ({ signal }): Promise<ActivityPage> => {
-      if (!isLive) return activityApi.page({ from, to, ...filters }, signal);
-      const nowMs = Date.now() + live.get().skewMs;
-      const time = { from: String(Math.floor(nowMs - LIVE_MS)), to: String(Math.ceil(nowMs + FOLLOW_MS)) };
-      return activityApi.page({ ...time, ...filters, newest: 'true' }, signal);
-    },
+    ...activityQuery(search, liveRange),
     refetchInterval: () => {
       const isOver = !isLive && Number(to) + LATE_MS < Date.now() + live.get().skewMs;
       return !isOver && (isPaused ? PAUSED_MS : FOLLOW_MS);
     },
-    placeholderData: (before, query) => (isLive && query?.queryKey[1] === null ? before : undefined),
-    staleTime: 0,
-    gcTime: 60_000,
   });
+}
+
+function liveRange(): { from: string; to: string } {
+  const nowMs = Date.now() + live.get().skewMs;
+  return { from: String(Math.floor(nowMs - LIVE_MS)), to: String(Math.ceil(nowMs + FOLLOW_MS)) };
 }
 
 /** Returns a stable key for an entry, which also identifies it in the URL. */

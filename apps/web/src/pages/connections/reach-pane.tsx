@@ -1,6 +1,7 @@
-import type { Fault, ReachResult, ReachStep } from '@vivarium/contract';
+import type { ReachResult, ReachStep } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
-import { connectionsApi } from '../../shared/connection/connections-api.ts';
+import { reachMutation } from '../../shared/api/connection.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useStore } from '../../shared/store.ts';
@@ -11,7 +12,6 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { say } from '../../shared/ui/toast.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
 
@@ -21,21 +21,12 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   const own = useStore(live, ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
+  // Not the mutation's `data`, because the last result stays visible during the next test.
   const [result, setResult] = useState<ReachResult | null>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [isAsking, setAsking] = useState(false);
-  const test = async (event: FormEvent) => {
+  const { submit, isPending, fault } = useSubmit(reachMutation);
+  const test = (event: FormEvent): void => {
     event.preventDefault();
-    setAsking(true);
-    setFault(null);
-    try {
-      setResult(await connectionsApi.reach(hosts.trim()));
-    } catch (error) {
-      setResult(null);
-      setFault(faultOf(error));
-    } finally {
-      setAsking(false);
-    }
+    void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
   };
   const copy = async (reached: ReachResult) => {
     if (await copyText(ensembleYaml(reached))) say(ct('copiedYaml'));
@@ -43,15 +34,15 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   return (
     <Pane title={ct('reach')} caption={ct('reachCaption')} className={isWide ? css.wide : undefined}>
       <div className={css.body}>
-        <form className={css.form} onSubmit={(event) => void test(event)}>
+        <form className={css.form} onSubmit={test}>
           <Field
             label={ct('hosts')}
             value={hosts}
             placeholder="zk-1.example:2181,zk-2.example:2181"
             onText={setHosts}
           />
-          <Button type="submit" look="primary" disabled={isAsking || hosts.trim() === ''}>
-            {ct(isAsking ? 'testing' : 'test')}
+          <Button type="submit" look="primary" disabled={isPending || hosts.trim() === ''}>
+            {ct(isPending ? 'testing' : 'test')}
           </Button>
         </form>
         {fault === null ? null : <FaultNote fault={fault} />}

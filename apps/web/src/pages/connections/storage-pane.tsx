@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { connectionsApi } from '../../shared/connection/connections-api.ts';
+import { storageQuery } from '../../shared/api/connection.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -9,18 +9,12 @@ import { faultOf } from '../../shared/wire/fault.ts';
 import css from './connections.module.css';
 
 const PARTS = ['members', 'history', 'records', 'audit', 'log'] as const;
-const AGAIN_MS = 60_000;
 
 /** Shows how much disk space each part of the data folder uses. */
 export function StoragePane() {
   const t = useTranslate();
   const ct = useConnectionTexts();
-  const { data, error } = useQuery({
-    queryKey: ['storage'],
-    queryFn: ({ signal }) => connectionsApi.storage(signal),
-    refetchInterval: AGAIN_MS,
-    staleTime: AGAIN_MS,
-  });
+  const { data, error } = useQuery(storageQuery);
   if (data === undefined)
     return error === null ? null : (
       <Pane title={ct('storage')} className={css.wide}>

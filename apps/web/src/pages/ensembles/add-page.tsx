@@ -1,6 +1,6 @@
-import { useQueryClient } from '@tanstack/react-query';
-import type { AddEnsembleResult, Fault } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
+import { addEnsembleMutation } from '../../shared/api/ensembles.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
@@ -9,8 +9,6 @@ import { Field } from '../../shared/ui/field.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import { pageAddress } from '../../shared/wire/address.ts';
-import { post } from '../../shared/wire/call.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import { AddedList } from './added-list.tsx';
@@ -33,7 +31,6 @@ export function AddPage() {
 
 function AddForm() {
   const at = useAddTexts();
-  const queries = useQueryClient();
   const [servers, setServers] = useState('');
   const [title, setTitle] = useState('');
   const [tag, setTag] = useState<(typeof TAGS)[number]>('');
@@ -42,35 +39,24 @@ function AddForm() {
   const [isTls, setTls] = useState(false);
   const [ca, setCa] = useState('');
   const [own, setOwn] = useState('');
-  const [isTesting, setTesting] = useState(false);
-  const [result, setResult] = useState<AddEnsembleResult | null>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
-  const add = async (event: FormEvent) => {
+  const { submit, isPending, data: result, fault } = useSubmit(addEnsembleMutation);
+  const isAdded = result !== undefined && result.name !== null;
+  const add = (event: FormEvent): void => {
     event.preventDefault();
-    setTesting(true);
-    setFault(null);
-    setResult(null);
-    try {
-      const answer = await post('/api/server/ensembles/add', {
+    void submit(
+      {
         servers,
         title,
         tag: tag === '' ? null : tag,
         login: user === '' ? null : `${user}:${password}`,
         tls: isTls ? { ca, own } : null,
-      });
-      setResult(answer);
-      if (answer.name === null) return;
-      await queries.invalidateQueries({ queryKey: ['ensembles'] });
-      location.assign(pageAddress('/'));
-    } catch (error) {
-      setFault(faultOf(error));
-    } finally {
-      setTesting(false);
-    }
+      },
+      { onSuccess: ({ name }) => name !== null && location.assign(pageAddress('/')) },
+    );
   };
   return (
     <Pane title={at('how')} className={css.pane}>
-      <form className={css.form} onSubmit={(event) => void add(event)}>
+      <form className={css.form} onSubmit={add}>
         <label>
           <span className="label">{at('servers')}</span>
           <textarea
@@ -118,8 +104,8 @@ function AddForm() {
         ) : null}
         <p className={css.note}>{at('kept')}</p>
         <div className={css.actions}>
-          <Button type="submit" look="primary" disabled={isTesting || servers.trim() === ''}>
-            {at(isTesting ? 'testing' : 'add')}
+          <Button type="submit" look="primary" disabled={isPending || isAdded || servers.trim() === ''}>
+            {at(isPending ? 'testing' : 'add')}
           </Button>
         </div>
       </form>
@@ -132,9 +118,9 @@ function AddForm() {
           )}
         </div>
       )}
-      {result === null ? null : (
+      {result === undefined ? null : (
         <div className={css.result} aria-live="polite">
-          <p>{at(result.name === null ? 'notAdded' : 'added')}</p>
+          <p>{at(isAdded ? 'added' : 'notAdded')}</p>
           {result.hosts.map(({ host, steps }) => (
             <section key={host} aria-label={host} data-testid="reach-host">
               <span className="mono">{host}</span>

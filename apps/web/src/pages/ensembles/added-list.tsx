@@ -1,6 +1,7 @@
-import { useQueryClient } from '@tanstack/react-query';
-import type { EnsembleCard, Fault } from '@vivarium/contract';
+import type { EnsembleCard } from '@vivarium/contract';
 import { useState } from 'react';
+import { removeEnsembleMutation } from '../../shared/api/ensembles.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { StateIcon } from '../../shared/ensembles/state-icon.tsx';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { Button } from '../../shared/ui/button.tsx';
@@ -8,27 +9,16 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { pageAddress } from '../../shared/wire/address.ts';
-import { post } from '../../shared/wire/call.ts';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 
 /** Lists the ensembles that were added through the dashboard, each with a button that removes it. */
 export function AddedList({ ensembles }: { readonly ensembles: readonly EnsembleCard[] }) {
   const at = useAddTexts();
-  const queries = useQueryClient();
   const [leaving, setLeaving] = useState<EnsembleCard | null>(null);
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit, fault } = useSubmit(removeEnsembleMutation);
   if (ensembles.length === 0) return null;
-  const remove = async ({ name }: EnsembleCard) => {
-    try {
-      await post('/api/server/ensembles/remove', { name });
-      setLeaving(null);
-      await queries.invalidateQueries({ queryKey: ['ensembles'] });
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
+  const remove = ({ name }: EnsembleCard) => submit(name, { onSuccess: () => setLeaving(null) });
   return (
     <Pane title={at('list')} className={css.pane}>
       <ul className={css.added}>

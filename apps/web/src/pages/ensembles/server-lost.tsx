@@ -1,7 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { EnsembleList } from '@vivarium/contract';
 import { Unplug } from 'lucide-react';
-import { LIST_MS } from '../../shared/ensembles/use-ensembles.ts';
+import { LIST_MS } from '../../shared/api/ensembles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';

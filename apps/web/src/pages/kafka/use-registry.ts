@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { GroupFacts } from '@vivarium/contract';
 import { useEffect } from 'react';
+import { invalidateKafka, kafkaQuery } from '../../shared/api/kafka.ts';
 import { joinPath } from '../../shared/path.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { isMotionPaused } from '../../shared/stores/motion.ts';
@@ -24,9 +25,7 @@ export function useRegistry(root: string | null) {
   const ids = useRecipe(root === null ? null : joinPath(root, 'brokers/ids'), 'group');
   const epochs = useRecipe(root === null ? null : joinPath(root, 'controller_epoch'), 'configuration');
   const query = useQuery({
-    queryKey: ['kafka', root, at],
-    queryFn: () => readRegistry(root ?? '/', at),
-    enabled: root !== null,
+    ...kafkaQuery(root, at, readRegistry),
     // Poll large clusters less often: each poll costs ZooKeeper one request per partition.
     refetchInterval: ({ state }) =>
       at === null &&
@@ -39,7 +38,7 @@ export function useRegistry(root: string | null) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it triggers the read but is not used in it.
   useEffect(() => {
     if (at !== null) return;
-    const timer = setTimeout(() => void queries.invalidateQueries({ queryKey: ['kafka', root] }), SETTLED_MS);
+    const timer = setTimeout(() => void invalidateKafka(queries, root), SETTLED_MS);
     return () => clearTimeout(timer);
   }, [queries, root, at, moves, epoch]);
   return { ...query, group, versions };

@@ -1,6 +1,7 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { type ReactNode, useEffect } from 'react';
+import { membersQuery } from '../../shared/api/members.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
@@ -10,7 +11,6 @@ import { everyWhileSeen } from '../../shared/stores/while-seen.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
 import type { MembersSearch } from '../../shared/url/page-search.ts';
-import { api } from '../../shared/wire/api.ts';
 import { ChangeForm, changeOf, isByHand } from './change-form.tsx';
 import { useMembersTexts } from './en.ts';
 import { HandSteps } from './hand-steps.tsx';
@@ -21,7 +21,6 @@ import { type Change, type Configuration, votersAfter } from './plan.ts';
 import { Steps } from './steps.tsx';
 
 const READ_EVERY_MS = 4_000;
-const KEY = ['members'];
 
 /** Shows the members and plans a membership change step by step, with how many voters may fail at each step. */
 export function MembersPage() {
@@ -31,8 +30,7 @@ export function MembersPage() {
   const ensemble = useStore(live, (now) => now.ensemble);
   const search = useSearch({ from: '/c/$conn/members', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/members' });
-  const queries = useQueryClient();
-  const { data, error, refetch } = useQuery({ queryKey: KEY, queryFn: ({ signal }) => api.members(signal) });
+  const { data, error, refetch } = useQuery(membersQuery);
   useEffect(() => everyWhileSeen(READ_EVERY_MS, () => void refetch()), [refetch]);
   // Clear the form when the user picks another kind of change (add, remove, replace).
   const go = (next: MembersSearch) =>
@@ -84,11 +82,7 @@ export function MembersPage() {
             {isByHand(configuration) ? (
               <HandSteps states={states} change={change} onGo={go} since={search.since} />
             ) : (
-              <Steps
-                states={states}
-                change={change}
-                onDone={(members) => queries.setQueryData(KEY, members)}
-              />
+              <Steps states={states} change={change} />
             )}
           </>
         )}

@@ -1,4 +1,3 @@
-import type { MembersView } from '@vivarium/contract';
 import { useState } from 'react';
 import { Button } from '../../shared/ui/button.tsx';
 import { CopyLines } from './copy-lines.tsx';
@@ -12,11 +11,10 @@ import { StepDialog } from './step-dialog.tsx';
 interface StepsProps {
   readonly states: MemberStates;
   readonly change: Change;
-  readonly onDone: (members: MembersView) => void;
 }
 
 /** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
-export function Steps({ states, change, onDone }: StepsProps) {
+export function Steps({ states, change }: StepsProps) {
   const mt = useMembersTexts();
   const [asked, setAsked] = useState<Step['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
@@ -47,10 +45,6 @@ export function Steps({ states, change, onDone }: StepsProps) {
           step={next}
           version={configuration.version}
           onClose={() => setAsked(null)}
-          onDone={(members) => {
-            setAsked(null);
-            onDone(members);
-          }}
         />
       )}
     </>

@@ -1,10 +1,10 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
+import { growthQuery, seriesQuery } from '../../shared/api/metrics.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
-import { metricsApi } from './metrics-api.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 
 /**
@@ -13,41 +13,34 @@ import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
  */
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
-const GROWTH_MS = 600_000;
 
 /** Fetches the metrics of the selected time range, and polls as often as they change. */
 export function useSeries(search: MetricsSearch) {
   const skewMs = useStore(live, (now) => now.skewMs);
-  const { range, from, to } = search;
   const since = useRef<number | null>(0);
   const { isPaused } = useMotion();
   const leastMs = isPaused ? PAUSED_MS : SAMPLE_MS;
+  const query = seriesQuery(search, async (fetchSeries) => {
+    const nowMs = Date.now() + skewMs;
+    const shown = rangeOf(search, rangesWithData(since.current, nowMs));
+    const asked = windowOf(search, shown, nowMs, since.current);
+    const page = await fetchSeries(asked);
+    const offered = rangesWithData(page.sinceMs, nowMs);
+    since.current = page.sinceMs;
+    // The right time window depends on when recording began, and only the response says when that was. Compute the
+    // window again, and fetch again if it has changed.
+    const better = rangeOf(search, offered);
+    const wanted = windowOf(search, better, nowMs, page.sinceMs);
+    if (wanted.fromMs === asked.fromMs) return { page, shown, offered };
+    return { page: await fetchSeries(wanted), shown: better, offered };
+  });
   return useQuery({
-    queryKey: ['series', range ?? '', from ?? '', to ?? ''],
-    queryFn: async ({ signal }) => {
-      const nowMs = Date.now() + skewMs;
-      const shown = rangeOf(search, rangesWithData(since.current, nowMs));
-      const asked = windowOf(search, shown, nowMs, since.current);
-      const page = await metricsApi.series(asked, signal);
-      const offered = rangesWithData(page.sinceMs, nowMs);
-      since.current = page.sinceMs;
-      // The right time window depends on when recording began, and only the response says when that was. Compute the
-      // window again, and fetch again if it has changed.
-      const better = rangeOf(search, offered);
-      const wanted = windowOf(search, better, nowMs, page.sinceMs);
-      if (wanted.fromMs === asked.fromMs) return { page, shown, offered };
-      return { page: await metricsApi.series(wanted, signal), shown: better, offered };
-    },
-    placeholderData: keepPreviousData,
+    ...query,
     refetchInterval: ({ state }) =>
-      from === undefined && Math.max(leastMs, (state.data?.page.stepMs ?? 0) / 2),
+      search.from === undefined && Math.max(leastMs, (state.data?.page.stepMs ?? 0) / 2),
   });
 }
 
 export function useGrowth() {
-  return useQuery({
-    queryKey: ['series-growth'],
-    queryFn: ({ signal }) => metricsApi.growth(signal),
-    refetchInterval: GROWTH_MS,
-  }).data;
+  return useQuery(growthQuery).data;
 }

@@ -3,7 +3,7 @@ import type { ApplicationView, EnsembleView, OutlineApplication, OutlineView } f
 import type { KeyboardEvent } from 'react';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { useApplications } from '../../shared/applications/use-applications.ts';
-import { startDemo, useIsDemoAbsent, usePresentDemo } from '../../shared/demo/demo-store.ts';
+import { useIsDemoAbsent, usePresentDemo, useStartDemo } from '../../shared/demo/demo-store.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
@@ -168,6 +168,7 @@ function BareActs() {
   const ct = useOverviewTexts();
   const navigate = useNavigate();
   const isDemoAbsent = useIsDemoAbsent();
+  const startDemo = useStartDemo();
   return (
     <>
       <Button

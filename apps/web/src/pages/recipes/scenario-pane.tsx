@@ -1,16 +1,15 @@
-import type { Fault, ScenarioId } from '@vivarium/contract';
+import type { ScenarioId } from '@vivarium/contract';
 import { Play } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { faultOf } from '../../shared/wire/fault.ts';
 import { factSentence } from './fact-sentence.ts';
 import css from './scenario.module.css';
 import { stageOf } from './scenario-stage.ts';
-import { runScenario, useScenario } from './use-scenario.ts';
+import { useRunScenario, useScenario } from './use-scenario.ts';
 
 export interface ScenarioPaneProps {
   readonly scenario: ScenarioId;
@@ -23,12 +22,8 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const dt = useDemoTexts();
   const block = useWriteBlock();
   const run = useScenario();
-  const [fault, setFault] = useState<Fault | null>(null);
-  /**
-   * Id of the scenario run that was started from this pane. When that run reports the path of its recipe, the pane
-   * opens the recipe.
-   */
-  const [mine, setMine] = useState<number | null>(null);
+  // When the run that was started from this pane reports the path of its recipe, the pane opens the recipe.
+  const { submit, data: mine, fault } = useRunScenario();
   const facts = useRef<HTMLOListElement>(null);
   const shown = run?.scenario === scenario ? run : null;
   const stage = shown === null ? null : stageOf(shown);
@@ -38,18 +33,10 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   }, [count]);
   const show = useRef(onShow);
   show.current = onShow;
-  const isMine = shown !== null && shown.id === mine && shown.state === 'running';
+  const isMine = shown !== null && shown.id === mine?.id && shown.state === 'running';
   useEffect(() => {
     if (isMine && stage !== null) show.current(stage);
   }, [isMine, stage]);
-  const start = async () => {
-    setFault(null);
-    try {
-      setMine((await runScenario(scenario)).id);
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
   const isRunning = run?.state === 'running';
   return (
     <Pane title={dt('textbook')} caption={dt('textbook.caption')} className={css.pane}>
@@ -60,7 +47,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
           <Button
             disabled={isRunning || block !== null}
             title={block ?? undefined}
-            onClick={() => void start()}
+            onClick={() => void submit(scenario)}
           >
             <Play size={14} strokeWidth={1.75} aria-hidden="true" />
             {dt(isRunning ? 'scenarioRunning' : 'runScenario')}

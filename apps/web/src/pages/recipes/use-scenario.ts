@@ -1,6 +1,7 @@
 import type { ScenarioView } from '@vivarium/contract';
 import { useEffect } from 'react';
-import { demoApi } from '../../shared/demo/demo-api.ts';
+import { fetchLastScenario, runScenarioMutation } from '../../shared/api/demo.ts';
+import { type Submission, useSubmit } from '../../shared/api/use-submit.ts';
 import { createStore, useStore } from '../../shared/store.ts';
 import { changes } from '../../shared/stores/changes.ts';
 
@@ -18,7 +19,7 @@ function take(next: ScenarioView | null): void {
 export function useScenario(): ScenarioView | null {
   useEffect(() => {
     const read = () =>
-      void demoApi.scenario().then(
+      void fetchLastScenario().then(
         (last) => take(last.run),
         () => undefined,
       );
@@ -31,9 +32,7 @@ export function useScenario(): ScenarioView | null {
   return useStore(run, (now) => now);
 }
 
-/** Starts a demo scenario and returns its state. Rejects with `ApiFault`. */
-export async function runScenario(scenario: ScenarioView['scenario']): Promise<ScenarioView> {
-  const next = await demoApi.perform(scenario);
-  take(next);
-  return next;
+/** Starts demo scenarios, and shows their first state through `useScenario`. */
+export function useRunScenario(): Submission<ScenarioView, ScenarioView['scenario']> {
+  return useSubmit({ ...runScenarioMutation, onSuccess: take });
 }

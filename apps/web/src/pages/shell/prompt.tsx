@@ -1,13 +1,13 @@
 import type { ShellCompletions } from '@vivarium/contract';
 import { CornerDownLeft } from 'lucide-react';
 import { type KeyboardEvent, type RefObject, useEffect, useId, useState } from 'react';
+import { fetchCompletions } from '../../shared/api/shell.ts';
 import { useStore } from '../../shared/store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { commandsOf, mayWrite } from './commands-of.ts';
 import { useShellTexts } from './en.ts';
 import { walk } from './line-history.ts';
 import css from './shell.module.css';
-import { shellApi } from './shell-api.ts';
 import { runLines, setHistory, shell, typedText } from './shell-store.ts';
 
 /** Maximum height of the field, in lines. */
@@ -59,7 +59,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
   };
   const complete = async (before: string, after: string) => {
     try {
-      const found = await shellApi.complete({ session: shell.get().session, text: before });
+      const found = await fetchCompletions({ session: shell.get().session, text: before });
       if (field.current?.value !== before + after) return;
       const [only] = found.words;
       const word = found.words.length === 1 ? only : found.common;

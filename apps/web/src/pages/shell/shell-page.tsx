@@ -1,5 +1,6 @@
 import { Eraser } from 'lucide-react';
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
+import { fetchShellEvents } from '../../shared/api/shell.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { isQuorumLost, live } from '../../shared/stores/live.ts';
@@ -13,7 +14,6 @@ import { useShellTexts } from './en.ts';
 import { remember } from './line-history.ts';
 import { Prompt } from './prompt.tsx';
 import css from './shell.module.css';
-import { shellApi } from './shell-api.ts';
 import { addEvents, clearEntries, runLine, setHistory, shell } from './shell-store.ts';
 import { EntryView } from './transcript.tsx';
 
@@ -128,7 +128,7 @@ function useWatchEvents(): void {
     const ask = async (): Promise<void> => {
       let waitMs = 0;
       try {
-        const { lines } = await shellApi.events({ session });
+        const { lines } = await fetchShellEvents(session);
         addEvents(lines);
       } catch {
         waitMs = AGAIN_MS;

@@ -1,9 +1,9 @@
 import type { Fault, ShellLine, ShellResult, WriteGuard } from '@vivarium/contract';
+import { runShellLine } from '../../shared/api/shell.ts';
 import { createStore } from '../../shared/store.ts';
 import { keyHere } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
-import { shellApi } from './shell-api.ts';
 
 /** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
 export interface Entry {
@@ -75,7 +75,7 @@ async function send(id: number, line: string, guard: WriteGuard | undefined): Pr
   const { session } = shell.get();
   try {
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-    const { session: now, ...result } = await shellApi.run({
+    const { session: now, ...result } = await runShellLine({
       session,
       line,
       timeZone,

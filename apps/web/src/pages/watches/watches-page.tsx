@@ -3,6 +3,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import { type FormEvent, useEffect, useState } from 'react';
+import { watchesQuery } from '../../shared/api/watches.ts';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { formatAge, formatCount } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -21,22 +22,9 @@ import { exactPathCount } from './path-count.ts';
 import { WatchAnswers } from './watch-answers.tsx';
 import { WatchRows } from './watch-rows.tsx';
 import css from './watches.module.css';
-import { readWatches, type WatchAsk } from './watches-api.ts';
 
 /** If there are at most this many watches, the page lists them without being asked, because that is cheap. */
 const LISTED_AT_ONCE = 2_000;
-
-/** Fetches the watches once, and again only on request, because listing them is expensive for the members. */
-function useWatches(ask: WatchAsk, isWanted = true) {
-  return useQuery({
-    queryKey: ['watches', ask.by, ask.path],
-    queryFn: ({ signal }) => readWatches(ask, signal),
-    enabled: isWanted,
-    staleTime: 0,
-    gcTime: 0,
-    refetchOnWindowFocus: false,
-  });
-}
 
 /** Shows which sessions are notified when a node changes. */
 export function WatchesPage() {
@@ -47,10 +35,10 @@ export function WatchesPage() {
   const navigate = useNavigate({ from: '/c/$conn/watches' });
   const go = (next: WatchesSearch) => void navigate({ search: next, replace: true });
   const { path } = search;
-  const totals = useWatches({ by: null, path: null });
+  const totals = useQuery(watchesQuery(null, null));
   const isFew = (totals.data?.totals?.watches ?? Number.POSITIVE_INFINITY) <= LISTED_AT_ONCE;
   const by = search.by ?? (path !== undefined || isFew ? 'path' : null);
-  const rows = useWatches({ by, path: path ?? null }, by !== null);
+  const rows = useQuery({ ...watchesQuery(by, path ?? null), enabled: by !== null });
   const data = by === null ? totals.data : (rows.data ?? totals.data);
   const { error, isFetching, refetch } = by === null ? totals : rows;
   const skewMs = useStore(live, (now) => now.skewMs);

@@ -1,29 +1,23 @@
 import { useQuery } from '@tanstack/react-query';
 import type { AlertsView } from '@vivarium/contract';
 import { CircleAlert, Dot } from 'lucide-react';
+import { alertsQuery } from '../api/alerts.ts';
 import { formatStamp } from '../i18n/format.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Pane } from '../ui/pane.tsx';
 import { faultOf } from '../wire/fault.ts';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
-import { alertsApi } from './alerts-api.ts';
 import css from './alerts-pane.module.css';
 import { Destinations } from './destinations.tsx';
 import { useAlertTexts } from './en.ts';
 import { Messages } from './messages.tsx';
 
-const AGAIN_MS = 10_000;
 const ICON = { size: 15, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Shows the alert rules, which of them are firing, and the notifications sent. */
 export function AlertsPane() {
   const at = useAlertTexts();
-  const { data, error } = useQuery({
-    queryKey: ['alerts'],
-    queryFn: ({ signal }) => alertsApi.read(signal),
-    refetchInterval: AGAIN_MS,
-    staleTime: AGAIN_MS,
-  });
+  const { data, error } = useQuery(alertsQuery);
   return (
     <Pane title={at('title')} caption={at('caption')}>
       {error === null ? null : <FaultNote fault={faultOf(error)} />}

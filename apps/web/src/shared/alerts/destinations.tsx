@@ -1,10 +1,8 @@
-import { useQueryClient } from '@tanstack/react-query';
 import type { AlertsView } from '@vivarium/contract';
-import { useState } from 'react';
+import { testAlertMutation } from '../api/alerts.ts';
+import { useSubmit } from '../api/use-submit.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { Button } from '../ui/button.tsx';
-import { faultOf } from '../wire/fault.ts';
-import { alertsApi } from './alerts-api.ts';
 import css from './alerts-pane.module.css';
 import { deliveryCauseText } from './delivery-cause.ts';
 import { useAlertTexts } from './en.ts';
@@ -39,29 +37,16 @@ interface DestinationProps {
 function Destination({ to, destination: { kind, host, fault, reason } }: DestinationProps) {
   const at = useAlertTexts();
   const faultText = useFaultText();
-  const queries = useQueryClient();
-  const [isSending, setSending] = useState(false);
-  const [result, setResult] = useState<string | null>(null);
-  const test = async () => {
-    setSending(true);
-    setResult(null);
-    try {
-      const { cause } = await alertsApi.test(to);
-      setResult(cause === null ? at('testSent') : null);
-    } catch (error) {
-      setResult(faultText(faultOf(error)).meaning);
-    } finally {
-      setSending(false);
-      void queries.invalidateQueries({ queryKey: ['alerts'] });
-    }
-  };
+  const test = useSubmit(testAlertMutation);
+  const sent = test.data?.cause === null ? at('testSent') : null;
+  const result = test.fault === null ? sent : faultText(test.fault).meaning;
   return (
     <li>
       <span>
         {at(`kind.${kind}`)} <span className="mono">{host}</span>
       </span>
-      <Button disabled={isSending} onClick={() => void test()}>
-        {at(isSending ? 'testing' : 'test')}
+      <Button disabled={test.isPending} onClick={() => void test.submit(to)}>
+        {at(test.isPending ? 'testing' : 'test')}
       </Button>
       <span role="status" className={css.result} data-failed={fault !== null}>
         {fault === null ? result : at('fault', { cause: deliveryCauseText(fault, reason, at) })}

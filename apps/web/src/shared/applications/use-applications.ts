@@ -1,10 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ApplicationList } from '@vivarium/contract';
+import { applicationsQuery } from '../api/applications.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import { get } from '../wire/call.ts';
-
-/** Cache lifetime and polling interval of the application list, ms. */
-const FRESH_MS = 10_000;
 
 /**
  * Returns the applications (such as Kafka) that were recognised by their znodes; undefined while loading. If the page
@@ -14,12 +11,5 @@ const FRESH_MS = 10_000;
  */
 export function useApplications(isLive = false, isEnabled = true): ApplicationList | undefined {
   const at = usePastMoment()?.zxid ?? null;
-  const { data } = useQuery({
-    queryKey: at === null ? ['applications'] : ['applications', at],
-    queryFn: ({ signal }) => get('/api/applications', { at }, signal),
-    enabled: isEnabled,
-    staleTime: at === null ? FRESH_MS : Number.POSITIVE_INFINITY,
-    refetchInterval: isLive && at === null && FRESH_MS,
-  });
-  return data;
+  return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
 }

@@ -1,4 +1,4 @@
-import type { ControlBody, EnsembleView, Fault } from '@vivarium/contract';
+import type { ControlBody, EnsembleView } from '@vivarium/contract';
 import { useState } from 'react';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
@@ -7,7 +7,7 @@ import { IntentButton } from '../ui/intent-button.tsx';
 import css from './control.module.css';
 import { controlText, effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
-import { sendControls } from './use-control.ts';
+import { useSendControls } from './use-control.ts';
 
 export interface ControlDialogProps {
   readonly ensemble: EnsembleView;
@@ -18,17 +18,12 @@ export interface ControlDialogProps {
 /** Confirmation dialog for actions on members or links. The predicted effect is updated while it is open. */
 export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProps) {
   const ct = useControlTexts();
-  const [fault, setFault] = useState<Fault | null>(null);
-  const [isSending, setSending] = useState(false);
+  const { send, isPending, fault } = useSendControls();
   const [isSure, setSure] = useState(false);
   const { text, stopsWrites } = effectOf(ensemble, controls, ct);
   const act = controlText('act', ensemble, controls, ct);
   const confirm = async () => {
-    setSending(true);
-    const refused = await sendControls(ensemble, controls, ct);
-    setSending(false);
-    setFault(refused);
-    if (refused === null) onClose();
+    if (await send(ensemble, controls)) onClose();
   };
   return (
     <Dialog title={ct('question', { act })} danger onClose={onClose}>
@@ -44,7 +39,7 @@ export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProp
         <Button onClick={onClose} autoFocus>
           {ct('cancel')}
         </Button>
-        <IntentButton disabled={isSending || (stopsWrites && !isSure)} onClick={() => void confirm()}>
+        <IntentButton disabled={isPending || (stopsWrites && !isSure)} onClick={() => void confirm()}>
           {act}
         </IntentButton>
       </div>

@@ -1,12 +1,14 @@
+import type { UseMutationOptions } from '@tanstack/react-query';
 import type { DemoView } from '@vivarium/contract';
 import { DEMO_ACTORS } from '@vivarium/contract';
-import { useEffect } from 'react';
+import { useCallback, useEffect } from 'react';
+import { fetchDemo, pauseDemoMutation, removeDemoMutation, switchDemoMutation } from '../api/demo.ts';
+import { useSubmit } from '../api/use-submit.ts';
 import { createStore, useStore } from '../store.ts';
 import { useCan } from '../stores/capabilities.ts';
 import { changes } from '../stores/changes.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
-import { demoApi } from './demo-api.ts';
 
 export interface DemoState {
   readonly view: DemoView | null;
@@ -16,7 +18,8 @@ export interface DemoState {
 
 export const demo = createStore<DemoState>({ view: null, wasSeen: false });
 
-function take(view: DemoView): void {
+/** Stores a state of the demo, unless a newer one is known. */
+export function noteDemo(view: DemoView): void {
   // The stream delays updates, so a state from before a command can arrive after the response to that command.
   if ((view.asOfMs ?? 0) < (demo.get().view?.asOfMs ?? 0)) return;
   const isRunning = view.actors.some(({ state }) => state !== 'off');
@@ -28,9 +31,9 @@ export function useDemoFeed(): void {
   const hasDemo = useCan('sandbox');
   useEffect(() => {
     if (!hasDemo) return;
-    const read = () => void demoApi.view().then(take, () => undefined);
+    const read = () => void fetchDemo().then(noteDemo, () => undefined);
     read();
-    const stops = [changes.on('demo', (change) => take(change.demo)), changes.onMissed(read)];
+    const stops = [changes.on('demo', (change) => noteDemo(change.demo)), changes.onMissed(read)];
     return () => {
       for (const stop of stops) stop();
     };
@@ -47,23 +50,23 @@ export function useIsDemoAbsent(): boolean {
   return useStore(demo, ({ view, wasSeen }) => view?.isAvailable === true && !wasSeen);
 }
 
-/** Sends a demo request and shows any error as a toast. Returns whether it succeeded. */
-export async function order(what: () => Promise<DemoView>): Promise<boolean> {
-  try {
-    take(await what());
-    return true;
-  } catch (error) {
+/** Returns a function that sends a demo request and shows any error as a toast. */
+function useDemoSubmit<Variables>(mutation: UseMutationOptions<DemoView, Error, Variables>) {
+  const onError = (error: Error): void => {
     const { code, meaning } = faultOf(error);
     say(`${code}: ${meaning}`);
-    return false;
-  }
+  };
+  return useSubmit({ ...mutation, onSuccess: noteDemo, onError }, { isConcurrent: true }).submit;
 }
 
-export const pauseDemo = (isPaused: boolean) => order(() => demoApi.pause({ isPaused }));
+export const useSwitchDemo = () => useDemoSubmit(switchDemoMutation);
+export const usePauseDemo = () => useDemoSubmit(pauseDemoMutation);
+export const useRemoveDemo = () => useDemoSubmit(removeDemoMutation);
 
-/** Starts all demo clients. */
-export async function startDemo(): Promise<void> {
-  for (const actor of DEMO_ACTORS) {
-    if (!(await order(() => demoApi.switch({ actor, client: null, isOn: true })))) return;
-  }
+/** Returns a function that starts all demo clients. */
+export function useStartDemo(): () => Promise<void> {
+  const switchDemo = useSwitchDemo();
+  return useCallback(async () => {
+    for (const actor of DEMO_ACTORS) if (!(await switchDemo({ actor, client: null, isOn: true }))) return;
+  }, [switchDemo]);
 }

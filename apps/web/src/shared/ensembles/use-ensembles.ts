@@ -1,21 +1,14 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { EnsembleCard, EnsembleHours, EnsembleList } from '@vivarium/contract';
 import { ENSEMBLE_STATES } from '@vivarium/contract';
+import { ensembleHoursQuery, ensemblesQuery } from '../api/ensembles.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { get } from '../wire/call.ts';
-
-/** Polling interval of the ensemble list, ms. */
-export const LIST_MS = 5_000;
-/** Polling interval in a background tab, which needs the list only for its title, ms. */
-const HIDDEN_MS = 30_000;
-const HOURS_MS = 60_000;
 
 /** Polls the list of all ensembles while `isShown` is true. Translates the title of the built-in ensemble. */
 export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
   const t = useTranslate();
   return useQuery({
-    queryKey: ['ensembles'],
-    queryFn: ({ signal }) => get('/api/server/ensembles', {}, signal),
+    ...ensemblesQuery,
     select: (list) => ({
       ...list,
       ensembles: list.ensembles.map((card) =>
@@ -23,20 +16,12 @@ export function useEnsembles(isShown = true): UseQueryResult<EnsembleList> {
       ),
     }),
     enabled: isShown,
-    staleTime: 1_000,
-    refetchInterval: () => (document.visibilityState === 'hidden' ? HIDDEN_MS : LIST_MS),
-    refetchIntervalInBackground: true,
   });
 }
 
-/** Returns each ensemble's write rate for every minute of the last hour. The data changes once a minute. */
+/** Returns each ensemble's write rate for every minute of the last hour. */
 export function useHours(): EnsembleHours | undefined {
-  return useQuery({
-    queryKey: ['ensembles', 'hours'],
-    queryFn: ({ signal }) => get('/api/server/ensembles/hours', {}, signal),
-    staleTime: HOURS_MS,
-    refetchInterval: HOURS_MS,
-  }).data;
+  return useQuery(ensembleHoursQuery).data;
 }
 
 /** Sort order of ensemble tags. Other tags follow, and untagged ensembles come last. */

@@ -1,4 +1,4 @@
-import type { Fault, GuardBody, GuardView, SafeMode } from '@vivarium/contract';
+import type { GuardView, SafeMode } from '@vivarium/contract';
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { visible } from '../path.ts';
@@ -9,12 +9,11 @@ import { Button, Choice } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
-import { faultOf } from '../wire/fault.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
-import { guardApi } from './guard-api.ts';
 import { unlockStep } from './unlock-step.ts';
+import { useGuardChange } from './use-guard-change.ts';
 
 const MODES: readonly SafeMode[] = ['open', 'review', 'locked'];
 
@@ -25,20 +24,9 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
   const nowMs = useNowMs() + skewMs;
   const [name, setName] = useState('');
   const [path, setPath] = useState('');
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit: ask, fault } = useGuardChange();
   const { mode, unlockedUntilMs, prefixes, connection } = guard;
   const isLocked = mode === 'locked' && unlockedUntilMs === null;
-  const ask = async (body: GuardBody): Promise<boolean> => {
-    setFault(null);
-    try {
-      const next = await guardApi.change(body);
-      live.set({ ...live.get(), guard: next });
-      return true;
-    } catch (error) {
-      setFault(faultOf(error));
-      return false;
-    }
-  };
   const protect = async (next: readonly string[]): Promise<void> => {
     if (await ask({ action: 'protect', prefixes: [...next] })) setPath('');
   };

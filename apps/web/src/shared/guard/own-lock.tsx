@@ -3,17 +3,15 @@ import { Lock, LockOpen } from 'lucide-react';
 import { lazy } from 'react';
 import { useFaultText } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
-import { live } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
 import { say } from '../ui/toast.ts';
-import { faultOf } from '../wire/fault.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
-import { guardApi } from './guard-api.ts';
 import { unlockStep } from './unlock-step.ts';
+import { useGuardChange } from './use-guard-change.ts';
 
 const UnlockDialog = lazy(async () => ({
   default: (await fetched(() => import('./unlock-dialog.tsx'))).UnlockDialog,
@@ -37,14 +35,8 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const step = useStore(unlockStep, (now) => now);
   const { unlockedUntilMs, unlock, connection } = guard;
   const leftMs = unlockedUntilMs === null ? null : unlockedUntilMs - nowMs;
-  const ask = async (body: GuardBody): Promise<void> => {
-    try {
-      const next = await guardApi.change(body);
-      live.set({ ...live.get(), guard: next });
-    } catch (error) {
-      say(faultText(faultOf(error)).meaning);
-    }
-  };
+  const { submit } = useGuardChange();
+  const ask = (body: GuardBody) => submit(body, { onError: (fault) => say(faultText(fault).meaning) });
   const close = (): void => unlockStep.set(null);
   const isEnding = leftMs !== null && leftMs < SOON_MS;
   return (

@@ -1,4 +1,4 @@
-import { type Fault, type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
+import { type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
 import { LockOpen, ShieldCheck, UsersRound } from 'lucide-react';
 import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
@@ -11,10 +11,9 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
-import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
-import { guardApi } from './guard-api.ts';
+import { useGuardChange } from './use-guard-change.ts';
 
 export interface UnlockDialogProps {
   readonly guard: GuardView;
@@ -32,19 +31,9 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
     ensemble?.members.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
   );
   const [typed, setTyped] = useState({ reason: '', ticket: '', name: '' });
-  const [fault, setFault] = useState<Fault | null>(null);
+  const { submit, fault } = useGuardChange();
   const { connection, prefixes, needsApproval } = guard;
   const isReady = typed.reason.trim().length >= REASON_MIN && typed.name === connection;
-  const unlock = async (): Promise<void> => {
-    setFault(null);
-    try {
-      const next = await guardApi.change({ action: 'unlock', ...typed });
-      live.set({ ...live.get(), guard: next });
-      onUnlocked();
-    } catch (error) {
-      setFault(faultOf(error));
-    }
-  };
   const own = prefixes.filter((prefix) => prefix !== '/zookeeper');
   return (
     <Dialog title={t('unlock.title')} onClose={onClose}>
@@ -53,7 +42,7 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
         data-writes="true"
         onSubmit={(event) => {
           event.preventDefault();
-          if (isReady) void unlock();
+          if (isReady) void submit({ action: 'unlock', ...typed }, { onSuccess: onUnlocked });
         }}
       >
         <p className={css.says}>

@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
+
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { activityApi } from '../../../src/pages/activity/activity-api.ts';
 import { Filters, type Go } from '../../../src/pages/activity/filters.tsx';
 
 const ID = '0x1000a3b5c7d0004';
@@ -9,12 +10,16 @@ const ALIAS = 's-ccb2fb85';
 
 afterEach(() => {
   cleanup();
-  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
 });
 
 function filterByClient(value: string): Go {
   const onGo = vi.fn<Go>();
-  render(<Filters search={{}} counts={undefined} onGo={onGo} />);
+  render(
+    <QueryClientProvider client={new QueryClient()}>
+      <Filters search={{}} counts={undefined} onGo={onGo} />
+    </QueryClientProvider>,
+  );
   fireEvent.click(screen.getByText(/^Client/));
   const field = screen.getByLabelText(/^Address, or session/);
   fireEvent.change(field, { target: { value } });
@@ -25,10 +30,14 @@ function filterByClient(value: string): Go {
 it.each([ID, ID.slice(2), String(BigInt(ID)), `Expiring session ${ID}, timeout of 6000ms exceeded`])(
   'puts only the alias into the URL of Activity for the client "%s"',
   async (text) => {
-    const alias = vi.spyOn(activityApi, 'alias').mockResolvedValue({ alias: ALIAS });
+    const send = vi.fn(async () => Response.json({ alias: ALIAS }));
+    vi.stubGlobal('fetch', send);
     const onGo = filterByClient(text);
     await waitFor(() => expect(onGo).toHaveBeenCalledWith({ session: ALIAS }));
-    expect(alias).toHaveBeenCalledWith(ID);
+    expect(send).toHaveBeenCalledExactlyOnceWith(
+      '/api/activity/alias',
+      expect.objectContaining({ body: JSON.stringify({ id: ID }) }),
+    );
   },
 );
 

@@ -16,7 +16,8 @@ afterEach(() => {
 /** Renders the hook with a mutation whose requests stay pending until the test settles them. */
 function renderSubmit(options?: SubmitOptions) {
   const requests: { text: string; resolve: (data: string) => void; reject: (error: Error) => void }[] = [];
-  const mutationFn = (text: string) => new Promise<string>((resolve, reject) => requests.push({ text, resolve, reject }));
+  const mutationFn = (text: string) =>
+    new Promise<string>((resolve, reject) => requests.push({ text, resolve, reject }));
   const client = new QueryClient();
   const hook = renderHook(() => useSubmit({ mutationFn }, options), {
     wrapper: ({ children }) => <QueryClientProvider client={client}>{children}</QueryClientProvider>,

@@ -1,9 +1,9 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import type { ChildrenPage, NodeView, StatView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import * as treeApi from '../../../src/shared/api/tree.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import * as treeApi from '../../../src/shared/api/tree.ts';
 
 const stat: StatView = {
   czxid: '0x1',

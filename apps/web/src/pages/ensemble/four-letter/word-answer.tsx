@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { type MemberView, WORDS, type Word, type WordView } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
+import { wordQuery } from '../../../shared/api/members.ts';
 import { BlindList } from '../../../shared/four-letter/blind-list.tsx';
 import { useWordTexts } from '../../../shared/four-letter/en.ts';
-import { askWord } from '../../../shared/four-letter/words-api.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useStore } from '../../../shared/store.ts';
@@ -32,12 +32,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
   const [filter, setFilter] = useState('');
   const skewMs = useStore(live, (now) => now.skewMs);
   const nowMs = useNowMs() + skewMs;
-  const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ['word', member.id, word],
-    queryFn: ({ signal }) => askWord(member.id, word, signal),
-    // Do not cache: opening the panel again must ask again.
-    gcTime: 0,
-  });
+  const { data, error, isFetching, refetch } = useQuery(wordQuery(member.id, word));
   const isText = data !== undefined && data.raw !== null;
   const hasPairs = isText && data.pairs.length > 0;
   return (

@@ -1,0 +1,82 @@
+import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
+import type { ActivityQuery, ActivityWrite, FoldQuery, WritesQuery } from '@vivarium/contract';
+import type { ActivitySearch } from '../url/activity-search.ts';
+import { get, post } from '../wire/call.ts';
+
+/** How many rows before a write are searched for other writes of its session. */
+const BEFORE_ROWS = 65_536;
+
+/** The entries of a time range. If `search` has none, each fetch calls `liveRange` for the current one. */
+export function activityQuery(
+  { from, to, ...filters }: Omit<ActivitySearch, 'sel'>,
+  liveRange: () => Pick<ActivityQuery, 'from' | 'to'>,
+) {
+  const isLive = from === undefined || to === undefined;
+  return queryOptions({
+    queryKey: ['activity', from ?? null, to ?? null, filters],
+    queryFn: ({ signal }) =>
+      get(
+        '/api/activity',
+        isLive ? { ...liveRange(), ...filters, newest: 'true' } : { from, to, ...filters },
+        signal,
+      ),
+    placeholderData: (before, query) => (isLive && query?.queryKey[1] === null ? before : undefined),
+    staleTime: 0,
+    gcTime: 60_000,
+  });
+}
+
+/** The routine writes of a collapsed row, grouped by path and operation. */
+export const foldQuery = (rows: FoldQuery) =>
+  queryOptions({
+    queryKey: ['activity fold', rows.from, rows.to],
+    queryFn: ({ signal }) => get('/api/activity/fold', rows, signal),
+    placeholderData: (before) => before,
+  });
+
+export const writesQuery = (query: WritesQuery) =>
+  infiniteQueryOptions({
+    queryKey: ['activity writes', query],
+    queryFn: ({ pageParam, signal }) => get('/api/activity/writes', { ...query, from: pageParam }, signal),
+    initialPageParam: query.from,
+    getNextPageParam: ({ writes, more }) => {
+      const last = writes.at(-1);
+      return more && last !== undefined ? String(Number(last.position) + 1) : null;
+    },
+  });
+
+/** Selects the latest writes that the session of `write` made in the `rows` rows before it. */
+function sessionBefore({ position, client }: ActivityWrite, rows: number): WritesQuery {
+  const from = String(Math.max(0, Number(position) - rows));
+  const to = String(Math.max(0, Number(position) - 1));
+  return { from, to, session: client.alias, newest: 'true' };
+}
+
+/** The writes that the same session made before `write`. */
+export const writesBeforeQuery = (write: ActivityWrite) =>
+  queryOptions({
+    queryKey: ['activity before', write.position],
+    queryFn: ({ signal }) => get('/api/activity/writes', sessionBefore(write, BEFORE_ROWS), signal),
+  });
+
+/** The deletes of the descendants that were deleted together with the znode of `write`. */
+export const deletedBelowQuery = (write: ActivityWrite) =>
+  queryOptions({
+    queryKey: ['activity below', write.position],
+    queryFn: ({ signal }) => {
+      // `removed` is the number of descendants that were deleted just before this write. Other writes may be
+      // interleaved with those deletes, so search further back.
+      const rows = sessionBefore(write, write.removed + BEFORE_ROWS);
+      return get(
+        '/api/activity/writes',
+        { ...rows, joined: 'true', op: 'delete', path: write.path ?? '/' },
+        signal,
+      );
+    },
+    enabled: write.path !== null,
+  });
+
+/** Returns the alias of a session id. The id is a credential, so it is sent in the body and not cached. */
+export const sessionAliasMutation = mutationOptions({
+  mutationFn: (id: string) => post('/api/activity/alias', { id }),
+});

@@ -1,0 +1,40 @@
+import { mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
+import type { AddEnsembleBody } from '@vivarium/contract';
+import { get, post } from '../wire/call.ts';
+
+/** Polling interval of the ensemble list, ms. */
+export const LIST_MS = 5_000;
+/** Polling interval in a background tab, which needs the list only for its title, ms. */
+const HIDDEN_MS = 30_000;
+const HOURS_MS = 60_000;
+
+const ENSEMBLES = ['ensembles'] as const;
+
+export const ensemblesQuery = queryOptions({
+  queryKey: ENSEMBLES,
+  queryFn: ({ signal }) => get('/api/server/ensembles', {}, signal),
+  staleTime: 1_000,
+  refetchInterval: () => (document.visibilityState === 'hidden' ? HIDDEN_MS : LIST_MS),
+  refetchIntervalInBackground: true,
+});
+
+/** Each ensemble's write rate for every minute of the last hour. The data changes once a minute. */
+export const ensembleHoursQuery = queryOptions({
+  queryKey: [...ENSEMBLES, 'hours'],
+  queryFn: ({ signal }) => get('/api/server/ensembles/hours', {}, signal),
+  staleTime: HOURS_MS,
+  refetchInterval: HOURS_MS,
+});
+
+const invalidateEnsembles = (queries: QueryClient) => queries.invalidateQueries({ queryKey: ENSEMBLES });
+
+/** Tests the servers and adds the ensemble. If the test fails, the result's `name` is null and nothing is added. */
+export const addEnsembleMutation = mutationOptions({
+  mutationFn: (body: AddEnsembleBody) => post('/api/server/ensembles/add', body),
+  onSuccess: ({ name }, _body, _, { client }) => (name === null ? undefined : invalidateEnsembles(client)),
+});
+
+export const removeEnsembleMutation = mutationOptions({
+  mutationFn: (name: string) => post('/api/server/ensembles/remove', { name }),
+  onSuccess: (_result, _name, _, { client }) => void invalidateEnsembles(client),
+});

@@ -1,0 +1,18 @@
+import { type QueryClient, queryOptions } from '@tanstack/react-query';
+
+const keyOf = (root: string | null) => ['kafka', root] as const;
+
+/** Kafka's metadata below `root`. The server has no route for it: `read` assembles it from znodes. */
+export const kafkaQuery = <Registry>(
+  root: string | null,
+  at: string | null,
+  read: (root: string, at: string | null) => Promise<Registry>,
+) =>
+  queryOptions({
+    queryKey: [...keyOf(root), at],
+    queryFn: () => read(root ?? '/', at),
+    enabled: root !== null,
+  });
+
+export const invalidateKafka = (queries: QueryClient, root: string | null) =>
+  queries.invalidateQueries({ queryKey: keyOf(root) });

@@ -1,0 +1,35 @@
+import { mutationOptions, queryOptions } from '@tanstack/react-query';
+import type { ControlBody, MembersBody, Word } from '@vivarium/contract';
+import { get, post } from '../wire/call.ts';
+
+/** The ensemble's configuration. */
+export const membersQuery = queryOptions({
+  queryKey: ['members'],
+  queryFn: ({ signal }) => get('/api/ensemble/members', {}, signal),
+});
+
+/** A member's answer to a four-letter command. */
+export const wordQuery = (member: number, word: Word) =>
+  queryOptions({
+    queryKey: ['word', member, word],
+    queryFn: ({ signal }) => get('/api/words', { member: String(member), word }, signal),
+    // Do not cache: opening the panel again must ask again.
+    gcTime: 0,
+  });
+
+export const changeMembersMutation = mutationOptions({
+  mutationFn: (body: MembersBody) => post('/api/ensemble/members', body),
+  onSuccess: (members, _body, _, { client }) => client.setQueryData(membersQuery.queryKey, members),
+});
+
+/**
+ * Sends actions on members or links (kill, pause, cut) one by one, and stops at the first that is rejected. Returns how
+ * long the last one interrupted writes, ms. Invalidates nothing: the WebSocket reports the members' states.
+ */
+export const controlMutation = mutationOptions({
+  mutationFn: async (controls: readonly ControlBody[]) => {
+    let gapMs = 0;
+    for (const control of controls) gapMs = (await post('/api/ensemble/control', control)).gapMs ?? 0;
+    return gapMs;
+  },
+});

@@ -1,0 +1,28 @@
+import { keepPreviousData, queryOptions } from '@tanstack/react-query';
+import type { SeriesPage } from '@vivarium/contract';
+import type { MetricsSearch } from '../url/metrics-search.ts';
+import { get } from '../wire/call.ts';
+
+const GROWTH_MS = 600_000;
+
+type FetchSeries = (window: { readonly fromMs: number; readonly toMs: number }) => Promise<SeriesPage>;
+
+/** The metrics of the selected time range. `read` turns the range into time windows and fetches them. */
+export const seriesQuery = <Series>(
+  { range, from, to }: MetricsSearch,
+  read: (fetchSeries: FetchSeries) => Promise<Series>,
+) =>
+  queryOptions({
+    queryKey: ['series', range ?? '', from ?? '', to ?? ''],
+    queryFn: ({ signal }) =>
+      read(({ fromMs, toMs }) =>
+        get('/api/series', { from: String(Math.round(fromMs)), to: String(Math.round(toMs)) }, signal),
+      ),
+    placeholderData: keepPreviousData,
+  });
+
+export const growthQuery = queryOptions({
+  queryKey: ['series growth'],
+  queryFn: ({ signal }) => get('/api/series/growth', {}, signal),
+  refetchInterval: GROWTH_MS,
+});

@@ -1,0 +1,134 @@
+// @vitest-environment happy-dom
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { FAULT_TEXTS, type GuardView, type JobView, type NodeView } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { DoubtBanner } from '../src/frame/doubt-banner.tsx';
+import { SignOut } from '../src/frame/sign-out.tsx';
+import { AclPart } from '../src/pages/tree/node/acl-part.tsx';
+import { CopyDialog } from '../src/pages/tree/node/copy-dialog.tsx';
+import { MaskedPart } from '../src/pages/tree/node/masked-part.tsx';
+import { ExportDialog } from '../src/pages/tree/transfer/export-dialog.tsx';
+import { GuardDialog } from '../src/shared/guard/guard-dialog.tsx';
+import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
+import { live } from '../src/shared/stores/live.ts';
+import { ensemble } from './pages/ensemble/members.ts';
+
+const guard: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };
+const node: NodeView = {
+  path: '/a',
+  kindKnown: true,
+  data: '',
+  stat: {
+    czxid: '0x1',
+    mzxid: '0x1',
+    pzxid: '0x1',
+    ctimeMs: 0,
+    mtimeMs: 0,
+    version: 0,
+    cversion: 0,
+    aversion: 0,
+    ephemeralOwner: '0x0',
+    dataLength: 0,
+    numChildren: 0,
+  },
+  acl: [{ scheme: 'world', id: 'anyone', perms: 31 }],
+  aclFault: null,
+  readAtMs: 0,
+};
+const heldJob: JobView = {
+  id: 'j1',
+  kind: 'copy',
+  state: 'waiting',
+  who: 'ada',
+  path: '/a',
+  target: '/b',
+  query: null,
+  startedAtMs: 0,
+  endedAtMs: null,
+  done: 0,
+  total: null,
+  perSecond: 0,
+  leftMs: null,
+  counts: [],
+  items: 0,
+  itemsFound: 0,
+  digest: null,
+  fault: { code: 'APPROVAL_NEEDED', ...FAULT_TEXTS.APPROVAL_NEEDED },
+  fileBytes: null,
+  canResume: false,
+  undo: null,
+};
+const ignore = (): void => {};
+const copyDialog = <CopyDialog way="copy" path="/a" onClose={ignore} onDone={ignore} />;
+
+const initial = live.get();
+/** The requests so far. Each stays pending until it is answered. */
+let requests: { readonly url: string; readonly answer: (response: Response) => void }[];
+const sentTo = (route: string) => requests.filter(({ url }) => url.split('?')[0]?.endsWith(route));
+
+beforeEach(() => {
+  requests = [];
+  vi.stubGlobal('fetch', (url: string) => new Promise((answer) => requests.push({ url, answer })));
+  live.set({ ...initial, link: { state: 'live' }, ensemble: ensemble(), guard });
+});
+afterEach(() => {
+  cleanup();
+  live.set(initial);
+  vi.unstubAllGlobals();
+});
+
+function show(part: ReactNode): void {
+  render(<QueryClientProvider client={new QueryClient()}>{part}</QueryClientProvider>);
+}
+
+const button = (name: string) => screen.getAllByRole('button', { name }).at(-1) as HTMLElement;
+
+async function doubleClick(name: string): Promise<void> {
+  const target = button(name);
+  await act(async () => fireEvent.click(target));
+  await act(async () => fireEvent.click(target));
+}
+
+it.each([
+  ['Copy', '/bulk/copy', copyDialog],
+  ['Export', '/transfer/export', <ExportDialog key="" path="/a" onClose={ignore} />],
+  ['Reveal', '/tree/node', <MaskedPart key="" node={node} canWrite />],
+  ['Cancel', '/jobs/cancel', <JobProgress key="" job={heldJob} />],
+  ['Approve', '/jobs/approve', <JobProgress key="" job={heldJob} />],
+  ['Lock now', '/guard', <GuardDialog key="" guard={{ ...guard, unlockedUntilMs: 1 }} onClose={ignore} />],
+])('sends one request for a double click on "%s"', async (name, route, part) => {
+  show(part);
+  await doubleClick(name);
+  expect(sentTo(route)).toHaveLength(1);
+});
+
+it.each([
+  ['Save', 'Edit ACL', '/tree/acl', <AclPart key="" node={node} canWrite />],
+  ['Sign out', 'Sign out', '/leave', <SignOut key="" />],
+])('sends one request for a double click on "%s" after "%s"', async (name, opener, route, part) => {
+  show(part);
+  fireEvent.click(button(opener));
+  await doubleClick(name);
+  expect(sentTo(route)).toHaveLength(1);
+});
+
+it('accepts a new ensemble once for a double click', async () => {
+  const mark = { zxid: '0x1', node: null };
+  live.set({ ...live.get(), guard: { ...guard, doubt: { expected: mark, found: mark } } });
+  show(<DoubtBanner />);
+  await doubleClick('Accept as a new ensemble');
+  expect(sentTo('/guard')).toHaveLength(1);
+});
+
+it('shows why a copy was refused, and lets the user send it again', async () => {
+  show(copyDialog);
+  await doubleClick('Copy');
+  sentTo('/bulk/copy')[0]?.answer(
+    Response.json({ code: 'NODEEXISTS', ...FAULT_TEXTS.NODEEXISTS }, { status: 409 }),
+  );
+  expect((await screen.findByRole('alert')).textContent).toContain('NODEEXISTS');
+  await doubleClick('Copy');
+  expect(sentTo('/bulk/copy')).toHaveLength(2);
+});
