@@ -54,8 +54,10 @@ export function runLines(lines: readonly string[], guard?: WriteGuard): void {
   });
 }
 
+/** Runs a line that was not typed but confirmed or offered, unless the same line is still running. */
 export function runLine(line: string, guard?: WriteGuard): void {
-  runLines([line], guard);
+  const isRunning = (entry: Entry) => entry.line === line && entry.result === null && entry.fault === null;
+  if (!shell.get().entries.some(isRunning)) runLines([line], guard);
 }
 
 function begin(line: string): number {

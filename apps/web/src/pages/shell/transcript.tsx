@@ -9,7 +9,7 @@ import {
   type WriteGuard,
 } from '@vivarium/contract';
 import { Copy, CornerUpLeft, Eye } from 'lucide-react';
-import { memo, type ReactNode, useState } from 'react';
+import { type MouseEvent, memo, type ReactNode, useState } from 'react';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -193,6 +193,13 @@ function NotRun({ lines, onWrite }: { readonly lines: readonly string[] } & Pick
   );
 }
 
+/** False for the second click of a double click. The button is still there if the command finished before it. */
+const isFirstClick = ({ detail }: MouseEvent): boolean => detail < 2;
+
+function submitOnce(event: MouseEvent): void {
+  if (!isFirstClick(event)) event.preventDefault();
+}
+
 interface PermitProps {
   readonly line: string;
   readonly fault: Fault;
@@ -209,7 +216,7 @@ function Permit({ line, fault, given }: PermitProps) {
     const guard = { ...given, reviewed: true, ...(isLockOut ? { lockOut: true } : {}) };
     return (
       <p className={css.permit}>
-        <Button look="primary" onClick={() => runLine(line, guard)}>
+        <Button look="primary" onClick={(event) => isFirstClick(event) && runLine(line, guard)}>
           {t('review')}
         </Button>
       </p>
@@ -236,7 +243,7 @@ function Permit({ line, fault, given }: PermitProps) {
           spellCheck={false}
         />
       </label>
-      <Button type="submit" look="danger" disabled={typed !== prefix}>
+      <Button type="submit" look="danger" onClick={submitOnce} disabled={typed !== prefix}>
         {t('confirmRun')}
       </Button>
     </form>
@@ -259,7 +266,12 @@ function Why({ line, given }: Pick<PermitProps, 'line' | 'given'>) {
     >
       <Field className={css.confirm} label={t('reason')} value={reason} onText={setReason} />
       <Field className={css.confirm} label={t('ticket')} value={ticket} onText={setTicket} />
-      <Button type="submit" look="primary" disabled={reason.trim() === '' || ticket.trim() === ''}>
+      <Button
+        type="submit"
+        look="primary"
+        onClick={submitOnce}
+        disabled={reason.trim() === '' || ticket.trim() === ''}
+      >
         {t('confirmRun')}
       </Button>
     </form>

@@ -1,0 +1,58 @@
+// @vitest-environment happy-dom
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { FAULT_TEXTS } from '@vivarium/contract';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { type Entry, shell } from '../../../src/pages/shell/shell-store.ts';
+import { EntryView } from '../../../src/pages/shell/transcript.tsx';
+
+const refused: Entry = {
+  id: 0,
+  line: 'create -s /jobs/job-',
+  result: null,
+  fault: { code: 'REVIEW_NEEDED', ...FAULT_TEXTS.REVIEW_NEEDED },
+  isAnew: false,
+  notRun: [],
+};
+const result = {
+  session: 's',
+  lines: [],
+  cut: null,
+  exitCode: 0,
+  code: null,
+  terminalOnly: null,
+  watches: false,
+};
+const initial = shell.get();
+const send = vi.fn(async () => Response.json(result));
+
+beforeEach(() => {
+  send.mockClear();
+  vi.stubGlobal('fetch', send);
+  render(<EntryView entry={refused} onWrite={() => {}} />);
+});
+afterEach(() => {
+  cleanup();
+  shell.set(initial);
+  vi.unstubAllGlobals();
+});
+
+/** @param detail position of the click in a double click; 0 for the Enter key */
+const confirm = (detail: number) =>
+  fireEvent.click(screen.getByText('Run the command as written'), { detail });
+const finished = () =>
+  act(() => vi.waitUntil(() => shell.get().entries.every((entry) => entry.result !== null)));
+
+it('runs a confirmed shell command once if it is confirmed again while it runs', async () => {
+  confirm(0);
+  confirm(0);
+  await finished();
+  expect(send).toHaveBeenCalledTimes(1);
+});
+
+it('runs a confirmed shell command once if it finishes between the clicks of a double click', async () => {
+  confirm(1);
+  await finished();
+  confirm(2);
+  await finished();
+  expect(send).toHaveBeenCalledTimes(1);
+});
