@@ -1,6 +1,6 @@
 import type { Capability, EnsembleView } from '@vivarium/contract';
-import { useStore } from './import { useStore } from '
-import { live } from './live.ts';../shared/store.ts';
+import { useStore } from '../store.ts';
+import { live } from './live.ts';
 
 /** Whether an ensemble has a capability; false until the server has described the ensemble. */
 export function can(ensemble: EnsembleView | null, capability: Capability): boolean {
