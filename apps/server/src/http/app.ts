@@ -10,10 +10,8 @@ import { hideIds } from '../tree/hide-ids.ts';
 import { limitAnswers } from './answer-limit.ts';
 import { cutOffSilentPages } from './cut-off.ts';
 import { explainRefusal } from './explain-refusal.ts';
-import { noteRoutes } from './openapi.ts';
 import { aboutRoutes } from './routes/about.ts';
 import { accessRoutes } from './routes/access.ts';
-import { accessPageRoutes } from './routes/access-page.ts';
 import { activityRoutes } from './routes/activity.ts';
 import { alertsRoutes } from './routes/alerts.ts';
 import { applicationRoutes } from './routes/applications.ts';
@@ -24,18 +22,22 @@ import { demoRoutes } from './routes/demo.ts';
 import { ensembleRoutes } from './routes/ensemble.ts';
 import { ensemblesRoutes, onlyEnsemble } from './routes/ensembles.ts';
 import { guardRoutes } from './routes/guard.ts';
+import { historyRoutes } from './routes/history.ts';
+import { identityRoutes } from './routes/identity.ts';
 import { jobRoutes } from './routes/jobs.ts';
 import { meRoutes } from './routes/me.ts';
-import { observationRoutes } from './routes/observation.ts';
 import { pageRoutes } from './routes/page.ts';
 import { pageSessionRoutes } from './routes/page-session.ts';
 import { pastRoutes } from './routes/past.ts';
+import { quotaRoutes } from './routes/quota.ts';
 import { recipeRoutes } from './routes/recipes.ts';
 import { seriesRoutes } from './routes/series.ts';
 import { sessionRoutes } from './routes/sessions.ts';
 import { shellRoutes } from './routes/shell.ts';
 import { streamRoutes } from './routes/stream.ts';
+import { transferRoutes } from './routes/transfer.ts';
 import { treeRoutes } from './routes/tree.ts';
+import { undoRoutes } from './routes/undo.ts';
 import { isVisit } from './session/refusal-page.ts';
 import { refuseVisit } from './session/refuse-visit.ts';
 import { installGuard } from './session/request-guard.ts';
@@ -46,13 +48,12 @@ export const home =
   (deps: HomeDeps): FastifyPluginAsync =>
   async (app) => {
     limitAnswers(app, HANDLER_TIMEOUT_MS);
-    noteRoutes(app, deps.serverRoutes);
     prepare(app, deps);
     await app.register(pageSessionRoutes(deps));
-    await app.register(ensemblesRoutes(deps), { prefix: '/api/server/ensembles' });
+    await app.register(ensemblesRoutes(deps));
     await app.register(pageRoutes(deps, (principal) => onlyEnsemble(deps, principal)));
-    await app.register(meRoutes(deps), { prefix: '/api/server' });
-    await app.register(accessPageRoutes(deps), { prefix: '/api/server' });
+    await app.register(meRoutes(deps));
+    await app.register(accessRoutes(deps));
     if (deps.login !== null) await app.register(signInRoutes(deps, deps.login));
   };
 
@@ -94,7 +95,6 @@ export const dashboard =
   (deps: Deps, answerLimitMs = HANDLER_TIMEOUT_MS): FastifyPluginAsync =>
   async (app) => {
     limitAnswers(app, answerLimitMs);
-    const routes = noteRoutes(app);
     deps.requests.watch(app);
     prepare(app, deps, deps.name);
     await app.register(websocket, {
@@ -108,25 +108,28 @@ export const dashboard =
     });
     await app.register(pageSessionRoutes(deps));
     await app.register(streamRoutes(deps));
-    await app.register(treeRoutes(deps), { prefix: '/api/tree' });
-    await app.register(guardRoutes(deps), { prefix: '/api' });
-    await app.register(bulkRoutes(deps), { prefix: '/api' });
-    await app.register(sessionRoutes(deps), { prefix: '/api' });
-    await app.register(accessRoutes(deps), { prefix: '/api' });
-    await app.register(auditRoutes(deps), { prefix: '/api/audit' });
-    await app.register(jobRoutes(deps), { prefix: '/api/jobs' });
-    await app.register(ensembleRoutes(deps), { prefix: '/api/ensemble' });
-    await app.register(demoRoutes(deps), { prefix: '/api/demo' });
-    await app.register(applicationRoutes(deps), { prefix: '/api/applications' });
-    await app.register(recipeRoutes(deps), { prefix: '/api/recipes' });
-    await app.register(shellRoutes(deps), { prefix: '/api/shell' });
-    await app.register(observationRoutes(deps), { prefix: '/api' });
-    await app.register(connectionRoutes(deps), { prefix: '/api/connections' });
-    await app.register(activityRoutes(deps), { prefix: '/api/activity' });
-    await app.register(pastRoutes(deps), { prefix: '/api/past' });
-    await app.register(seriesRoutes(deps), { prefix: '/api/series' });
-    await app.register(alertsRoutes(deps), { prefix: '/api/alerts' });
-    await app.register(aboutRoutes(deps, routes));
+    await app.register(treeRoutes(deps));
+    await app.register(guardRoutes(deps));
+    await app.register(undoRoutes(deps));
+    await app.register(bulkRoutes(deps));
+    await app.register(transferRoutes(deps));
+    await app.register(sessionRoutes(deps));
+    await app.register(quotaRoutes(deps));
+    await app.register(identityRoutes(deps));
+    await app.register(auditRoutes(deps));
+    await app.register(jobRoutes(deps));
+    await app.register(ensembleRoutes(deps));
+    await app.register(demoRoutes(deps));
+    await app.register(applicationRoutes(deps));
+    await app.register(recipeRoutes(deps));
+    await app.register(shellRoutes(deps));
+    await app.register(historyRoutes(deps));
+    await app.register(connectionRoutes(deps));
+    await app.register(activityRoutes(deps));
+    await app.register(pastRoutes(deps));
+    await app.register(seriesRoutes(deps));
+    await app.register(alertsRoutes(deps));
+    await app.register(aboutRoutes(deps));
     await app.register(pageRoutes(deps));
   };
 

@@ -3,62 +3,28 @@ import {
   KEY_HEADER,
   PAGE_MESSAGE_RIGHTS,
   pageMessage,
-  type Right,
+  ROUTES,
+  type Route,
   serverMessage,
 } from '@vivarium/contract';
 import { VIVARIUM_VERSION } from '@vivarium/host';
-import type { FastifyInstance, RouteOptions } from 'fastify';
-
-declare module 'fastify' {
-  interface FastifyContextConfig {
-    /** Media type of a request body that is not JSON. */
-    takes?: string;
-    /** Media type of the response, for routes that have no response schema. */
-    gives?: string;
-  }
-}
-
-/** A registered route. */
-export interface DeclaredRoute {
-  readonly method: string;
-  readonly url: string;
-  readonly right: Right | 'open';
-  readonly schema: RouteOptions['schema'];
-  readonly takes: string | null;
-  readonly gives: string | null;
-  readonly websocket: boolean;
-}
 
 interface ObjectSchema {
   readonly properties?: Readonly<Record<string, unknown>>;
   readonly required?: readonly string[];
 }
 
-/** Returns a list that collects the routes registered from now on. The list grows while the plugins load. */
-export function noteRoutes(app: FastifyInstance, routes: DeclaredRoute[] = []): readonly DeclaredRoute[] {
-  app.addHook('onRoute', ({ method, url, config, schema, websocket = false }) => {
-    if (config?.right === undefined) return;
-    const { right, takes = null, gives = null } = config;
-    for (const each of [method].flat())
-      if (each !== 'HEAD') routes.push({ method: each, url, right, schema, takes, gives, websocket });
-  });
-  return routes;
-}
-
-/** Returns the API as OpenAPI 3.1, from the schemas that validate requests. */
-export function openApi(routes: readonly DeclaredRoute[]): object {
-  const paths = new Map<string, Map<string, object>>();
-  for (const route of routes) {
-    if (!route.url.startsWith('/api') && !['/healthz', '/metrics'].includes(route.url)) continue;
-    const url = route.url.length > 1 ? route.url.replace(/\/$/, '') : route.url;
-    const operations = paths.get(url) ?? new Map<string, object>();
-    paths.set(url, operations);
-    operations.set(route.method.toLowerCase(), operationOf(route));
+/** Returns the API as OpenAPI 3.1, from the route tables whose schemas validate requests. */
+export function openApi(): object {
+  const paths: Record<string, Record<string, object>> = {};
+  for (const [key, route] of Object.values(ROUTES).flatMap((table) => Object.entries<Route>(table))) {
+    const [method = '', url = ''] = key.toLowerCase().split(' ');
+    paths[url] = { ...paths[url], [method]: operationOf(method, url, route) };
   }
   return {
     openapi: '3.1.0',
     info: { title: 'Vivarium', version: VIVARIUM_VERSION },
-    paths: Object.fromEntries([...paths].map(([url, operations]) => [url, Object.fromEntries(operations)])),
+    paths,
     components: {
       schemas: { Fault: fault, PageMessage: pageMessage, ServerMessage: serverMessage },
       securitySchemes: {
@@ -76,9 +42,9 @@ export function openApi(routes: readonly DeclaredRoute[]): object {
   };
 }
 
-function operationOf(route: DeclaredRoute): object {
-  const { url, method, right, schema = {}, websocket } = route;
-  const query = schema.querystring as ObjectSchema | undefined;
+function operationOf(method: string, url: string, route: Route): object {
+  const { right, websocket } = route;
+  const query = route.query as ObjectSchema | undefined;
   const parameters = Object.entries(query?.properties ?? {}).map(([name, property]) => ({
     name,
     in: 'query',
@@ -86,7 +52,7 @@ function operationOf(route: DeclaredRoute): object {
     schema: property,
   }));
   return {
-    operationId: `${method.toLowerCase()}${url.replace(/[^a-z0-9]+(.)?/gi, (_, next = '') => next.toUpperCase())}`,
+    operationId: `${method}${url.replace(/[^a-z0-9]+(.)?/gi, (_, next = '') => next.toUpperCase())}`,
     /** The right that the caller needs. `open` means that no sign-in is required. */
     'x-right': right,
     ...(right === 'open'
@@ -109,17 +75,16 @@ function operationOf(route: DeclaredRoute): object {
 const json = (schema: unknown) => ({ 'application/json': { schema } });
 const bytes = (type: string) => ({ [type]: { schema: { type: 'string', format: 'binary' } } });
 
-function bodyOf({ schema, takes }: DeclaredRoute): object {
-  if (takes !== null) return { requestBody: { required: true, content: bytes(takes) } };
-  return schema?.body === undefined ? {} : { requestBody: { required: true, content: json(schema.body) } };
+function bodyOf({ body, takes }: Route): object {
+  if (takes !== undefined) return { requestBody: { required: true, content: bytes(takes) } };
+  return body === undefined ? {} : { requestBody: { required: true, content: json(body) } };
 }
 
-function goodOf({ schema, gives, websocket }: DeclaredRoute): object {
+function goodOf({ response, gives, websocket }: Route): object {
   if (websocket)
     return {
       101: { description: 'A WebSocket: the client sends PageMessage, the server sends ServerMessage.' },
     };
-  const good = (schema?.response as Readonly<Record<number, unknown>> | undefined)?.[200];
-  const content = gives === null ? json(good) : bytes(gives);
+  const content = gives === undefined ? json(response) : bytes(gives);
   return { 200: { description: 'As asked.', content } };
 }

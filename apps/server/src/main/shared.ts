@@ -10,7 +10,6 @@ import type { CloseStack } from '../base/close-stack.ts';
 import type { LogEvent } from '../base/log-event.ts';
 import { type May, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
-import type { DeclaredRoute } from '../http/openapi.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
 import { SessionAliases } from '../storage/session-aliases.ts';
 
@@ -29,8 +28,6 @@ export interface Shared extends Served {
   readonly aliases: SessionAliases;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
-  /** Routes that belong to no ensemble. Collected at startup, and added to each ensemble's OpenAPI document. */
-  readonly serverRoutes: DeclaredRoute[];
   /** The proxies whose forwarded client addresses are accepted, as configured at the start. */
   readonly trustedProxies: readonly string[];
   /** Folder of the built web app; null if no web app is served, as in API tests. */
@@ -75,7 +72,6 @@ export async function openShared(
       print ?? (() => undefined),
       wallMs,
     ),
-    serverRoutes: [],
     trustedProxies: team?.current().server.trustedProxies ?? [],
     webRoot: WEB_ROOT,
     log,

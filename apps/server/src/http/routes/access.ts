@@ -1,38 +1,67 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import { authBody, identityView, nodeQuery, quotaBody, quotaView } from '@vivarium/contract';
+import type { AccessPage } from '@vivarium/contract';
+import { answer, rowsOf, whoIs } from '../../auth/access/explain.ts';
+import { isAllowed, linesOf } from '../../auth/access/lines.ts';
+import type { People } from '../../auth/access/people.ts';
 import { refuse } from '../../base/faults.ts';
-import { PATIENT_TIMEOUT_MS } from '../../base/timeouts.ts';
-import type { Deps } from '../../main/deps.ts';
-import { authorOf } from './author-of.ts';
+import type { MayHere, Person } from '../../base/principal.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { searchAudit } from '../../storage/audit/audit-search.ts';
+import { implement, type Routes } from './implement.ts';
 
-/** Routes /api/quota and /api/identity: limits of a subtree, and the dashboard's identity. */
-export const accessRoutes =
-  (deps: Deps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    app.get(
-      '/quota',
-      { config: { right: 'view' }, schema: { querystring: nodeQuery, response: { 200: quotaView } } },
-      (request) => deps.quotas.read(request.query.path),
-    );
-    app.post(
-      '/quota',
-      { config: { right: 'maintain' }, schema: { body: quotaBody, response: { 200: quotaView } } },
-      (request) => deps.quotas.write(request.body, authorOf(request)),
-    );
-    app.get('/identity', { config: { right: 'view' }, schema: { response: { 200: identityView } } }, () =>
-      deps.identity.read(),
-    );
-    app.post(
-      '/identity',
-      {
-        config: { right: 'edit' },
-        handlerTimeout: PATIENT_TIMEOUT_MS,
-        schema: { body: authBody, response: { 200: identityView } },
-      },
-      (request) => {
-        // Refuse on a team server. All users share one ZooKeeper session, so everyone would gain the identity's access.
-        if (deps.team !== null) throw refuse('IDENTITY_SHARED');
-        return deps.identity.add(request.body, authorOf(request));
-      },
-    );
-  };
+const ACTIONS_MAX = 6;
+const NO_LINES: AccessPage = { who: null, rows: [], lines: [], answer: null, actions: [], people: [] };
+
+interface AccessRouteDeps {
+  readonly team: TeamSettings | null;
+  readonly people: People | null;
+  readonly may: MayHere;
+  readonly audit: AuditLog;
+}
+
+export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Routes =>
+  implement('access', {
+    'GET /api/server/access': async ({ principal, query }) => {
+      const reader = principal.person;
+      if (team === null || people === null) return NO_LINES;
+      const now = team.current();
+      const isAdmin = may(principal, 'admin');
+      if (query.who !== undefined && query.who !== reader?.id && !isAdmin)
+        throw refuse('NO_RIGHT', { about: 'admin' });
+      const asked: Person | undefined =
+        query.who === undefined || query.who === reader?.id
+          ? reader
+          : (people.all.find(({ id }) => id === query.who) ?? unknown(query.who));
+      const others = isAdmin ? people.all.map(({ id, name }) => ({ id, name })) : [];
+      if (asked === undefined) return { ...NO_LINES, people: others };
+      // Search only the newest part of the audit log, so that the request stays fast.
+      const { records } = await searchAudit(audit.path, { who: asked.id, partial: 'true' }, () => false);
+      const { right, on, at } = query;
+      const ensemble = on ?? now.ensembles[0]?.name;
+      const known = {
+        people: people.all,
+        isHere: people.isHere.bind(people),
+        showsSeen: reader === undefined || isAllowed(now, reader, 'operate', ensemble ?? null, undefined),
+      };
+      return {
+        who: whoIs(now, asked),
+        rows: rowsOf(now, asked),
+        lines: linesOf(now, asked).map(({ role, to, on: ensembles, below, line }) => ({
+          role,
+          to: [...to],
+          on: [...ensembles],
+          below: [...below],
+          line,
+        })),
+        answer:
+          right === undefined || ensemble === undefined
+            ? null
+            : answer(now, asked, { right, ensemble, path: at }, known),
+        actions: records.slice(0, ACTIONS_MAX),
+        people: others,
+      };
+    },
+  });
+
+/** Creates a `Person` for a user with no recorded sign-in. The user's groups are unknown, so the list is empty. */
+const unknown = (id: string): Person => ({ id, name: id.slice(id.indexOf(':') + 1), groups: [] });

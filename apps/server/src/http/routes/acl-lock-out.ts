@@ -1,7 +1,7 @@
 import type { AclView, WriteGuard } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import type { Deps } from '../../main/deps.ts';
 import type { LockOut } from '../../writes/guard/lock-out.ts';
+import type { Identity } from '../../writes/znodes/identity.ts';
 
 /**
  * Checks whether an ACL would lock out everybody or the dashboard. Returns the lock-out's error code if the request has
@@ -9,7 +9,7 @@ import type { LockOut } from '../../writes/guard/lock-out.ts';
  * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD if the request has not confirmed the lock-out
  */
 export async function confirmedLockOut(
-  { identity }: Pick<Deps, 'identity'>,
+  { identity }: { readonly identity: Identity },
   { acl, guard }: { readonly acl: readonly AclView[]; readonly guard?: WriteGuard | undefined },
 ): Promise<LockOut | null> {
   const lockOut = await identity.lockOutOf(acl);

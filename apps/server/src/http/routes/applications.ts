@@ -1,19 +1,7 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import { applicationList, presentOrPast } from '@vivarium/contract';
-import type { Deps } from '../../main/deps.ts';
-import { readersIn } from './readers-in.ts';
+import { implement, type Routes } from './implement.ts';
+import { type ReadersDeps, readersAt } from './readers-at.ts';
 
-/** Route /api/applications: the applications that use the ensemble, recognized by the layout of their znodes. */
-export const applicationRoutes =
-  (deps: Deps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    const readersAt = readersIn(deps);
-    app.get(
-      '',
-      {
-        config: { right: 'view' },
-        schema: { querystring: presentOrPast, response: { 200: applicationList } },
-      },
-      async ({ query }) => (await readersAt(query.at)).applications.list(),
-    );
-  };
+export const applicationRoutes = (deps: ReadersDeps): Routes =>
+  implement('applications', {
+    'GET /api/applications': async ({ query }) => (await readersAt(deps, query.at)).applications.list(),
+  });

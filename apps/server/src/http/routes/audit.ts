@@ -1,35 +1,34 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import { type AuditQuery, auditCheck, auditPage, auditQuery } from '@vivarium/contract';
+import type { AuditQuery } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import type { Principal } from '../../base/principal.ts';
-import { TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
-import type { Deps } from '../../main/deps.ts';
+import type { MayHere, Principal } from '../../base/principal.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
+import type { UndoStore } from '../../writes/guard/undo-store.ts';
+import { implement, type Routes } from './implement.ts';
 
-/** Routes /api/audit: read-only access to the log of all writes from this dashboard. */
-export const auditRoutes =
-  (deps: Deps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    // Use the long timeout, because reading several years of audit log from disk is slow.
-    const route = { config: { right: 'view' }, handlerTimeout: TRANSFER_TIMEOUT_MS } as const;
-    app.get(
-      '/',
-      { ...route, schema: { querystring: auditQuery, response: { 200: auditPage } } },
-      async ({ query, principal }) => {
-        const asked = { ...query, ...limitsOf(deps, principal, query) };
-        const page = await searchAudit(deps.audit.path, asked, (id) => deps.undo.has(id));
-        const records = page.records.map((record) =>
-          record.outcome === null && deps.audit.isRunning(record.seq)
-            ? { ...record, isRunning: true as const }
-            : record,
-        );
-        return { ...page, records };
-      },
-    );
-    app.get('/check', { ...route, schema: { response: { 200: auditCheck } } }, () =>
-      checkAudit(deps.audit.path),
-    );
-  };
+interface AuditRouteDeps {
+  readonly audit: AuditLog;
+  readonly undo: UndoStore;
+  readonly may: MayHere;
+  readonly team: TeamSettings | null;
+  readonly connection: string;
+}
+
+export const auditRoutes = (deps: AuditRouteDeps): Routes =>
+  implement('audit', {
+    'GET /api/audit': async ({ query, principal }) => {
+      const asked = { ...query, ...limitsOf(deps, principal, query) };
+      const page = await searchAudit(deps.audit.path, asked, (id) => deps.undo.has(id));
+      const records = page.records.map((record) =>
+        record.outcome === null && deps.audit.isRunning(record.seq)
+          ? { ...record, isRunning: true as const }
+          : record,
+      );
+      return { ...page, records };
+    },
+    'GET /api/audit/check': () => checkAudit(deps.audit.path),
+  });
 
 /**
  * Returns the filter that limits an audit query to what the user may read. All ensembles of a team share one log. Users
@@ -37,7 +36,7 @@ export const auditRoutes =
  * @throws NO_RIGHT
  */
 function limitsOf(
-  { may, team, connection }: Deps,
+  { may, team, connection }: AuditRouteDeps,
   principal: Principal,
   { who }: AuditQuery,
 ): Pick<AuditQuery, 'who' | 'connection'> {

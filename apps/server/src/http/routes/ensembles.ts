@@ -1,41 +1,52 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import {
-  addEnsembleBody,
-  addEnsembleResult,
-  ensembleHours,
-  ensembleList,
-  removeEnsembleBody,
-} from '@vivarium/contract';
+import type { AddEnsembleBody, AddEnsembleResult } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
-import Type from 'typebox';
 import { refuse } from '../../base/faults.ts';
-import type { Principal } from '../../base/principal.ts';
-import { PATIENT_TIMEOUT_MS } from '../../base/timeouts.ts';
-import type { HomeDeps } from '../../main/deps.ts';
-import type { AddedEnsembles } from '../../main/ensembles/added-ensembles.ts';
+import type { MayHere, Principal } from '../../base/principal.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { Hub } from '../../stream/hub.ts';
 import { authorOf } from './author-of.ts';
+import { implement, type Routes } from './implement.ts';
 
 const MINUTE_MS = 60_000;
 
+interface ListedEnsemble {
+  readonly summary: EnsembleSummary;
+  readonly hub: Hub;
+  readonly may: MayHere;
+}
+
+interface AddedEnsembles {
+  has(name: string): boolean;
+  add(body: AddEnsembleBody): Promise<AddEnsembleResult>;
+  remove(name: string): Promise<void>;
+}
+
+interface EnsemblesRouteDeps {
+  /** Returns the served ensembles, in the order in which they were started. */
+  readonly ensembles: () => readonly { readonly name: string; readonly deps: ListedEnsemble }[];
+  /** The ensembles that were added on the page; null if all come from a configuration file. */
+  readonly added: () => AddedEnsembles | null;
+  readonly team: TeamSettings | null;
+  readonly may: MayHere;
+  readonly audit: AuditLog;
+  readonly wallMs: () => number;
+}
+
 /** Returns the ensembles that a person may see. */
-const visibleTo = (deps: HomeDeps, principal: Principal) =>
+const visibleTo = (deps: EnsemblesRouteDeps, principal: Principal) =>
   deps.ensembles().filter((each) => each.deps.may(principal, 'view'));
 
 /** Returns the name of the only ensemble that a person may see; null if there are more, or none. */
-export function onlyEnsemble(deps: HomeDeps, principal: Principal): string | null {
+export function onlyEnsemble(deps: EnsemblesRouteDeps, principal: Principal): string | null {
   const [first, second] = visibleTo(deps, principal);
   return first === undefined || second !== undefined ? null : first.name;
 }
 
-/**
- * Routes below /api/server/ensembles. `/` lists the ensembles, and `/hours` returns each ensemble's chart data for the
- * last hour. If the dashboard was started with `vivarium up`, `/add` and `/remove` change the list.
- */
-export const ensemblesRoutes =
-  (deps: HomeDeps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    const config = { right: 'view' } as const;
-    app.get('/', { config, schema: { response: { 200: ensembleList } } }, async ({ principal }) => ({
+export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
+  implement('ensembles', {
+    'GET /api/server/ensembles': ({ principal }) => ({
       nowMs: deps.wallMs(),
       ensembles: visibleTo(deps, principal).map((each) => {
         const { summary, hub, may } = each.deps;
@@ -50,8 +61,8 @@ export const ensemblesRoutes =
       }),
       canAdd: deps.added() !== null && deps.may(principal, 'connections'),
       configFault: deps.may(principal, 'admin') ? (deps.team?.fault ?? null) : null,
-    }));
-    app.get('/hours', { config, schema: { response: { 200: ensembleHours } } }, async ({ principal }) => {
+    }),
+    'GET /api/server/ensembles/hours': async ({ principal }) => {
       const hours = await Promise.all(
         visibleTo(deps, principal).map(
           async ({ name, deps: { summary } }) => [name, await summary.hour()] as const,
@@ -59,37 +70,24 @@ export const ensemblesRoutes =
       );
       const toMs = MINUTE_MS * Math.floor(deps.wallMs() / MINUTE_MS);
       return { toMs, hours: Object.fromEntries(hours) };
-    });
-    const changes = { right: 'connections' } as const;
-    app.post(
-      '/add',
-      {
-        config: changes,
-        handlerTimeout: PATIENT_TIMEOUT_MS,
-        schema: { body: addEnsembleBody, response: { 200: addEnsembleResult } },
-      },
-      async (request) => {
-        const added = addedIn(deps);
-        return recorded(deps, request, 'ensemble add', request.body.title, () => added.add(request.body));
-      },
-    );
-    app.post(
-      '/remove',
-      { config: changes, schema: { body: removeEnsembleBody, response: { 200: Type.Object({}) } } },
-      async (request) => {
-        const { name } = request.body;
-        const added = addedIn(deps);
-        await recorded(deps, request, 'ensemble remove', name, () => added.remove(name));
-        return {};
-      },
-    );
-  };
+    },
+    'POST /api/server/ensembles/add': (request) => {
+      const added = addedIn(deps);
+      return recorded(deps, request, 'ensemble add', request.body.title, () => added.add(request.body));
+    },
+    'POST /api/server/ensembles/remove': async (request) => {
+      const { name } = request.body;
+      const added = addedIn(deps);
+      await recorded(deps, request, 'ensemble remove', name, () => added.remove(name));
+      return {};
+    },
+  });
 
 /**
  * Returns the ensembles that users added in the dashboard.
  * @throws NOT_FOUND if the list of ensembles comes from a configuration file
  */
-function addedIn(deps: HomeDeps): AddedEnsembles {
+function addedIn(deps: EnsemblesRouteDeps): AddedEnsembles {
   const added = deps.added();
   if (added === null) throw refuse('NOT_FOUND');
   return added;
@@ -97,7 +95,7 @@ function addedIn(deps: HomeDeps): AddedEnsembles {
 
 /** Runs `act` and audits it: writes a record before it starts, and the outcome afterwards. */
 async function recorded<T>(
-  { audit }: HomeDeps,
+  { audit }: EnsemblesRouteDeps,
   request: FastifyRequest,
   op: string,
   about: string,

@@ -1,94 +1,44 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import {
-  type GuardBody,
-  guardBody,
-  guardView,
-  undoBody,
-  undoQuery,
-  undoResult,
-  undoView,
-} from '@vivarium/contract';
+import type { GuardBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
-import type { Deps } from '../../main/deps.ts';
-import { guardFor } from '../guard-for.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { TreeSight } from '../../storage/state/tree-facts.ts';
+import { type GuardViewDeps, guardFor } from '../guard-for.ts';
 import { authorOf } from './author-of.ts';
+import { implement, type Routes } from './implement.ts';
 
-const STEPS_SHOWN = 100;
+interface GuardRouteDeps extends GuardViewDeps {
+  readonly audit: AuditLog;
+  readonly connection: string;
+  /**
+   * Creates separate stored state for a different ensemble that now answers at this ensemble's addresses. Returns a
+   * function that switches to that state, to be called after the response. Null if no other ensemble can appear.
+   */
+  readonly separate: ((tree: TreeSight) => Promise<() => void>) | null;
+}
 
-/** Routes /api/guard (write protection settings) and /api/undo (undoing writes). */
-export const guardRoutes =
-  (deps: Deps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    app.get(
-      '/guard',
-      { config: { right: 'view' }, schema: { response: { 200: guardView } } },
-      async ({ principal }) => guardFor(deps, principal),
-    );
-    app.post(
-      '/guard',
-      { config: { right: 'edit' }, schema: { body: guardBody, response: { 200: guardView } } },
-      async (request, reply) => {
-        const { principal, body } = request;
-        const right = body.action === 'lock' ? 'edit' : 'unlock';
-        if (!deps.may(principal, right)) throw refuse('NO_RIGHT', { about: right });
-        const afterwards = await change(deps, body, authorOf(request));
-        if (afterwards !== undefined) reply.raw.once('close', afterwards);
-        return guardFor(deps, principal);
-      },
-    );
-    app.get(
-      '/undo',
-      { config: { right: 'view' }, schema: { querystring: undoQuery, response: { 200: undoView } } },
-      async (request) => {
-        const { id } = request.query;
-        const steps = await deps.undo.read(id);
-        const shown = steps.slice(0, STEPS_SHOWN).map((step) => ({
-          op: step.op,
-          path: step.path,
-          expectsVersion: 'version' in step ? step.version : null,
-        }));
-        return { id, writes: steps.length, steps: shown };
-      },
-    );
-    app.post(
-      '/undo',
-      { config: { right: 'edit' }, schema: { body: undoBody, response: { 200: undoResult } } },
-      async (request) => {
-        const { id, guard } = request.body;
-        const author = { ...authorOf(request, guard), undoes: id };
-        const [step, ...others] = await deps.undo.read(id);
-        if (step === undefined) throw refuse('NOT_UNDOABLE');
-        deps.writes.permit(step.path, author);
-        if (others.some(({ path }) => !deps.may(author, 'edit', path)))
-          throw refuse('NO_RIGHT', { about: 'edit' });
-        if (others.length === 0) {
-          const undo =
-            step.op === 'setQuota'
-              ? await deps.quotas.undo(step, author)
-              : await deps.writer.undo(step, author);
-          await deps.undo.forget(id);
-          return { job: null, ...(undo === undefined ? {} : { undo }) };
-        }
-        const { path } = step;
-        const job = await deps.jobs.start({
-          kind: 'undo',
-          path,
-          target: null,
-          query: id,
-          body: request.body,
-          author,
-        });
-        return { job: job.id };
-      },
-    );
-  };
+export const guardRoutes = (deps: GuardRouteDeps): Routes =>
+  implement('guard', {
+    'GET /api/guard': ({ principal }) => guardFor(deps, principal),
+    'POST /api/guard': async (request, reply) => {
+      const { principal, body } = request;
+      const right = body.action === 'lock' ? 'edit' : 'unlock';
+      if (!deps.may(principal, right)) throw refuse('NO_RIGHT', { about: right });
+      const afterwards = await change(deps, body, authorOf(request));
+      if (afterwards !== undefined) reply.raw.once('close', afterwards);
+      return guardFor(deps, principal);
+    },
+  });
 
 /**
  * Changes the write protection settings and records the change in the audit log. May return a callback to run after the
  * response is sent.
  */
-async function change(deps: Deps, body: GuardBody, author: Author): Promise<(() => void) | undefined> {
+async function change(
+  deps: GuardRouteDeps,
+  body: GuardBody,
+  author: Author,
+): Promise<(() => void) | undefined> {
   const { safeMode } = deps.writes;
   const { who, from } = author;
   const { reason, ticket } = body.action === 'unlock' ? body : {};
@@ -124,7 +74,7 @@ function aboutOf(body: GuardBody): string {
  * @throws NOT_FOUND if there is no such mismatch
  */
 async function accept(
-  { writes, separate }: Deps,
+  { writes, separate }: GuardRouteDeps,
   ensemble: 'same' | 'new',
 ): Promise<(() => void) | undefined> {
   const { check } = writes.safeMode;

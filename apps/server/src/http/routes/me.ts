@@ -1,21 +1,25 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import { type Me, me } from '@vivarium/contract';
-import { isApiToken } from '../../auth/secrets.ts';
+import type { Me } from '@vivarium/contract';
+import type { TeamLogin } from '../../auth/login/team-login.ts';
+import { isApiToken, type Secrets } from '../../auth/secrets.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { ServerDeps } from '../../main/deps.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
 import { noSession } from '../session/no-session.ts';
+import { implement, type Routes } from './implement.ts';
 
-/** Route /api/server/me: who is signed in, and until when. */
-export const meRoutes =
-  (deps: ServerDeps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    app.get('/me', { config: { right: 'view' }, schema: { response: { 200: me } } }, async (request) => {
-      const { principal, sessionSecret: secret } = request;
+interface MeRouteDeps {
+  readonly secrets: Secrets;
+  readonly login: TeamLogin | null;
+  readonly team: TeamSettings | null;
+}
+
+export const meRoutes = (deps: MeRouteDeps): Routes =>
+  implement('me', {
+    'GET /api/server/me': ({ principal, sessionSecret: secret }) => {
       const token = isApiToken(secret) ? deps.login?.tokens.find(secret) : null;
       if (token != null) {
         const { since, until } = token;
-        return { ...personOf(principal), how: 'token' as const, since, until };
+        return { ...personOf(principal), how: 'token', since, until };
       }
       const session = deps.secrets.details(secret);
       if (session === null) throw refuse(noSession(deps));
@@ -25,8 +29,8 @@ export const meRoutes =
         since: new Date(session.sinceMs).toISOString(),
         until: new Date(session.untilMs).toISOString(),
       };
-    });
-  };
+    },
+  });
 
 const personOf = ({ person }: Principal): Pick<Me, 'id' | 'name' | 'groups'> => ({
   id: person?.id ?? null,

@@ -3,9 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyPluginAsync } from 'fastify';
-import { basePathOf } from '../../auth/public-address.ts';
+import { basePathOf, type Served } from '../../auth/public-address.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { ServerDeps } from '../../main/deps.ts';
 import { contentPolicy } from '../session/policy.ts';
 
 const HASHED = 'private, max-age=31536000, immutable';
@@ -22,12 +21,17 @@ const PAGES = [
   '/settings',
 ] as const;
 
+interface PageRouteDeps extends Served {
+  /** Folder of the built web app; null if no web app is served, as in API tests. */
+  readonly webRoot: string | null;
+}
+
 /**
  * Serves the built web app: static files, and index.html for every page URL. `onlyOne` returns the ensemble to which
  * `/` redirects; null for no redirect.
  */
 export const pageRoutes =
-  (deps: ServerDeps, onlyOne: (principal: Principal) => string | null = () => null): FastifyPluginAsync =>
+  (deps: PageRouteDeps, onlyOne: (principal: Principal) => string | null = () => null): FastifyPluginAsync =>
   async (app) => {
     const { webRoot } = deps;
     if (webRoot === null) return;

@@ -1,86 +1,37 @@
-import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
-import {
-  childrenPage,
-  jobResult,
-  momentQuery,
-  momentView,
-  outlineView,
-  pastChanges,
-  pastChangesQuery,
-  pastChildrenQuery,
-  pastMembers,
-  pastNodeQuery,
-  pastSteps,
-  restoreBody,
-  restorePlan,
-  restorePlanQuery,
-  TYPED_NAME_ABOVE,
-} from '@vivarium/contract';
+import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
-import { PATIENT_TIMEOUT_MS } from '../../base/timeouts.ts';
-import type { Deps } from '../../main/deps.ts';
+import type { Past } from '../../history/past/open-past.ts';
+import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
+import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { authorOf } from './author-of.ts';
+import { implement, type Routes } from './implement.ts';
+import { startJob } from './start-job.ts';
 
-/** Routes /api/past: the tree as it was at earlier moments. */
-export const pastRoutes =
-  ({ past, jobs, writes }: Deps): FastifyPluginAsyncTypebox =>
-  async (app) => {
-    // Use the long timeout, because loading a large past tree can be slow.
-    const view = { config: { right: 'view' }, handlerTimeout: PATIENT_TIMEOUT_MS } as const;
-    app.get(
-      '/moment',
-      { ...view, schema: { querystring: momentQuery, response: { 200: momentView } } },
-      (request) => past.moment(request.query.at),
-    );
-    app.get(
-      '/members',
-      { ...view, schema: { querystring: momentQuery, response: { 200: pastMembers } } },
-      (request) => past.members(request.query.at),
-    );
-    app.get(
-      '/outline',
-      { ...view, schema: { querystring: momentQuery, response: { 200: outlineView } } },
-      async ({ query }) => (await past.readersAt(query.at)).outline(),
-    );
-    app.get(
-      '/children',
-      { ...view, schema: { querystring: pastChildrenQuery, response: { 200: childrenPage } } },
-      ({ query }) => past.children(query, query.path, query.after),
-    );
-    app.get(
-      '/changes',
-      { ...view, schema: { querystring: pastChangesQuery, response: { 200: pastChanges } } },
-      ({ query }) => past.changes(query, query.path),
-    );
-    app.get(
-      '/steps',
-      { ...view, schema: { querystring: pastNodeQuery, response: { 200: pastSteps } } },
-      ({ query: { at, path } }) => past.steps(at, path),
-    );
-    app.get(
-      '/restore-plan',
-      { ...view, schema: { querystring: restorePlanQuery, response: { 200: restorePlan } } },
-      ({ query: { at, path, below } }) => past.restorePlan(at, path, below === 'true'),
-    );
-    app.post(
-      '/restore',
-      {
-        config: { right: 'edit' },
-        handlerTimeout: PATIENT_TIMEOUT_MS,
-        schema: { body: restoreBody, response: { 200: jobResult } },
-      },
-      async (request) => {
-        const { body } = request;
-        const { path, at, below, digest, typedName, guard } = body;
-        const author = authorOf(request, guard);
-        writes.permit(path, author);
-        const plan = await past.restorePlan(at, path, below);
-        if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
-        const name = nameOf(path);
-        if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)
-          throw refuse('WRONG_NAME', { about: name });
-        return { job: await jobs.start({ kind: 'restore', path, target: null, query: at, body, author }) };
-      },
-    );
-  };
+interface PastRouteDeps {
+  readonly past: Past;
+  readonly jobs: JobRunner;
+  readonly writes: GuardedWrites;
+}
+
+export const pastRoutes = ({ past, jobs, writes }: PastRouteDeps): Routes =>
+  implement('past', {
+    'GET /api/past/moment': ({ query }) => past.moment(query.at),
+    'GET /api/past/members': ({ query }) => past.members(query.at),
+    'GET /api/past/outline': async ({ query }) => (await past.readersAt(query.at)).outline(),
+    'GET /api/past/children': ({ query }) => past.children(query, query.path, query.after),
+    'GET /api/past/changes': ({ query }) => past.changes(query, query.path),
+    'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
+    'GET /api/past/restore-plan': ({ query }) =>
+      past.restorePlan(query.at, query.path, query.below === 'true'),
+    'POST /api/past/restore': async (request) => {
+      const { path, at, below, digest, typedName, guard } = request.body;
+      writes.permit(path, authorOf(request, guard));
+      const plan = await past.restorePlan(at, path, below);
+      if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
+      const name = nameOf(path);
+      if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)
+        throw refuse('WRONG_NAME', { about: name });
+      return startJob({ jobs }, request, 'restore', path, { query: at, guard });
+    },
+  });

@@ -4,7 +4,7 @@ import { ticketResult } from '../stream.ts';
 import type { RouteTable } from './route.ts';
 
 /** The health probe, signing out, and tickets for requests that cannot carry a header. */
-export const entryRoutes = {
+export const pageSessionRoutes = {
   'GET /healthz': { right: 'open', response: Type.Object({ status: Type.Literal('ok') }), isForProbes: true },
   'POST /api/leave': { right: 'view', response: leaveResult },
   'POST /api/ticket': { right: 'view', response: ticketResult },

@@ -1,0 +1,20 @@
+import { refuse } from '../../base/faults.ts';
+import type { TeamSettings } from '../../base/team-settings.ts';
+import type { Identity } from '../../writes/znodes/identity.ts';
+import { authorOf } from './author-of.ts';
+import { implement, type Routes } from './implement.ts';
+
+interface IdentityRouteDeps {
+  readonly identity: Identity;
+  readonly team: TeamSettings | null;
+}
+
+export const identityRoutes = ({ identity, team }: IdentityRouteDeps): Routes =>
+  implement('identity', {
+    'GET /api/identity': () => identity.read(),
+    'POST /api/identity': (request) => {
+      // Refuse on a team server. All users share one ZooKeeper session, so everyone would gain the identity's access.
+      if (team !== null) throw refuse('IDENTITY_SHARED');
+      return identity.add(request.body, authorOf(request));
+    },
+  });

@@ -1,0 +1,61 @@
+import type { WebSocket } from '@fastify/websocket';
+import { ROUTES, type Route, type RouteBody, type RouteQuery, type RouteResponse } from '@vivarium/contract';
+import type {
+  FastifyPluginAsync,
+  FastifyReply,
+  FastifyRequest,
+  RouteHandlerMethod,
+  RouteOptions,
+} from 'fastify';
+import { PATIENT_TIMEOUT_MS, SHELL_TIMEOUT_MS, TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
+
+const TIMEOUTS_MS = { patient: PATIENT_TIMEOUT_MS, shell: SHELL_TIMEOUT_MS, transfer: TRANSFER_TIMEOUT_MS };
+
+/** The routes of one resource, as a Fastify plugin. */
+export type Routes = FastifyPluginAsync;
+
+type Result<Key, Declared> = Declared extends { response: object } ? RouteResponse<Key> : FastifyReply;
+type Handlers<Table> = {
+  readonly [Key in keyof Table]: Table[Key] extends { websocket: true }
+    ? (socket: WebSocket, request: FastifyRequest) => void
+    : (
+        request: FastifyRequest<{ Querystring: RouteQuery<Key>; Body: RouteBody<Key> }>,
+        reply: FastifyReply,
+      ) => Result<Key, Table[Key]> | Promise<Result<Key, Table[Key]>>;
+};
+
+/** Returns the routes that the contract declares for a resource. The type requires one handler for each of them. */
+export function implement<Resource extends keyof typeof ROUTES>(
+  resource: Resource,
+  handlers: NoInfer<Handlers<(typeof ROUTES)[Resource]>>,
+): Routes {
+  return async (app) => {
+    for (const [key, route] of Object.entries<Route>(ROUTES[resource])) {
+      const [method = '', url = ''] = key.split(' ');
+      const handler = handlers[key as keyof typeof handlers] as RouteHandlerMethod;
+      const options = { method, url, handler, ...optionsOf(route) };
+      // Uploads are too large to be kept in memory, so they are streams.
+      if (route.takes !== undefined)
+        app.addContentTypeParser(route.takes, (_request, payload, done) => done(null, payload));
+      // Fastify serves the path `/` below a prefix both with and without the slash.
+      if (route.allowsTrailingSlash)
+        await app.register(async (scope) => void scope.route({ ...options, url: '/' }), { prefix: url });
+      else app.route(options);
+    }
+  };
+}
+
+function optionsOf(route: Route): Partial<RouteOptions> {
+  const { right, proof, isForProbes, query, body, response, timeout, bodyLimit, websocket } = route;
+  return {
+    config: { right, ...(proof && { proof }), ...(isForProbes && { isForProbes }) },
+    schema: {
+      ...(query && { querystring: query }),
+      ...(body && { body }),
+      ...(response && { response: { 200: response } }),
+    },
+    ...(timeout && { handlerTimeout: TIMEOUTS_MS[timeout] }),
+    ...(bodyLimit && { bodyLimit }),
+    ...(websocket && { websocket }),
+  };
+}
