@@ -3,13 +3,16 @@ import { ZooKeeperError } from '@vivarium/client';
 import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
 import { withoutMaskedNode } from '../auth/access/masks.ts';
+import type { People } from '../auth/access/people.ts';
+import type { TeamLogin } from '../auth/login/team-login.ts';
 import { asFaultError, FaultError, refuse } from '../base/faults.ts';
+import type { LogEvent } from '../base/log-event.ts';
 import { HANDLER_TIMEOUT_MS } from '../base/timeouts.ts';
-import type { Deps, HomeDeps, ServerDeps } from '../main/deps.ts';
 import { hideIds } from '../tree/hide-ids.ts';
 import { limitAnswers } from './answer-limit.ts';
 import { cutOffSilentPages } from './cut-off.ts';
 import { explainRefusal } from './explain-refusal.ts';
+import type { RequestMeter } from './metrics/request-meter.ts';
 import { aboutRoutes } from './routes/about.ts';
 import { accessRoutes } from './routes/access.ts';
 import { activityRoutes } from './routes/activity.ts';
@@ -40,8 +43,51 @@ import { treeRoutes } from './routes/tree.ts';
 import { undoRoutes } from './routes/undo.ts';
 import { isVisit } from './session/refusal-page.ts';
 import { refuseVisit } from './session/refuse-visit.ts';
-import { installGuard } from './session/request-guard.ts';
+import { installGuard, type RequestGuardDeps } from './session/request-guard.ts';
 import { signInRoutes } from './sign-in/sign-in-routes.ts';
+
+const SERVER_ROUTES = [pageSessionRoutes, ensemblesRoutes, meRoutes, accessRoutes];
+const ENSEMBLE_ROUTES = [
+  pageSessionRoutes,
+  streamRoutes,
+  treeRoutes,
+  guardRoutes,
+  undoRoutes,
+  bulkRoutes,
+  transferRoutes,
+  sessionRoutes,
+  quotaRoutes,
+  identityRoutes,
+  auditRoutes,
+  jobRoutes,
+  ensembleRoutes,
+  demoRoutes,
+  applicationRoutes,
+  recipeRoutes,
+  shellRoutes,
+  historyRoutes,
+  connectionRoutes,
+  activityRoutes,
+  pastRoutes,
+  seriesRoutes,
+  alertsRoutes,
+  aboutRoutes,
+  pageRoutes,
+];
+
+/** Everything that at least one of these functions takes as its dependencies. */
+type DepsOf<Routes> = [Routes] extends [(deps: infer Deps, ...rest: never[]) => unknown] ? Deps : never;
+
+interface HookDeps extends RequestGuardDeps {
+  readonly login: TeamLogin | null;
+  readonly people: People | null;
+  readonly log: (text: string) => void;
+  readonly logEvent: LogEvent;
+}
+
+type HomeDeps = HookDeps & DepsOf<(typeof SERVER_ROUTES)[number] | typeof pageRoutes | typeof signInRoutes>;
+type DashboardDeps = HookDeps &
+  DepsOf<(typeof ENSEMBLE_ROUTES)[number]> & { readonly requests: RequestMeter };
 
 /** The routes that belong to no ensemble, as a Fastify plugin: pages, and signing in and out. */
 export const home =
@@ -49,16 +95,13 @@ export const home =
   async (app) => {
     limitAnswers(app, HANDLER_TIMEOUT_MS);
     prepare(app, deps);
-    await app.register(pageSessionRoutes(deps));
-    await app.register(ensemblesRoutes(deps));
+    for (const routes of SERVER_ROUTES) await app.register(routes(deps));
     await app.register(pageRoutes(deps, (principal) => onlyEnsemble(deps, principal)));
-    await app.register(meRoutes(deps));
-    await app.register(accessRoutes(deps));
     if (deps.login !== null) await app.register(signInRoutes(deps, deps.login));
   };
 
 /** Installs the error handlers, access checks and cache headers that apply to all requests. */
-function prepare(app: FastifyInstance, deps: ServerDeps, ensemble: string | null = null): void {
+function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null = null): void {
   app.setErrorHandler((error: FastifyError, request, reply) => {
     const known = ofFastify(error) ?? asFaultError(error);
     if (known.fault.code === 'INTERNAL') deps.log(`request failed: ${error.stack ?? error.message}`);
@@ -79,11 +122,7 @@ function prepare(app: FastifyInstance, deps: ServerDeps, ensemble: string | null
 /** HTTP statuses of requests refused by authentication, access or rate checks. These are logged for operators. */
 const REFUSALS: readonly number[] = [401, 403, 421, 429];
 
-function logRefusal(
-  deps: ServerDeps,
-  request: FastifyRequest,
-  { status, fault: { code } }: FaultError,
-): void {
+function logRefusal(deps: HookDeps, request: FastifyRequest, { status, fault: { code } }: FaultError): void {
   const { method, ip, principal } = request;
   // Do not log the query string, which may contain tokens and znode paths.
   const path = request.url.split('?', 1)[0] ?? '';
@@ -92,7 +131,7 @@ function logRefusal(
 
 /** The dashboard of one ensemble as a Fastify plugin. The server serves it over HTTP; tests use Fastify's `inject`. */
 export const dashboard =
-  (deps: Deps, answerLimitMs = HANDLER_TIMEOUT_MS): FastifyPluginAsync =>
+  (deps: DashboardDeps, answerLimitMs = HANDLER_TIMEOUT_MS): FastifyPluginAsync =>
   async (app) => {
     limitAnswers(app, answerLimitMs);
     deps.requests.watch(app);
@@ -106,31 +145,7 @@ export const dashboard =
       const shown = withoutMaskedNode(deps.rules(), payload);
       return deps.may(principal, 'operate') ? shown : JSON.parse(JSON.stringify(shown, hide));
     });
-    await app.register(pageSessionRoutes(deps));
-    await app.register(streamRoutes(deps));
-    await app.register(treeRoutes(deps));
-    await app.register(guardRoutes(deps));
-    await app.register(undoRoutes(deps));
-    await app.register(bulkRoutes(deps));
-    await app.register(transferRoutes(deps));
-    await app.register(sessionRoutes(deps));
-    await app.register(quotaRoutes(deps));
-    await app.register(identityRoutes(deps));
-    await app.register(auditRoutes(deps));
-    await app.register(jobRoutes(deps));
-    await app.register(ensembleRoutes(deps));
-    await app.register(demoRoutes(deps));
-    await app.register(applicationRoutes(deps));
-    await app.register(recipeRoutes(deps));
-    await app.register(shellRoutes(deps));
-    await app.register(historyRoutes(deps));
-    await app.register(connectionRoutes(deps));
-    await app.register(activityRoutes(deps));
-    await app.register(pastRoutes(deps));
-    await app.register(seriesRoutes(deps));
-    await app.register(alertsRoutes(deps));
-    await app.register(aboutRoutes(deps));
-    await app.register(pageRoutes(deps));
+    for (const routes of ENSEMBLE_ROUTES) await app.register(routes(deps));
   };
 
 /** Converts Fastify's own errors (invalid input, body too large, wrong content type) to a `FaultError`. */

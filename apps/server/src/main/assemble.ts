@@ -12,13 +12,19 @@ import { openLiveSource } from '../source/live-source.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
 import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { TreeSight } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
-import type { Separate } from './deps.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openOverview, openReaders, openSessions } from './read-services.ts';
 import type { Shared } from './shared.ts';
 import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
+
+/**
+ * Creates separate stored state for a different ensemble that now answers at the configured addresses. Returns a
+ * function that switches the dashboard to that state; call it only after the HTTP response has been sent.
+ */
+export type Separate = (tree: TreeSight) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteOptions, HistoryOptions {
   /** Name of the ensemble in URLs. Default: `state.name`. */

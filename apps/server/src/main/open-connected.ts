@@ -4,7 +4,7 @@ import type { DeclaredAlerts } from '@vivarium/config';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { type OpenedState, openConnectedState, openSeparateState } from '../storage/state/open-state.ts';
-import type { Separate } from './deps.ts';
+import type { Separate } from './assemble.ts';
 import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
 
 export interface PageOptions {

@@ -9,8 +9,7 @@ import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
 import { lazyCompilers } from '../http/lazy-compilers.ts';
-import { type AssembleOptions, assemble } from './assemble.ts';
-import type { Deps } from './deps.ts';
+import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { openShared, type Shared, type SharedOptions } from './shared.ts';
 
@@ -22,7 +21,7 @@ export interface EnsembleOptions extends AssembleOptions {
 /** The dashboard of one ensemble. */
 export interface ServedEnsemble {
   readonly name: string;
-  readonly deps: Deps;
+  readonly deps: Services;
 }
 
 interface Running extends ServedEnsemble {

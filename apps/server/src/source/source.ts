@@ -1,7 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { Capability, ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
-import type { PolledMember } from '@vivarium/observe';
+import type { PastTree, PolledMember } from '@vivarium/observe';
 import type { TimelineEvent } from '@vivarium/timeline';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZnodeReader } from '../tree/znode-reader.ts';
@@ -20,6 +20,8 @@ export interface Source {
   readonly tree: TreeReader;
   /** Reads znodes in the form that pages get. */
   readonly znodes: ZnodeReader;
+  /** Present if the tree never changes and is held in memory. */
+  readonly snapshot?: Pick<PastTree, 'reader' | 'counts' | 'timeMs'>;
   readonly status?: Status;
   readonly transactions?: Transactions;
   readonly sessions?: SessionSources;
@@ -34,6 +36,9 @@ export interface Source {
 
 /** A running ensemble. */
 export type LiveSource = Source & Required<Pick<Source, 'status' | 'transactions' | 'sessions' | 'writer'>>;
+
+/** A tree at one moment. */
+export type SnapshotSource = Source & Required<Pick<Source, 'snapshot'>>;
 
 /** The state of the members. */
 export interface Status {

@@ -1,6 +1,5 @@
 import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import type { PastTree } from '@vivarium/observe';
 import {
   type ApplicationRegistry,
   findApplications,
@@ -11,9 +10,9 @@ import { Recency } from '../../features/outline/plant/recency.ts';
 import { readOutline } from '../../features/outline/read-outline.ts';
 import { PastRecipes } from '../../features/recipes/past-recipes.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
-import { replicaTree } from '../../tree/replica-tree.ts';
+import type { SnapshotSource } from '../../source/source.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
-import { ZnodeReader } from '../../tree/znode-reader.ts';
+import type { ZnodeReader } from '../../tree/znode-reader.ts';
 
 /**
  * Maximum number of reads used to detect applications, such as Kafka, in a past tree. The reads are local and do not
@@ -36,13 +35,14 @@ export interface PastReaders extends TreeReaders {
   outline(): Promise<OutlineView>;
 }
 
-/** Creates the same readers that serve the live tree, backed by a past tree. */
-export function readersOf(past: PastTree, aliasOf: (session: bigint) => string): PastReaders {
-  const { reader: replica, counts, timeMs } = past;
-  const tree = replicaTree(() => replica, { showsAllStats: true });
+/** Creates the same readers that serve the live tree, for a tree that never changes. */
+export function readersOf(
+  { tree, znodes: reader, snapshot }: SnapshotSource,
+  aliasOf: (session: bigint) => string,
+): PastReaders {
+  const { reader: replica, counts, timeMs } = snapshot;
   const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
   const found = once(() => findApplications(new LimitedSample(tree, READS_MAX), aliasOf));
-  const reader = new ZnodeReader(deps);
   const recipes = new PastRecipes({ ...deps, aliasOf, endOf: () => null }, async () => (await found()).owned);
   const outline = async (): Promise<OutlineView> => {
     const { applications } = await found();

@@ -10,6 +10,7 @@ import type {
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, type PastTrees, subtreeSteps } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
+import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { planRestore } from '../../writes/jobs/works/plan-restore.ts';
@@ -110,7 +111,7 @@ export function openPast({ trees, status, transactions, writer, aliases, events 
     members: async (at) => membersThen(await keptAt(at), events(), status.viewModel.current.members),
     async readersAt(at) {
       const tree = await keptAt(at);
-      const known = readers.get(tree) ?? readersOf(tree, (session) => aliases.of(session));
+      const known = readers.get(tree) ?? readersOf(snapshotSource(tree), (session) => aliases.of(session));
       readers.set(tree, known);
       return known;
     },
