@@ -4,6 +4,21 @@ import { files, isCode, sources, text } from './sources.ts';
 const FILE_LINES_MAX = 450;
 const FUNCTION_LINES_MAX = 90;
 
+/** Private words for things that have a usual name, such as "means" for a data source. */
+const PRIVATE_WORD =
+  /\b(desk|book|soil|troupe|theatre|story|stories|strata|stratum|means|door|picture|(?<!thundering )herd|play|plate)s?\b/;
+/** Released names of fields on the wire and of exports. */
+const RELEASED_NAME =
+  /^(means|treeMeans|strata|stratum|stratumMs|herds|[Mm]eans(Name|View)|MeansState(Name)?|Stratum|STRATA_KEPT|TheatreEventBody|Play(Failure|Options)?)$/;
+/** Matches the names of variables, functions, types, aliases, fields and methods where they are declared. */
+const DECLARED_NAME =
+  /(?<=\b(?:const|let|function\*?|class|interface|type|as|private|readonly|async|get) |#)\w+|(?<=^ +)\w+(?=\(.*\{$)/gm;
+
+function hasPrivateWord(name: string): boolean {
+  const words = name.replace(/([a-z])([A-Z])/g, '$1 $2').replace(/[_-]/g, ' ');
+  return PRIVATE_WORD.test(words.toLowerCase());
+}
+
 /**
  * Returns functions and methods that are longer than the limit. It relies on formatted code, in which a body ends at
  * the indentation of its first line.
@@ -50,6 +65,15 @@ describe('the repository', () => {
     const vague = /(^|[/-])(util|utils|helper|helpers|manager|misc|common)([.-]|$)/;
     const odd = sources.filter((file) => vague.test(file) || /[A-Z]/.test(file.split('/').at(-1) as string));
     expect(odd).toEqual([]);
+  });
+
+  it('uses no private words in the names of files and declarations', () => {
+    const declared = files.filter(isCode).flatMap((file) => {
+      const code = text(file).replace(/^\s*(\/\/|\/?\*).*$/gm, '');
+      const names = [...new Set(code.match(DECLARED_NAME))].filter((name) => !RELEASED_NAME.test(name));
+      return names.filter(hasPrivateWord).map((name) => `${file}: ${name}`);
+    });
+    expect([...files.filter(hasPrivateWord), ...declared]).toEqual([]);
   });
 
   it('exports by name', () => {

@@ -3,7 +3,7 @@ import { hex64 } from '@vivarium/jute';
 import type { EnsembleView } from '@vivarium/timeline';
 import { txnsBetween } from './txns-between.ts';
 
-const STRATA_MAX = 2_400;
+const BUCKETS_MAX = 2_400;
 
 /** Counts committed transactions per interval, for the timeline. An interval without a leader has the count null. */
 export class TxnBuckets {
@@ -25,7 +25,7 @@ export class TxnBuckets {
     const zxid = tapped ?? zxidOf(view);
     const last = this.#layers.at(-1);
     const spanMs = last === undefined ? this.#spanMs : Math.max(1, wallMs - last.atMs);
-    const stratum: TxnBucket = {
+    const bucket: TxnBucket = {
       atMs: wallMs,
       spanMs,
       txns: zxid === null ? null : txnsBetween(this.#zxid, zxid),
@@ -33,9 +33,9 @@ export class TxnBuckets {
       ...(zxid === null ? {} : { means: dataSourcesOf(view, tapped) }),
     };
     if (zxid !== null) this.#zxid = zxid;
-    this.#layers.push(stratum);
-    if (this.#layers.length > 2 * STRATA_MAX) this.#layers = this.#layers.slice(-STRATA_MAX);
-    return stratum;
+    this.#layers.push(bucket);
+    if (this.#layers.length > 2 * BUCKETS_MAX) this.#layers = this.#layers.slice(-BUCKETS_MAX);
+    return bucket;
   }
 }
 

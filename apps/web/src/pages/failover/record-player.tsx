@@ -59,7 +59,7 @@ export function RecordPlayer({ view, search, onGo, others }: RecordPlayerProps) 
   const choose = (n: number) => look(view.marks.find((mark) => mark.n === n));
   const step = (by: 1 | -1) => look(stepFrom(marks, at, by));
   usePlayerKeys({
-    play: player.toggle,
+    toggle: player.toggle,
     step,
     phase: (by) => {
       const next = phaseStep(view, player.tMs, by);

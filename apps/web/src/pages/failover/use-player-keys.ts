@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { isTyping } from '../../shared/ui/is-typing.ts';
 
 export interface PlayerActs {
-  readonly play: () => void;
+  readonly toggle: () => void;
   readonly step: (by: 1 | -1) => void;
   readonly phase: (by: 1 | -1) => void;
 }
@@ -23,7 +23,7 @@ export function usePlayerKeys(acts: PlayerActs): void {
       const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : null;
       if (!isSpace && by === null) return;
       event.preventDefault();
-      if (by === null) latest.current.play();
+      if (by === null) latest.current.toggle();
       else if (event.shiftKey) latest.current.phase(by);
       else latest.current.step(by);
     };

@@ -9,7 +9,7 @@ import { view } from './failovers.ts';
 afterEach(cleanup);
 
 /** Renders the player and returns the URL search parameters that it last set. */
-function play(search: FailoverSearch): { readonly search: FailoverSearch } {
+function renderPlayer(search: FailoverSearch): { readonly search: FailoverSearch } {
   const asked = { search };
   render(
     <QueryClientProvider client={new QueryClient()}>
@@ -29,11 +29,11 @@ function play(search: FailoverSearch): { readonly search: FailoverSearch } {
 it.each([52.46, 52.44, 52.5, -3.46, 0.04])(
   'shows the same time after a reload when the position is %d ms',
   (tMs) => {
-    const asked = play({});
+    const asked = renderPlayer({});
     fireEvent.change(screen.getByRole('slider'), { target: { value: String(tMs) } });
     const before = screen.getByTestId('playhead').textContent;
     cleanup();
-    play(asked.search);
+    renderPlayer(asked.search);
     expect(screen.getByTestId('playhead').textContent).toBe(before);
   },
 );
