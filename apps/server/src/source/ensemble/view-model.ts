@@ -35,7 +35,7 @@ export class EnsembleViewModel {
   #derived: readonly ReasonView[] = [];
   #toldDerived: readonly ReasonView[] = [];
   #client: ClientView;
-  #treeMeans: EnsembleForPage['treeMeans'] = 'recursive watch';
+  #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
 
   /** @param failovers elections that were recorded before this process started */
   constructor(options: ViewModelOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
@@ -69,7 +69,7 @@ export class EnsembleViewModel {
         intervalMs,
         ...(txnBucketMs === undefined ? {} : { stratumMs: txnBucketMs }),
       },
-      treeMeans: this.#treeMeans,
+      treeMeans: this.#watchKind,
       members: members.map((member) => memberForPage(member, this.#view, embedded)),
       standing: this.standing(),
       failovers: failovers.map(failoverSummaryOf),
@@ -98,8 +98,8 @@ export class EnsembleViewModel {
     return this.#txnBuckets.lay(this.#view, wallMs, tapped);
   }
 
-  treeMeans(means: EnsembleForPage['treeMeans']): void {
-    this.#treeMeans = means;
+  setWatchKind(kind: EnsembleForPage['treeMeans']): void {
+    this.#watchKind = kind;
   }
 
   client(state: ClientView['state'], session: string | null, wallMs: number): ClientView {

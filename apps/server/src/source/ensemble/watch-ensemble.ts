@@ -94,10 +94,10 @@ export async function watchEnsemble(
     wallMs,
   });
   const connected = connectedBy(watched);
-  const means = new DataSourceNews(hub, connected);
+  const sourceNews = new DataSourceNews(hub, connected);
   const publish = (): void => {
     for (const change of viewModel.changes()) hub.publish(change);
-    means.look(observer.view);
+    sourceNews.look(observer.view);
   };
   observer.subscribe(({ event }, view) => {
     viewModel.take(view);

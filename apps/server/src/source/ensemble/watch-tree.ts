@@ -69,7 +69,7 @@ export function watchTree(
       return;
     }
     const isRecursive = tree.watching !== 'one-shot';
-    viewModel.treeMeans(isRecursive ? 'recursive watch' : 'watches on what is open');
+    viewModel.setWatchKind(isRecursive ? 'recursive watch' : 'watches on what is open');
     if (change.type === 'reset') feed.reread(change.cause !== 'connected');
     else feed.take(change, isRecursive);
   };
