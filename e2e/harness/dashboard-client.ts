@@ -1,35 +1,67 @@
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { EnsembleView, FailoverSummary, JobView, ResetMessage } from '@vivarium/contract';
+import {
+  type EnsembleView,
+  type FailoverSummary,
+  type JobView,
+  KEY_HEADER,
+  type NoticeView,
+  type PageMessage,
+  type ResetMessage,
+  type ServerMessage,
+} from '@vivarium/contract';
 import { WebSocket } from 'ws';
 import type { Vivarium } from './vivarium-up.ts';
 
 const PAUSE_MS = 100;
-const JOB_MS = 60_000;
+/** Long enough for an import of thousands of znodes on a very busy machine. */
+const JOB_MS = 240_000;
+const STREAM_MS = 60_000;
 
 /** A client of the dashboard's HTTP API. */
 export class DashboardClient {
   readonly #origin: string;
-  readonly #cookie: string;
+  readonly #headers: Readonly<Record<string, string>>;
 
-  private constructor(origin: string, cookie: string) {
+  private constructor(origin: string, credentials: Readonly<Record<string, string>>) {
     this.#origin = origin;
-    this.#cookie = cookie;
+    this.#headers = { ...credentials, origin };
   }
 
   /**
    * Signs in with the URL that `vivarium up` printed. That URL works only once, so no browser can use it afterwards.
    */
   static async enter({ url, origin }: Pick<Vivarium, 'url' | 'origin'>): Promise<DashboardClient> {
-    const entered = await fetch(url, { redirect: 'manual' });
-    const cookie = entered.headers.getSetCookie()[0]?.split(';')[0];
-    if (cookie === undefined) throw new Error(`${url} opened no session: HTTP ${entered.status}`);
-    return new DashboardClient(origin, cookie);
+    return DashboardClient.#ofSession(origin, await fetch(url, { redirect: 'manual' }));
+  }
+
+  /** Signs in at `vivarium serve` with a local account. */
+  static async signIn(origin: string, name: string, password: string): Promise<DashboardClient> {
+    const form = { method: 'POST', headers: { origin }, body: new URLSearchParams({ name, password }) };
+    return DashboardClient.#ofSession(
+      origin,
+      await fetch(`${origin}/sign-in`, { ...form, redirect: 'manual' }),
+    );
+  }
+
+  static async #ofSession(origin: string, answer: Response): Promise<DashboardClient> {
+    const { headers, status, url } = answer;
+    const cookies = headers.getSetCookie().map((line) => line.split(';')[0]);
+    if (cookies.length === 0) throw new Error(`${url} opened no session: HTTP ${status}`);
+    // A session that a browser may have opened also needs the key from the page that the answer contains.
+    const key = /data-key="([^"]+)"/.exec(await answer.text())?.[1];
+    const proof = key === undefined ? {} : { [KEY_HEADER]: key };
+    return new DashboardClient(origin, { cookie: cookies.join('; '), ...proof });
+  }
+
+  /** Creates a client of `vivarium serve` that sends an API token. */
+  static withToken(origin: string, token: string): DashboardClient {
+    return new DashboardClient(origin, { authorization: `Bearer ${token}` });
   }
 
   /** Creates an API client that reuses the dashboard session of a browser test. */
   static beside(vivarium: Vivarium): DashboardClient {
-    return new DashboardClient(vivarium.origin, vivarium.cookieHeader());
+    return new DashboardClient(vivarium.origin, { cookie: vivarium.cookieHeader() });
   }
 
   get<T>(path: string, query: Readonly<Record<string, string>> = {}): Promise<T> {
@@ -56,10 +88,6 @@ export class DashboardClient {
     return JSON.parse(text) as T;
   }
 
-  get #headers(): { readonly cookie: string; readonly origin: string } {
-    return { cookie: this.#cookie, origin: this.#origin };
-  }
-
   /** Starts a job with a POST and resolves with it when it is done; rejects if it fails or is cancelled. */
   async job(path: string, body: object): Promise<JobView> {
     const started = await this.post<{ readonly job: JobView }>(path, body);
@@ -78,16 +106,35 @@ export class DashboardClient {
   }
 
   /** Returns the full view of the ensemble, as the event stream sends it to a newly opened page. */
-  async view(): Promise<EnsembleView> {
+  view(): Promise<EnsembleView> {
+    return this.#firstOnStream([], (message) => (message as ResetMessage).ensemble);
+  }
+
+  /** Returns the important events of the Overview, which only the stream sends. */
+  notices(): Promise<readonly NoticeView[]> {
+    return this.#firstOnStream([{ type: 'look', open: [], focus: null, outline: true }], (message) =>
+      'changes' in message ? message.changes.find((change) => change.kind === 'notices')?.notices : undefined,
+    );
+  }
+
+  /** Opens the stream, sends `requests`, and resolves with the first value that `pick` finds in a message. */
+  async #firstOnStream<T>(
+    requests: readonly PageMessage[],
+    pick: (message: ServerMessage) => T | undefined,
+  ): Promise<T> {
     const { ticket } = await this.post<{ readonly ticket: string }>('/api/ticket', {});
     const socket = new WebSocket(`${this.#origin.replace('http', 'ws')}/api/stream`, {
       headers: this.#headers,
     });
     try {
       await once(socket, 'open');
-      const message = once(socket, 'message');
-      socket.send(JSON.stringify({ type: 'hello', ticket }));
-      return (JSON.parse(String((await message)[0])) as ResetMessage).ensemble;
+      const messages = on(socket, 'message', { signal: AbortSignal.timeout(STREAM_MS) });
+      for (const request of [{ type: 'hello', ticket }, ...requests]) socket.send(JSON.stringify(request));
+      for await (const [text] of messages) {
+        const found = pick(JSON.parse(String(text)) as ServerMessage);
+        if (found !== undefined) return found;
+      }
+      throw new Error('the stream ended');
     } finally {
       socket.terminate();
     }

@@ -33,6 +33,18 @@ export async function freePort(): Promise<number> {
   throw new Error(`no port from ${lowest} to ${highest - 1} is free on 127.0.0.1`);
 }
 
+/** Returns the first of `count` free loopback ports in a row; rejects if it finds no such ports. */
+export async function freePorts(count: number): Promise<number> {
+  for (let left = highest - lowest; left > 0; left -= 1) {
+    const first = await freePort();
+    const others = Array.from({ length: count - 1 }, (_, index) => first + 1 + index);
+    if (first + count > highest || (await Promise.all(others.map(isFree))).includes(false)) continue;
+    untried = untried.filter((port) => !others.includes(port));
+    return first;
+  }
+  throw new Error(`no ${count} ports in a row from ${lowest} to ${highest - 1} are free on 127.0.0.1`);
+}
+
 function isFree(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const listener = createServer();

@@ -13,6 +13,35 @@ const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.
 /** Set by `npm test` to save CPU time. Benchmarks and interop suites run without these flags. */
 const NODE_FLAGS = process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [];
 
+type Environment = Readonly<Record<string, string>>;
+
+function launch(args: readonly string[], env: Environment): ChildProcess {
+  return spawn(process.execPath, [...NODE_FLAGS, LAUNCHER, ...args], {
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+}
+
+/** Sends SIGTERM to a process that still runs, and waits for its exit. */
+export async function terminate(child: ChildProcess): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  const ended = once(child, 'exit');
+  child.kill('SIGTERM');
+  await ended;
+}
+
+/** Starts `vivarium serve` with a file that declares one ensemble. Resolves once that ensemble is served. */
+export async function startServe(config: string, env: Environment = {}): Promise<ChildProcess> {
+  const child = launch(['serve', '--config', config], env);
+  const stdout = child.stdout!;
+  let last = '';
+  for await (last of createInterface({ input: stdout })) if (/"ensemble-(started|failed)"/.test(last)) break;
+  stdout.resume();
+  if (last.includes('"ensemble-started"')) return child;
+  await terminate(child);
+  throw new Error(`vivarium serve did not start its ensemble: ${last}`);
+}
+
 /** A `vivarium up` process, started like a user would. */
 export class Vivarium {
   readonly dataDir: string;
@@ -47,22 +76,17 @@ export class Vivarium {
   }
 
   /** Starts `vivarium up` on a given port and data directory, for example to restart it. Port 0 picks a free one. */
-  static on(port: number, dataDir: string, more: readonly string[]): Promise<Vivarium> {
+  static on(
+    port: number,
+    dataDir: string,
+    more: readonly string[],
+    env: Environment = {},
+  ): Promise<Vivarium> {
     // With an external ensemble, do not query the default AdminServer port: an unrelated server may listen there.
     const isElsewhere = more.includes('--connect') || more.includes('--connect-config');
     const noAdmin = isElsewhere && !more.includes('--admin-port') ? ['--admin-port', '0'] : [];
-    const args = [
-      ...NODE_FLAGS,
-      LAUNCHER,
-      'up',
-      '--port',
-      String(port),
-      '--data',
-      dataDir,
-      ...noAdmin,
-      ...more,
-    ];
-    return Vivarium.of(spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] }), dataDir);
+    const args = ['up', '--port', String(port), '--data', dataDir, ...noAdmin, ...more];
+    return Vivarium.of(launch(args, env), dataDir);
   }
 
   /** Wraps an already started process that prints the same output as `vivarium up`. */
@@ -133,12 +157,8 @@ export class Vivarium {
     return text;
   }
 
-  async stop(): Promise<void> {
-    if (this.process.exitCode === null && this.process.signalCode === null) {
-      const ended = once(this.process, 'exit');
-      this.process.kill('SIGTERM');
-      await ended;
-    }
+  stop(): Promise<void> {
+    return terminate(this.process);
   }
 
   async discard(): Promise<void> {

@@ -1,56 +1,75 @@
-import { execFileSync } from 'node:child_process';
+import { type ChildProcess, execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { change, FAULT_TEXTS, pageMessage, serverMessage } from '@vivarium/contract';
 import { ConfigError, readZooConfig } from '@vivarium/host';
+import { ApiTokens } from '@vivarium/server';
 import { COMMAND_LIST } from '@vivarium/shell';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DashboardClient } from '../harness/dashboard-client.ts';
-import { Vivarium } from '../harness/vivarium-up.ts';
-// The public interface of the first release. Later releases may only extend it, so never remove entries from the JSON.
-import released from './interface.json' with { type: 'json' };
-
-interface ObjectSchema {
-  readonly properties?: Readonly<Record<string, { readonly const?: unknown }>>;
-  readonly required?: readonly string[];
-}
-interface Operation {
-  readonly parameters?: readonly { readonly name: string; readonly required: boolean }[];
-  readonly requestBody?: {
-    readonly content: Readonly<
-      Record<string, { readonly schema: ObjectSchema & { readonly anyOf?: readonly ObjectSchema[] } }>
-    >;
-  };
-}
-interface OpenApi {
-  readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
-}
+import { freePort } from '../harness/free-port.ts';
+import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
+import { accepts, runVivarium } from './command-line.ts';
+// The public interfaces of the released commits. Later releases may only extend them, so never remove an entry.
+import released from './interface-43779e6.json' with { type: 'json' };
+import names from './interface-48787fe.json' with { type: 'json' };
+import { exportNames, fieldNames, type OpenApi, routeNames, type Schema } from './names.ts';
 
 const missing = (then: readonly string[], now: Iterable<string>): string[] => {
   const there = new Set(now);
   return then.filter((name) => !there.has(name));
 };
 
-describe('of the first release, a running dashboard', () => {
-  let vivarium: Vivarium;
-  let api: DashboardClient;
-  let document: OpenApi;
-  beforeAll(async () => {
-    vivarium = await Vivarium.start('--members', '3');
-    api = await DashboardClient.enter(vivarium);
-    document = await api.get<OpenApi>('/api/openapi.json');
-  });
-  afterAll(() => vivarium?.discard());
+let vivarium: Vivarium;
+let api: DashboardClient;
+let serve: ChildProcess | undefined;
+/** Origin of the monitoring port of `vivarium serve`. */
+let monitor: string;
+/** The OpenAPI document of each command. */
+let documents: Readonly<Record<'up' | 'serve', OpenApi>>;
 
+beforeAll(async () => {
+  vivarium = await Vivarium.start('--members', '3');
+  api = await DashboardClient.enter(vivarium);
+  const [listen, metrics] = [`127.0.0.1:${await freePort()}`, `127.0.0.1:${await freePort()}`];
+  const dataDir = mkdtempSync(join(vivarium.dataDir, 'serve-'));
+  const token = await new ApiTokens(dataDir, Date.now).add('test', 3_600_000);
+  const config = {
+    version: 1,
+    server: { listen, dataDir, metrics: { listen: metrics } },
+    login: { local: true },
+    access: [{ role: 'admin', to: ['token:test'], on: ['*'] }],
+    ensembles: [{ name: 'main', connect: vivarium.members.join(',') }],
+  };
+  writeFileSync(join(dataDir, 'vivarium.yaml'), JSON.stringify(config));
+  serve = await startServe(join(dataDir, 'vivarium.yaml'));
+  monitor = `http://${metrics}`;
+  const team = DashboardClient.withToken(`http://${listen}`, token);
+  documents = { up: await api.get('/api/openapi.json'), serve: await team.get('/api/openapi.json') };
+  for (const client of [api, team]) {
+    await client.until('a connection to the ensemble', (view) => view.client.state === 'connected');
+    // `vivarium_jobs` has no sample before the first job.
+    await client.job('/api/bulk/sizes', { under: '/' });
+  }
+});
+afterAll(async () => {
+  if (serve !== undefined) await terminate(serve);
+  await vivarium?.discard();
+});
+
+/** Returns each metric of a Prometheus text twice: as its name, and as `name (type)`. */
+const metricsIn = (text: string): string[] =>
+  [...text.matchAll(/^# TYPE (\S+) (\S+)$/gm)].flatMap(([, name = '', type]) => [name, `${name} (${type})`]);
+
+describe('as in 43779e6, a running dashboard', () => {
   it.each(released.routes)('takes $method $path', ({ method, path, query = [], bodies = [] }) => {
-    const operation = document.paths[path]?.[method.toLowerCase()];
+    const operation = documents.up.paths[path]?.[method.toLowerCase()];
     expect(operation).toBeDefined();
     const parameters = (operation?.parameters ?? []).map(({ name, required }) => ({ name, required }));
     expect(changesOf(query, parameters)).toEqual([]);
-    const body = operation?.requestBody?.content['application/json']?.schema;
+    const body = operation?.requestBody?.content?.['application/json']?.schema;
     const now = (body?.anyOf ?? (body === undefined ? [] : [body])).map(fieldsOf);
     for (const then of bodies)
       expect(
@@ -60,16 +79,10 @@ describe('of the first release, a running dashboard', () => {
   });
 
   it('has its metrics', async () => {
-    await api.job('/api/bulk/sizes', { under: '/' });
-    let absent: string[] = released.metrics;
-    // Some metrics appear only a moment after the start, so retry.
-    for (; absent.length > 0; await delay(500)) {
-      const types = (await api.text('/metrics')).matchAll(/^# TYPE (\S+) (\S+)$/gm);
-      absent = missing(
-        released.metrics,
-        [...types].map(([, name, kind]) => `${name} (${kind})`),
-      );
-    }
+    // Some metrics appear only a moment after the start.
+    await expect
+      .poll(async () => missing(released.metrics, metricsIn(await api.text('/metrics'))))
+      .toEqual([]);
   });
 
   it('has members that answer its four-letter commands, with its figures in mntr', async () => {
@@ -83,7 +96,7 @@ describe('of the first release, a running dashboard', () => {
   });
 });
 
-describe('of the first release', () => {
+describe('of 43779e6', () => {
   it('all error codes still exist', () => {
     expect(missing(released.faultCodes, Object.keys(FAULT_TEXTS))).toEqual([]);
   });
@@ -106,14 +119,14 @@ describe('of the first release', () => {
 
   it('all environment variables and browser storage keys are still read', () => {
     const cwd = fileURLToPath(new URL('../..', import.meta.url));
-    const names = [...released.environment, ...released.browserStorage];
-    const options = names.flatMap((name) => ['-e', name]);
+    const listed = [...released.environment, ...released.browserStorage];
+    const options = listed.flatMap((name) => ['-e', name]);
     const shipped = ['apps/*/src/*', 'apps/*/bin/*', 'packages/*/src/*'];
     const found = execFileSync('git', ['grep', '-hoFw', ...options, '--', ...shipped], {
       cwd,
       encoding: 'utf8',
     });
-    expect(missing(names, found.split('\n'))).toEqual([]);
+    expect(missing(listed, found.split('\n'))).toEqual([]);
   });
 
   it('all keys of zoo.cfg are known', () => {
@@ -139,9 +152,64 @@ describe('of the first release', () => {
   });
 });
 
+describe('of 48787fe', () => {
+  it.each(Object.entries(names.commands))(
+    '"%s" still accepts its verbs and flags',
+    async (command, words) => {
+      const [, ...args] = command.split(' ');
+      expect(await runVivarium(...args, '--help')).toMatchObject({ code: 0 });
+      const refused: string[] = [];
+      for (const word of words) if (!(await accepts(args[0], word))) refused.push(word);
+      expect(refused).toEqual([]);
+    },
+  );
+
+  it('all keys of vivarium.yaml are in the output of "vivarium schema"', async () => {
+    const schema: Schema = JSON.parse((await runVivarium('schema')).output);
+    expect(missing(names.config['vivarium.yaml'], fieldNames(schema))).toEqual([]);
+  });
+
+  it.each(['up', 'serve'] as const)(
+    'all routes of "vivarium %s" still exist with their fields',
+    (command) => {
+      const listed = Object.entries(names.routes)
+        .filter(([route]) => route.startsWith(`${command}: `))
+        .flatMap(([route, fields]) => [route, ...fields.map((field) => `${route} ${field}`)]);
+      expect(listed).not.toEqual([]);
+      const found = routeNames(documents[command]).map((name) => `${command}: ${name}`);
+      expect(missing(listed, found)).toEqual([]);
+    },
+  );
+
+  it.each(Object.entries(names.messages))('the message %s still has its fields', (message, fields) => {
+    const { up } = documents;
+    expect(missing(fields, fieldNames(up.components.schemas[message] ?? {}, up))).toEqual([]);
+  });
+
+  it('all metrics of "vivarium up" still exist', async () => {
+    const listed = names.metrics['up: /metrics'];
+    await expect.poll(async () => missing(listed, metricsIn(await api.text('/metrics')))).toEqual([]);
+  });
+
+  it('the monitoring port of "vivarium serve" still has its routes and metrics', async () => {
+    for (const path of names.metrics['serve: monitoring port'])
+      await expect.poll(async () => (await fetch(monitor + path)).status, { message: path }).toBe(200);
+    const metrics = async (): Promise<string[]> =>
+      metricsIn(await (await fetch(`${monitor}/metrics`)).text());
+    await expect.poll(async () => missing(names.metrics['serve: /metrics'], await metrics())).toEqual([]);
+  });
+
+  it.each(Object.entries(names.exports))(
+    '%s still exports its values and their methods',
+    async (name, listed) => {
+      expect(missing(listed, await exportNames(name))).toEqual([]);
+    },
+  );
+});
+
 /**
- * Lists the changes that would break a client of the first release: request fields that were removed or became
- * required. `then` holds the first release's fields, with a `*` on the required ones.
+ * Lists the changes that would break a client of 43779e6: request fields that were removed or became required.
+ * `then` holds the released fields, with a `*` on the required ones.
  */
 function changesOf(
   then: readonly string[],
@@ -158,7 +226,7 @@ function changesOf(
   ];
 }
 
-function fieldsOf({ properties = {}, required = [] }: ObjectSchema): { name: string; required: boolean }[] {
+function fieldsOf({ properties = {}, required = [] }: Schema): { name: string; required: boolean }[] {
   return Object.entries(properties).map(([name, schema]) => ({
     name: schema.const === undefined ? name : `${name}=${schema.const}`,
     required: required.includes(name),
@@ -166,5 +234,5 @@ function fieldsOf({ properties = {}, required = [] }: ObjectSchema): { name: str
 }
 
 function literals(union: readonly unknown[], field: string): string[] {
-  return union.map((schema) => String((schema as ObjectSchema).properties?.[field]?.const));
+  return union.map((schema) => String((schema as Schema).properties?.[field]?.const));
 }

@@ -1,22 +1,8 @@
-// Lists every export of the first release of @vivarium/client. Removing one from the package fails the type check.
-import type {
-  Barrier,
-  Configuration,
-  Counter,
-  Group,
-  LeaderElection,
-  Lock,
-  Membership,
-  Transaction,
-  TreeCache,
-  WatchStream,
-  WorkQueue,
-  ZooKeeper,
-} from '@vivarium/client';
-
+// Lists every export of @vivarium/client up to 48787fe. Removing one from the package fails the type check.
 export type {
   AclRead,
   AcquireOptions,
+  AuthCredentials,
   CacheChange,
   CachedNode,
   CallOptions,
@@ -25,15 +11,19 @@ export type {
   ClaimedItem,
   ClientState,
   ConfigurationVersion,
+  ConnectionFault,
+  ConnectionFaultCode,
   ConnectString,
   Created,
   CreateModeName,
   CreateOptions,
   Endpoint,
   GroupMember,
+  HandOverReport,
   Identity,
   Lease,
   LeaseState,
+  LoginRefusal,
   MembershipState,
   MultiReadOp,
   MultiReadResult,
@@ -41,10 +31,13 @@ export type {
   NodeData,
   NodeRead,
   Participant,
+  Progress,
   ReadOptions,
   RecipeOptions,
   Reconfiguration,
   RemovableWatch,
+  SaslCredentials,
+  Secret,
   SessionFacts,
   WatchCallback,
   WatchEvent,
@@ -57,15 +50,23 @@ export {
   Barrier,
   Configuration,
   Counter,
+  claimPort,
+  connectionFault,
   DEFAULT_CLIENT_PORT,
   explain,
+  formatConnectString,
+  formatEndpoint,
   Group,
+  handOver,
   ItemInDoubtError,
   ItemLostError,
+  isStranger,
+  isWithin,
   LeaderElection,
   Lock,
   Membership,
   MultiError,
+  measureHandOver,
   OPEN_ACL,
   oneShotWatch,
   PlaceLostError,
@@ -77,47 +78,8 @@ export {
   TreeCache,
   WatchStream,
   WorkQueue,
+  withChroot,
+  withoutChroot,
   ZooKeeper,
   ZooKeeperError,
 } from '@vivarium/client';
-
-export type Methods = [
-  Pick<
-    ZooKeeper,
-    | 'addWatch'
-    | 'connect'
-    | 'create'
-    | 'delete'
-    | 'exists'
-    | 'getACL'
-    | 'getAllChildrenNumber'
-    | 'getChildren'
-    | 'getConfig'
-    | 'getData'
-    | 'getEphemerals'
-    | 'lastZxid'
-    | 'multi'
-    | 'multiRead'
-    | 'outstanding'
-    | 'reconfigure'
-    | 'removeWatches'
-    | 'setACL'
-    | 'setData'
-    | 'state'
-    | 'subscribe'
-    | 'sync'
-    | 'watchWith'
-    | 'whoAmI'
-  >,
-  Pick<WatchStream, 'return'>,
-  Pick<Transaction, 'check' | 'commit' | 'create' | 'delete' | 'setData'>,
-  Pick<Lock, 'acquire'>,
-  Pick<Barrier, 'lift' | 'passed' | 'raise'>,
-  Pick<Configuration, 'follow' | 'latest'>,
-  Pick<Counter, 'get'>,
-  Pick<LeaderElection, 'leading' | 'participants' | 'state' | 'subscribe'>,
-  Pick<Group, 'members' | 'ready' | 'subscribe'>,
-  Pick<Membership, 'joined' | 'leave' | 'setPayload' | 'state' | 'subscribe'>,
-  Pick<TreeCache, 'children' | 'get' | 'ready' | 'size' | 'subscribe' | 'watching'>,
-  Pick<WorkQueue, 'claim'>,
-];

@@ -1,4 +1,4 @@
-// Lists every export of the first release of @vivarium/scenarios. Removing one from the package fails the type check.
+// Lists every export of @vivarium/scenarios up to 48787fe. Removing one from the package fails the type check.
 export type {
   DemoActor,
   DemoActorName,
@@ -21,6 +21,7 @@ export {
   demoProgram,
   EnsembleStage,
   FactLog,
+  largeProgram,
   Play,
   PlayFailure,
   perform,

@@ -1,4 +1,4 @@
-// Lists every export of the first release of @vivarium/shell. Removing one from the package fails the type check.
+// Lists every export of @vivarium/shell up to 48787fe. Removing one from the package fails the type check.
 export type {
   CommandRight,
   CommandUsage,
@@ -22,7 +22,9 @@ export {
   complete,
   javaDate,
   lineText,
+  parseAcl,
   parseOptions,
+  permissionsText,
   quoteWord,
   Shell,
   ShellError,

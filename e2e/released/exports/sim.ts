@@ -1,4 +1,4 @@
-// Lists every export of the first release of @vivarium/sim. Removing one from the package fails the type check.
+// Lists every export of @vivarium/sim up to 48787fe. Removing one from the package fails the type check.
 export type {
   Boot,
   FaultKind,

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type {
@@ -19,12 +18,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { readRecording } from '../../apps/web/src/pages/failover/recording-file.ts';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
+import { unpack } from './archive.ts';
 
-/**
- * Archive of a data folder that the first release wrote, with one sample of each kind of data. Its facts.json lists the
- * ids of the samples.
- */
-const ARCHIVE = fileURLToPath(new URL('data-43779e6.tar.gz', import.meta.url));
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 
 interface Facts {
@@ -43,10 +38,7 @@ let vivarium: Vivarium;
 let api: DashboardClient;
 
 beforeAll(async () => {
-  const parent = mkdtempSync(join(tmpdir(), 'released-data-'));
-  execFileSync('tar', ['-xzf', ARCHIVE, '-C', parent]);
-  folder = join(parent, 'data-43779e6');
-  facts = JSON.parse(readFileSync(join(folder, 'facts.json'), 'utf8'));
+  ({ folder, facts } = unpack<Facts>('43779e6'));
   vivarium = await Vivarium.on(0, join(folder, 'data'), ['--no-demo']);
   api = await DashboardClient.enter(vivarium);
   await api.until('a connection to the ensemble', ({ client }) => client.state === 'connected');
