@@ -110,7 +110,7 @@ export async function openOverview(
   );
   return () => {
     outline.refresh();
-    attention.look();
-    notices.look();
+    attention.refresh();
+    notices.refresh();
   };
 }

@@ -86,24 +86,24 @@ export class Hub {
 
   add(subscriber: Subscriber): void {
     this.#subscribers.add(subscriber);
-    this.looked();
+    this.viewChanged();
   }
 
   remove(subscriber: Subscriber): void {
     this.#subscribers.delete(subscriber);
-    this.looked();
+    this.viewChanged();
   }
 
   /**
-   * Calls `take` with each new batch of changes, or with null if some were missed. Returns a function that
+   * Calls `listener` with each new batch of changes, or with null if some were missed. Returns a function that
    * unsubscribes.
    */
-  follow(take: (changes: readonly Change[] | null) => void): () => void {
+  follow(listener: (changes: readonly Change[] | null) => void): () => void {
     let seen = this.seq;
     const flush = (): void => {
       const changes = this.since(seen);
       seen = this.seq;
-      take(changes);
+      listener(changes);
     };
     this.#followers.add(flush);
     return () => this.#followers.delete(flush);
@@ -126,7 +126,7 @@ export class Hub {
   }
 
   /** Called when a page changes what it shows. */
-  looked(): void {
+  viewChanged(): void {
     this.#seen.clear();
   }
 
@@ -158,7 +158,7 @@ export class Hub {
   }
 
   /** Adds a line to the event list. If the same event repeats immediately, only its count increases. */
-  tell(
+  addEvent(
     what: EventView['what'],
     about: Partial<Pick<EventView, 'path' | 'member' | 'detail' | 'reason' | 'mode'>> = {},
   ): void {
@@ -222,7 +222,7 @@ export class Hub {
 
   /** Moves the pending changes to the ring buffer, which assigns their sequence numbers. */
   #settle(): void {
-    for (const change of this.#pending.take()) this.#ring.push(change);
+    for (const change of this.#pending.drain()) this.#ring.push(change);
   }
 
   #thin(atMs: number): void {

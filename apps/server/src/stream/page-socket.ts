@@ -184,7 +184,7 @@ export class PageSocket implements Subscriber {
     }
     this.#open = new Set(message.open);
     this.#focus = message.focus;
-    this.#options.hub.looked();
+    this.#options.hub.viewChanged();
     const saw = this.#seesPlant;
     this.#seesPlant = message.plant === true;
     if (this.#seesPlant && !saw) this.#options.onPlant();

@@ -20,7 +20,7 @@ export class Pending {
   /**
    * Returns and removes all queued changes, oldest first. A change that replaced another is ordered by its own arrival.
    */
-  take(): readonly Change[] {
+  drain(): readonly Change[] {
     if (this.#changes.size === 0) return [];
     const all = [...this.#changes.values()];
     this.#changes.clear();

@@ -116,7 +116,7 @@ export function merged(changes: readonly Change[]): readonly Change[] {
     else pending.add(change);
   }
   const sum = sumOf(links);
-  return sum === null ? pending.take() : [...pending.take(), { kind: 'links', links: sum }];
+  return sum === null ? pending.drain() : [...pending.drain(), { kind: 'links', links: sum }];
 }
 
 type Pair = LinkCounts['pairs'][number];

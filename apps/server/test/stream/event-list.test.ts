@@ -5,10 +5,10 @@ import { Hub } from '../../src/stream/hub.ts';
 it('the event list keeps events of members, however many znodes are written', () => {
   let nowMs = 0;
   const hub = new Hub(() => nowMs);
-  hub.tell('modeChanged', { member: 'zk-1' });
+  hub.addEvent('modeChanged', { member: 'zk-1' });
   for (let at = 0; at < 3 * EVENTS_KEPT; at += 1) {
     nowMs += 100;
-    hub.tell('znodeChanged', { path: `/${at}` });
+    hub.addEvent('znodeChanged', { path: `/${at}` });
   }
   const { events } = hub.reset({});
   hub.close();

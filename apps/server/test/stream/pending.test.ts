@@ -14,8 +14,8 @@ describe('changes for the next batch', () => {
     const pending = new Pending();
     const all = [znode('created', '/a'), znode('changed', '/a'), znode('deleted', '/a')];
     for (const change of all) pending.add(change);
-    expect(pending.take()).toEqual(all);
-    expect(pending.take()).toEqual([]);
+    expect(pending.drain()).toEqual(all);
+    expect(pending.drain()).toEqual([]);
   });
 
   it('contain only the latest of repeated changes to a znode, at its last position', () => {
@@ -23,7 +23,7 @@ describe('changes for the next batch', () => {
     for (let at = 0; at < 1_000; at += 1) pending.add(znode('changed', `/k${at % 2}`));
     pending.add(znode('deleted', '/k0'));
     pending.add(znode('changed', '/k0'));
-    expect(pending.take()).toEqual([
+    expect(pending.drain()).toEqual([
       znode('changed', '/k1'),
       znode('deleted', '/k0'),
       znode('changed', '/k0'),
@@ -34,6 +34,6 @@ describe('changes for the next batch', () => {
     const pending = new Pending();
     const all = [znode('created', '/a'), znode('deleted', '/a'), znode('created', '/a')];
     for (const change of all) pending.add(change);
-    expect(pending.take()).toEqual(all);
+    expect(pending.drain()).toEqual(all);
   });
 });

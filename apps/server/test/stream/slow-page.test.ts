@@ -68,7 +68,7 @@ class Page {
     await page.until(() => page.messages.length > 0);
     // The server's first message only confirms the sign-in. Also wait until it has processed the `look` above.
     while (!hub.isSeen('/any')) {
-      hub.looked();
+      hub.viewChanged();
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
     return page;

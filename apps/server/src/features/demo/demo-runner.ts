@@ -18,7 +18,7 @@ import { factView } from './fact-view.ts';
 import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
-const TELL_MS = 500;
+const PUBLISH_MS = 500;
 /** The demo's write rate is limited. This many writes per second are reserved for deleting expired sessions' nodes. */
 const WRITES_SPARED = 1;
 const NO_DEMO: DemoView = {
@@ -49,7 +49,7 @@ export class DemoRunner {
   readonly #stage: EnsembleStage | null;
   #run: ScenarioRun | null = null;
   #runs = 0;
-  #telling: ReturnType<typeof setTimeout> | undefined;
+  #publishing: ReturnType<typeof setTimeout> | undefined;
 
   constructor(options: DemoRunnerOptions) {
     this.#options = options;
@@ -71,7 +71,7 @@ export class DemoRunner {
       sweeping: this.#stage,
       budget,
       program: [...demoProgram(), ...largeProgram()],
-      onChange: () => this.#tell(),
+      onChange: () => this.#publish(),
     });
   }
 
@@ -125,7 +125,7 @@ export class DemoRunner {
       removing = demo.remove(actor satisfies DemoActorId | null);
     });
     // If the deletion fails, send the state of the demo to the browsers. The user sees what is left and can retry.
-    removing.catch(() => this.#tell());
+    removing.catch(() => this.#publish());
     return this.view();
   }
 
@@ -149,10 +149,10 @@ export class DemoRunner {
   }
 
   async close(): Promise<void> {
-    clearTimeout(this.#telling);
+    clearTimeout(this.#publishing);
     await this.#run?.end();
     await this.#demo?.close();
-    clearTimeout(this.#telling);
+    clearTimeout(this.#publishing);
   }
 
   async #recorded(
@@ -174,10 +174,10 @@ export class DemoRunner {
     await audit.end([[record, 'ok']]).catch(() => undefined);
   }
 
-  #tell(): void {
-    this.#telling ??= setTimeout(() => {
-      this.#telling = undefined;
+  #publish(): void {
+    this.#publishing ??= setTimeout(() => {
+      this.#publishing = undefined;
       this.#options.hub.publish({ kind: 'demo', demo: this.view() });
-    }, TELL_MS);
+    }, PUBLISH_MS);
   }
 }

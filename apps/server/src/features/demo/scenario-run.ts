@@ -36,7 +36,7 @@ export class ScenarioRun {
     // Include the start time in the path, so that it differs from the paths used before a server restart.
     this.#root = `${DEMO_ROOT}/scenarios/${scenario}-${this.#startedAtMs.toString(36)}`;
     this.#log = new FactLog(wallMs);
-    this.#log.subscribe(() => this.#tell());
+    this.#log.subscribe(() => this.#publish());
     this.#over = this.#perform();
   }
 
@@ -72,7 +72,7 @@ export class ScenarioRun {
     // Ignore a failed cleanup: leftover znodes are below the demo's root, so they are deleted with the demo's data.
     if (!this.#ending.signal.aborted) await this.#sweep().catch(() => undefined);
     this.#state = this.#failure === null ? 'done' : 'failed';
-    this.#tell();
+    this.#publish();
   }
 
   async #sweep(): Promise<void> {
@@ -84,7 +84,7 @@ export class ScenarioRun {
     }
   }
 
-  #tell(): void {
+  #publish(): void {
     if (this.#ending.signal.aborted) return;
     this.#telling ??= setTimeout(() => {
       this.#telling = undefined;

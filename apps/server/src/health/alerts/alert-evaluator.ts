@@ -69,7 +69,7 @@ export class AlertEvaluator {
     const known = this.#rules.flatMap((active) => {
       const { rule, limit } = active;
       const findings = RULES[rule].check(facts, limit ?? 0);
-      return findings.flatMap((finding) => this.#take(active, finding, facts.nowMs));
+      return findings.flatMap((finding) => this.#apply(active, finding, facts.nowMs));
     });
     return [...known, ...this.#endForeign(facts)];
   }
@@ -84,7 +84,7 @@ export class AlertEvaluator {
     });
   }
 
-  #take({ rule, forMs }: ActiveRule, { about, holds, value }: Finding, nowMs: number): AlertNews[] {
+  #apply({ rule, forMs }: ActiveRule, { about, holds, value }: Finding, nowMs: number): AlertNews[] {
     const key = keyOf(rule, about);
     const fired = this.#firing.get(key);
     if (holds === (fired !== undefined)) {

@@ -61,7 +61,7 @@ export class Attention {
    * Publishes the problems found so far and starts the checks that are due. Called when a page starts to show these
    * problems.
    */
-  look(): void {
+  refresh(): void {
     this.#hub.publish({ kind: 'attention', items: this.items });
     this.#tick();
   }

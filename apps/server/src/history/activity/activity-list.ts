@@ -80,7 +80,7 @@ export class ActivityList {
     this.#lastMs = fromMs;
   }
 
-  take(rows: TxnSegment, base: number): void {
+  addRows(rows: TxnSegment, base: number): void {
     const { fromMs, toMs, kind, who } = this.#query;
     const filter = new RowFilter(rows, this.#query, this.#deps);
     if (filter.isEmpty) return;
@@ -92,7 +92,7 @@ export class ActivityList {
       const timeMs = rows.times[row] as number;
       if (timeMs < fromMs || timeMs > toMs) continue;
       const op = rows.ops[row] as number;
-      if (op === UNSEEN) this.#tellUnseen(timeMs, rows.notes[row] as number);
+      if (op === UNSEEN) this.#appendUnseen(timeMs, rows.notes[row] as number);
       this.#lastMs = timeMs;
       if (op === UNSEEN || !filter.fits(row)) continue;
       const flags = rows.flags[row] as number;
@@ -113,7 +113,7 @@ export class ActivityList {
         this.#jobs.set(action.job, (this.#jobs.get(action.job) ?? 0) + 1);
         continue;
       }
-      this.#tellUntil(timeMs);
+      this.#appendUntil(timeMs);
       const reason = this.#reasonOf(
         op,
         flags,
@@ -122,7 +122,7 @@ export class ActivityList {
         action,
         base + row,
       );
-      if (reason !== null) this.#tell({ kind: 'row', filter, row, base, reason, action });
+      if (reason !== null) this.#append({ kind: 'row', filter, row, base, reason, action });
       else if (!isSession && (flags & RowFlag.joined) === 0)
         this.#folds.add(timeMs, base + row, clients[session] as number);
     }
@@ -130,7 +130,7 @@ export class ActivityList {
 
   /** Returns all entries, oldest first. */
   end(): Told[] {
-    this.#tellUntil(Number.POSITIVE_INFINITY);
+    this.#appendUntil(Number.POSITIVE_INFINITY);
     this.#close();
     return this.#entries.flatMap((entry): Told[] => {
       if (entry.kind === 'event' && entry.job !== null)
@@ -167,18 +167,18 @@ export class ActivityList {
   #actionOf(filter: RowFilter, row: number, op: number, timeMs: number, isOwn: boolean): PersonAction | null {
     if (!this.#actions.isNear(timeMs)) return null;
     const path = filter.pathOf(row);
-    return path === null ? null : this.#actions.take(path, INDEXED_OPS[op] as string, timeMs, isOwn);
+    return path === null ? null : this.#actions.claim(path, INDEXED_OPS[op] as string, timeMs, isOwn);
   }
 
-  #tellUnseen(timeMs: number, writes: number): void {
+  #appendUnseen(timeMs: number, writes: number): void {
     const { kind } = this.#query;
     if (this.#isUnfolded || (kind !== undefined && kind !== 'writes')) return;
-    this.#tellUntil(timeMs);
-    this.#tell({ kind: 'unseen', fromMs: this.#lastMs, toMs: timeMs, writes });
+    this.#appendUntil(timeMs);
+    this.#append({ kind: 'unseen', fromMs: this.#lastMs, toMs: timeMs, writes });
   }
 
   /** Appends all pending events up to `timeMs` to the activity list. */
-  #tellUntil(timeMs: number): void {
+  #appendUntil(timeMs: number): void {
     const { events } = this.#deps;
     for (
       let next = events[this.#event];
@@ -186,11 +186,11 @@ export class ActivityList {
       next = events[this.#event]
     ) {
       this.#event += 1;
-      this.#tell(next.told);
+      this.#append(next.told);
     }
   }
 
-  #tell(entry: Chosen | Told): void {
+  #append(entry: Chosen | Told): void {
     this.#close();
     this.#push(entry);
   }

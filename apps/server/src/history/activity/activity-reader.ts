@@ -80,7 +80,7 @@ export class ActivityReader {
     const isVisible = filters.path === undefined || this.#filterPorts.maySee(filters.path);
     if (isTapped && isVisible)
       await index.scan({ fromMs, toMs }, (rows, base) => {
-        list.take(rows, base);
+        list.addRows(rows, base);
         return true;
       });
     const isCounted = !isTapped && isPlain && isListed('writes');
@@ -116,7 +116,7 @@ export class ActivityReader {
   /** Returns the writes of a `Fold` (a collapsed run of writes in the activity list), grouped by path and operation. */
   async groups({ from, to, ...query }: FoldQuery): Promise<FoldGroupsView> {
     const groups = new FoldGroups(this.#filtersOf(query), this.#filterPorts);
-    await this.#scan(from, to, (rows, base) => groups.take(rows, base, Number(from), Number(to)));
+    await this.#scan(from, to, (rows, base) => groups.addRows(rows, base, Number(from), Number(to)));
     const found = groups.end();
     return {
       others: found.others,

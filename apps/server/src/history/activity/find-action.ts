@@ -38,7 +38,7 @@ export class ActionFinder {
   }
 
   /** Returns the audited action that caused a transaction, and removes it so that it cannot match twice. */
-  take(path: string, op: string, timeMs: number, isOwn: boolean): PersonAction | null {
+  claim(path: string, op: string, timeMs: number, isOwn: boolean): PersonAction | null {
     const isQuota = path.startsWith(`${QUOTAS}/`);
     const actions = this.#byPath.get(isQuota ? QUOTAS : path) ?? [];
     const latest = isOwn ? LATE_MS : SHELL_MS;

@@ -39,7 +39,7 @@ export class FoldGroups {
     this.#deps = deps;
   }
 
-  take(rows: TxnSegment, base: number, from: number, to: number): void {
+  addRows(rows: TxnSegment, base: number, from: number, to: number): void {
     const filter = new RowFilter(rows, this.#filters, this.#deps);
     if (filter.isEmpty) return;
     const canary = rows.table.below(CANARY_PATH);

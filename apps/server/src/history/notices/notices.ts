@@ -16,7 +16,7 @@ import { RecipeNotices } from './recipe-notices.ts';
 
 const VERSION = 1;
 /** Interval at which recipes are checked for changes to report, ms. */
-const LOOK_MS = 5_000;
+const CHECK_MS = 5_000;
 /** Shortest time between two writes of the file, ms. */
 const SAVE_MS = 30_000;
 
@@ -38,7 +38,7 @@ export class Notices {
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
   readonly #unfollow: () => void;
-  readonly #looking: ReturnType<typeof setInterval>;
+  readonly #checking: ReturnType<typeof setInterval>;
   #saving: ReturnType<typeof setTimeout> | undefined;
 
   private constructor(deps: NoticesDeps, file: string, list: NoticeList) {
@@ -46,9 +46,9 @@ export class Notices {
     this.#file = file;
     this.#list = list;
     this.#unfollow = deps.members.listen((facts, atMs) => this.add(facts, atMs));
-    this.#looking = setInterval(() => {
-      for (const facts of this.#recipes.look(deps.recipes())) this.add(facts);
-    }, LOOK_MS);
+    this.#checking = setInterval(() => {
+      for (const facts of this.#recipes.update(deps.recipes())) this.add(facts);
+    }, CHECK_MS);
   }
 
   static async open(deps: NoticesDeps): Promise<Notices> {
@@ -59,22 +59,22 @@ export class Notices {
   add(facts: NoticeFacts | null, atMs = this.#deps.hub.nowMs): void {
     if (facts === null) return;
     this.#list.add(facts, atMs);
-    this.#tell();
+    this.#publish();
     this.#saving ??= setTimeout(() => void this.#save(), SAVE_MS);
   }
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
-  look(): void {
-    this.#tell();
+  refresh(): void {
+    this.#publish();
   }
 
   async close(): Promise<void> {
     this.#unfollow();
-    clearInterval(this.#looking);
+    clearInterval(this.#checking);
     if (this.#saving !== undefined) await this.#save();
   }
 
-  #tell(): void {
+  #publish(): void {
     this.#deps.hub.publish({ kind: 'notices', notices: [...this.#list.all] });
   }
 

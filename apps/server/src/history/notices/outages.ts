@@ -41,7 +41,7 @@ export class Outages {
       this.#outages.delete(key);
       return;
     }
-    tell(outage);
+    report(outage);
     outage.endMs = atMs;
     outage.timer = setTimeout(() => this.#settle(key), STEADY_MS);
   }
@@ -58,14 +58,14 @@ export class Outages {
   #settle(key: string): void {
     const outage = this.#outages.get(key);
     if (outage === undefined) return;
-    tell(outage);
+    report(outage);
     if (outage.endMs === null) return;
     this.#outages.delete(key);
     outage.listener.onEnded?.(outage.endMs);
   }
 }
 
-function tell(outage: Outage): void {
+function report(outage: Outage): void {
   if (!outage.isTold) outage.listener.onBegun();
   outage.isTold = true;
 }

@@ -14,7 +14,7 @@ interface Known {
 export class RecipeNotices {
   #known = new Map<string, Known>();
 
-  look(views: readonly RecipeView[]): NoticeFacts[] {
+  update(views: readonly RecipeView[]): NoticeFacts[] {
     const notices: NoticeFacts[] = [];
     const known = new Map<string, Known>();
     for (const view of views) {

@@ -26,14 +26,14 @@ export class MemberMeter {
    * Measures the member's lag behind the leader. Call it about once a second, with the zxid that the leader had at the
    * previous call. The leader's current zxid would show a false lag, because the members are polled at different times.
    */
-  look(member: MemberView, leaderZxid: number | null): void {
+  update(member: MemberView, leaderZxid: number | null): void {
     if (leaderZxid === null || member.zxid === null || !isServing(member)) return;
     const lag = txnsBetween(member.zxid, leaderZxid);
     this.#lag = Math.min(this.#lag ?? lag, lag);
   }
 
   /** Returns the metrics for the interval since the last call; empty if the member is not serving requests. */
-  take(member: MemberView, nowMs: number): SampleValues {
+  sample(member: MemberView, nowMs: number): SampleValues {
     const lag = this.#lag;
     this.#lag = null;
     if (!isServing(member)) {

@@ -27,17 +27,17 @@ export class Sampler {
 
   constructor(options: SamplerOptions) {
     this.#options = options;
-    this.#stop = options.clock.every(LOOK_MS, () => this.#look());
+    this.#stop = options.clock.every(LOOK_MS, () => this.#update());
   }
 
   close(): void {
     this.#stop();
   }
 
-  #look(): void {
+  #update(): void {
     const { clock, view, onSamples } = this.#options;
     const { members, verdict } = view();
-    for (const member of members) this.#meterOf(member.id).look(member, this.#leaderZxid);
+    for (const member of members) this.#meterOf(member.id).update(member, this.#leaderZxid);
     const leader = verdict.kind === 'led' ? members.find(({ id }) => id === verdict.leader) : undefined;
     this.#leaderZxid = leader?.zxid ?? null;
     const atMs = clock.wallMs();
@@ -49,7 +49,7 @@ export class Sampler {
     if (isFirst) return;
     const nowMs = clock.nowMs();
     const samples = members.map((member) => {
-      const own = this.#meterOf(member.id).take(member, nowMs);
+      const own = this.#meterOf(member.id).sample(member, nowMs);
       const isServing = Object.keys(own).length > 0;
       const values = isServing ? { ...this.#options.beside(member.id, own.leads === 1), ...own } : own;
       return { member: member.id, atMs, values };

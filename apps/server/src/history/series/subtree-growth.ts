@@ -53,7 +53,7 @@ export class SubtreeGrowth {
     this.#file = file;
     this.#records = records;
     this.#stop = options.clock.every(MINUTE_MS, () => {
-      this.#taking = this.#taking.then(() => this.#take()).catch((error) => this.#complain(error));
+      this.#taking = this.#taking.then(() => this.#sample()).catch((error) => this.#complain(error));
     });
   }
 
@@ -86,7 +86,7 @@ export class SubtreeGrowth {
     await this.#taking;
   }
 
-  async #take(): Promise<void> {
+  async #sample(): Promise<void> {
     // If the file could not be read at startup, try again. Do not log a failure, because `open` already has.
     this.#records ??= await readRecords(this.#file, this.#options.log).catch(() => null);
     if (this.#records === null) return;

@@ -40,7 +40,7 @@ export class ProblemWatch {
   }
 
   /** Handles a state change of the dashboard's own ZooKeeper client by scheduling a connection check. */
-  look({ name }: ClientState): void {
+  update({ name }: ClientState): void {
     if (this.#isChecking) this.#isOutdated = true;
     else if (name === 'connected' || name === 'read-only' || name === 'auth-failed') this.#plan(0);
     else if (this.#timer === undefined) this.#plan(PATIENCE_MS);

@@ -21,7 +21,7 @@ export function connectedBy(watched: WatchedEnsemble): Connected {
 export class DataSourceNews {
   readonly #hub: Hub;
   readonly #connected: Connected;
-  #told: EnsembleView | null = null;
+  #published: EnsembleView | null = null;
   #text = '';
 
   constructor(hub: Hub, connected: Connected) {
@@ -29,9 +29,9 @@ export class DataSourceNews {
     this.#connected = connected;
   }
 
-  look(view: EnsembleView): void {
-    if (this.#told?.means === view.means && this.#told.members === view.members) return;
-    this.#told = view;
+  update(view: EnsembleView): void {
+    if (this.#published?.means === view.means && this.#published.members === view.members) return;
+    this.#published = view;
     const means = dataSourcesOf(view, this.#connected);
     const text = JSON.stringify(means);
     if (text === this.#text) return;

@@ -28,7 +28,7 @@ export interface Search {
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   /** Emits an event about the ensemble. */
-  readonly tell: (body: EventBody) => void;
+  readonly report: (body: EventBody) => void;
   /** Whether clients connect to the members over TLS. If so, the members might also use TLS with each other. */
   readonly isTls: boolean;
   /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
@@ -50,7 +50,7 @@ export function discoverMembers(search: Search): () => void {
 }
 
 async function seek(search: Search, signal: AbortSignal): Promise<void> {
-  const { members, relist, quorumObserver, wanted, tell } = search;
+  const { members, relist, quorumObserver, wanted, report } = search;
   let told = '';
   for (let tries = 1; !signal.aborted; tries += 1) {
     const found = await discover(search);
@@ -59,13 +59,13 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
     if (found.reason !== null && JSON.stringify(found.reason) !== told) {
       told = JSON.stringify(found.reason);
       const state = { name: 'failed', ...because(found.reason) } as const;
-      if (wanted.probe) tell({ type: 'meansChanged', means: 'election-probe', state });
+      if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state });
       if (wanted.tap && found.members.size === 0)
-        tell({ type: 'meansChanged', means: 'observer-tap', state });
+        report({ type: 'meansChanged', means: 'observer-tap', state });
     }
     if (search.isTls && (await isQuorumSecured(found))) {
-      if (wanted.probe) tell({ type: 'meansChanged', means: 'election-probe', state: SECURED });
-      if (wanted.tap) tell({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
+      if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state: SECURED });
+      if (wanted.tap) report({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
       return;
     }
     // Wait until a member has reported its version: the election probe and the observer tap are unsafe on some
@@ -75,9 +75,9 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       const unsafe = unsafeDataSources(search.versions());
       const off = (reason: Reason) => ({ name: 'off', ...because(reason) }) as const;
       if (wanted.probe && unsafe.probe !== null)
-        tell({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
+        report({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
       if (wanted.tap && unsafe.tap !== null)
-        tell({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
+        report({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
       const reachable = { ...found, members: await reachableMembers(found, members, resolves) };
       if (isNamed) relist(named(members, reachable));
       await quorumObserver.start(reachable, isNamed, {

@@ -37,7 +37,7 @@ export function feedFrom(
     }
   });
   const timer = setInterval(() => {
-    const links = meter.take(wallMs());
+    const links = meter.drain(wallMs());
     if (links !== null) hub.publish({ kind: 'links', links });
   }, LINK_COUNTS_MS);
   return () => {

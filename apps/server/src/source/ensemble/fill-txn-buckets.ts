@@ -25,7 +25,7 @@ export function fillTxnBuckets(
     const tapped = quorumObserver.isStreaming ? (quorumObserver.reader?.zxid ?? null) : null;
     if (tapped === null && sinceMs < txnBucketMs) return;
     sinceMs = 0;
-    hub.publish({ kind: 'stratum', stratum: viewModel.lay(wallMs(), tapped) });
+    hub.publish({ kind: 'stratum', stratum: viewModel.addTxnBucket(wallMs(), tapped) });
   }, spanMs);
   return () => clearInterval(timer);
 }

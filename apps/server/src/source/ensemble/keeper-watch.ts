@@ -30,7 +30,7 @@ export function watchKeepers(options: KeeperWatchOptions): () => void {
   const timer = setInterval(() => {
     if (isBusy) return;
     isBusy = true;
-    void watch.look().finally(() => {
+    void watch.poll().finally(() => {
       isBusy = false;
     });
   }, LOOK_MS);
@@ -52,7 +52,7 @@ class KeeperWatch {
     this.#options = options;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const { members, isKeeper, hosts, port } = this.#options;
     const keepers = members.filter(({ id }) => isKeeper(id));
     if (keepers.length === 0) return;
@@ -65,7 +65,7 @@ class KeeperWatch {
     if (this.isOver || members.some(({ id }) => !this.#serverIds.has(id))) return;
     const named = new Set(this.#serverIds.values());
     const others = new Set(views.map(({ id }) => id).filter((id) => !named.has(id)));
-    for (const id of others) this.#tell(bestOf(views.filter((each) => each.id === id)));
+    for (const id of others) this.#report(bestOf(views.filter((each) => each.id === id)));
   }
 
   async #identify(member: PolledMember): Promise<void> {
@@ -75,7 +75,7 @@ class KeeperWatch {
     if (id !== null) this.#serverIds.set(member.id, id);
   }
 
-  #tell(member: KeeperMember): void {
+  #report(member: KeeperMember): void {
     const { endpoint, isObserver, isLeader, isAlive, silentMs } = member;
     const id = FIRST_ID + member.id;
     const role = isObserver ? 'observer' : 'voter';

@@ -30,7 +30,7 @@ export class LinkMeter {
   }
 
   /** Returns the message counts since the last call and resets them; null if no message was counted. */
-  take(wallMs: number): LinkCounts | null {
+  drain(wallMs: number): LinkCounts | null {
     const spanMs = wallMs - this.#sinceMs;
     this.#sinceMs = wallMs;
     if (this.#pairs.size === 0) return null;

@@ -16,7 +16,7 @@ export class MemberNews {
   }
 
   /** Reports the event's member if it went up or down or changed its mode. `view` is the state after the event. */
-  look(event: TimelineEvent, view: EnsembleView): void {
+  update(event: TimelineEvent, view: EnsembleView): void {
     const member = view.members.find(({ id }) => id === event.member);
     if (member === undefined || (member.mode === null && member.failure === null)) return;
     const before = this.#known.get(member.id) ?? { isUp: false, mode: null };
@@ -27,11 +27,11 @@ export class MemberNews {
     if (!isUp) {
       const { failure } = member;
       const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };
-      this.#hub.tell('memberDown', { member: name, ...why });
+      this.#hub.addEvent('memberDown', { member: name, ...why });
       return;
     }
-    if (!before.isUp) this.#hub.tell('memberUp', { member: name });
+    if (!before.isUp) this.#hub.addEvent('memberUp', { member: name });
     const now = mode === null ? {} : { mode };
-    this.#hub.tell('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });
+    this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });
   }
 }

@@ -151,7 +151,7 @@ export class QuorumObserver {
    * Call after each timeline event. Polls the members' votes more often during a failover, and tells the observer tap
    * (our connection to the leader) when the leader changes.
    */
-  look(view: EnsembleView): void {
+  update(view: EnsembleView): void {
     if (isFailingOver(view)) this.#probe?.hurry();
     const leader = view.verdict.kind === 'led' ? view.verdict.leader : null;
     if (leader === this.#leader) return;

@@ -6,13 +6,13 @@ import { configOf } from './config-of.ts';
 /**
  * Interval of checks, ms. Configurations change rarely, and each request adds a line to the log of an Apache member.
  */
-const LOOK_MS = 60_000;
+const CHECK_MS = 60_000;
 /**
- * Retry interval while no member has returned its configuration, ms. These fast retries stop after `FIRST_LOOKS`
+ * Retry interval while no member has returned its configuration, ms. These fast retries stop after `FIRST_CHECKS`
  * attempts, because a 3.4 server that refuses `conf` never returns a configuration.
  */
-const FIRST_LOOK_MS = 2_000;
-const FIRST_LOOKS = 5;
+const FIRST_CHECK_MS = 2_000;
+const FIRST_CHECKS = 5;
 
 export interface SetUpWatchOptions {
   /** Members to query. The caller may modify this array later. */
@@ -32,18 +32,18 @@ export interface SetUpWatchOptions {
 export function watchSetUp({ members, client, onReasons }: SetUpWatchOptions): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isOver = false;
-  let looks = 0;
-  const look = async (): Promise<void> => {
+  let checks = 0;
+  const check = async (): Promise<void> => {
     const [told, config] = await Promise.all([listsOf(members), configOf(client)]);
     if (isOver) return;
     onReasons(
       setUpFaults(told, config).map(({ fault, seenBy, means }) => ({ ...fault, seenBy: [...seenBy], means })),
     );
-    looks += 1;
-    const isTold = told.length > 0 || config !== null || looks >= FIRST_LOOKS;
-    timer = setTimeout(() => void look(), isTold ? LOOK_MS : FIRST_LOOK_MS);
+    checks += 1;
+    const isTold = told.length > 0 || config !== null || checks >= FIRST_CHECKS;
+    timer = setTimeout(() => void check(), isTold ? CHECK_MS : FIRST_CHECK_MS);
   };
-  void look();
+  void check();
   return () => {
     isOver = true;
     clearTimeout(timer);

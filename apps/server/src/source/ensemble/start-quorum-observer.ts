@@ -47,7 +47,7 @@ export function startQuorumObserver(
     versions: () => observer.view.members.map(({ version }) => version),
     isTls: watched.clients?.login.tls !== undefined,
     relist,
-    tell(body) {
+    report(body) {
       seq += 1;
       observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
     },

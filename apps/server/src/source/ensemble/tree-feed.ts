@@ -50,7 +50,7 @@ export class TreeFeed {
    * Publishes a znode change. Set `isRecursive` if the change comes from a recursive watch. Such a watch reports each
    * created or deleted child, so browsers need not read the list of children again.
    */
-  take(told: ZnodeTold, isRecursive: boolean): void {
+  add(told: ZnodeTold, isRecursive: boolean): void {
     const { path, zxid } = told;
     if (told.type === 'children') {
       if (!isRecursive) this.#hub.publish({ kind: 'znode', change: 'children', path, stat: null });
@@ -59,7 +59,7 @@ export class TreeFeed {
     }
     const { change, what } = CHANGES[told.type];
     // The dashboard periodically writes to `CANARY_PATH` as a health check. Leave these writes out of the event list.
-    if (path !== CANARY_PATH) this.#hub.tell(what, { path });
+    if (path !== CANARY_PATH) this.#hub.addEvent(what, { path });
     this.#hub.publish({ kind: 'znode', change, path, stat: null });
     if (told.type !== 'deleted') this.#markDirty(path, zxid);
   }
@@ -67,7 +67,7 @@ export class TreeFeed {
   /** Asks the connected browsers to reload the znodes that they show, because changes may have been missed. */
   reread(isAfterLoss: boolean): void {
     this.#dirty.clear();
-    if (isAfterLoss) this.#hub.tell('changesMissed');
+    if (isAfterLoss) this.#hub.addEvent('changesMissed');
     this.#hub.publish({ kind: 'reread' });
   }
 

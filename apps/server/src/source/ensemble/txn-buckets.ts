@@ -21,7 +21,7 @@ export class TxnBuckets {
   }
 
   /** Ends the current interval and returns its transaction count, which is drawn as one bar of the timeline. */
-  lay(view: EnsembleView, wallMs: number, tapped: number | null = null): TxnBucket {
+  add(view: EnsembleView, wallMs: number, tapped: number | null = null): TxnBucket {
     const zxid = tapped ?? zxidOf(view);
     const last = this.#layers.at(-1);
     const spanMs = last === undefined ? this.#spanMs : Math.max(1, wallMs - last.atMs);

@@ -60,7 +60,7 @@ export class TxnFeed implements TxnListener {
     this.#hub = hub;
     this.#views = views;
     this.#reader = reader;
-    this.#timer = setInterval(() => this.#tell(), TELL_MS);
+    this.#timer = setInterval(() => this.#publish(), TELL_MS);
   }
 
   before(txn: Txn, bytes: number): void {
@@ -88,7 +88,7 @@ export class TxnFeed implements TxnListener {
     clearInterval(this.#timer);
   }
 
-  #tell(): void {
+  #publish(): void {
     if (this.#fresh.length === 0) return;
     this.#hub.publish({ kind: 'txns', txns: this.#fresh, left: this.#left });
     this.#fresh = [];

@@ -31,9 +31,9 @@ export class EnsembleViewModel {
   readonly #txnBuckets: TxnBuckets;
   #view: EnsembleView;
   /** State of the ensemble at the last call of `changes`; the next call reports the differences from it. */
-  #told: EnsembleView;
+  #published: EnsembleView;
   #derived: readonly ReasonView[] = [];
-  #toldDerived: readonly ReasonView[] = [];
+  #publishedDerived: readonly ReasonView[] = [];
   #client: ClientView;
   #watchKind: EnsembleForPage['treeMeans'] = 'recursive watch';
 
@@ -41,7 +41,7 @@ export class EnsembleViewModel {
   constructor(options: ViewModelOptions, wallMs: number, failovers: readonly FailoverRecord[] = []) {
     this.#options = options;
     this.#view = { ...EMPTY_VIEW, failovers };
-    this.#told = this.#view;
+    this.#published = this.#view;
     this.#txnBuckets = new TxnBuckets(options.txnBucketMs ?? options.pollIntervalMs);
     this.#client = { state: 'connecting', session: null, sinceMs: wallMs };
   }
@@ -94,8 +94,8 @@ export class EnsembleViewModel {
    * Adds a bar to the transaction timeline. `tapped` is the newest zxid received from the leader through the observer
    * tap; null while the tap is not streaming.
    */
-  lay(wallMs: number, tapped: number | null = null): TxnBucket {
-    return this.#txnBuckets.lay(this.#view, wallMs, tapped);
+  addTxnBucket(wallMs: number, tapped: number | null = null): TxnBucket {
+    return this.#txnBuckets.add(this.#view, wallMs, tapped);
   }
 
   setWatchKind(kind: EnsembleForPage['treeMeans']): void {
@@ -115,7 +115,7 @@ export class EnsembleViewModel {
     return this.#client;
   }
 
-  take(view: EnsembleView): void {
+  update(view: EnsembleView): void {
     this.#view = view;
   }
 
@@ -126,12 +126,12 @@ export class EnsembleViewModel {
 
   /** Returns the changes since the last call. */
   changes(): Change[] {
-    const before = this.#told;
+    const before = this.#published;
     const now = this.#view;
-    const isDerivedNew = this.#toldDerived !== this.#derived;
+    const isDerivedNew = this.#publishedDerived !== this.#derived;
     if (before === now && !isDerivedNew) return [];
-    this.#told = now;
-    this.#toldDerived = this.#derived;
+    this.#published = now;
+    this.#publishedDerived = this.#derived;
     const isStandingNew = isDerivedNew || !isSameStanding(before, now);
     return [
       ...this.#memberChanges(before, now),

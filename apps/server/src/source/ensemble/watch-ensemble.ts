@@ -97,13 +97,13 @@ export async function watchEnsemble(
   const sourceNews = new DataSourceNews(hub, connected);
   const publish = (): void => {
     for (const change of viewModel.changes()) hub.publish(change);
-    sourceNews.look(observer.view);
+    sourceNews.update(observer.view);
   };
   observer.subscribe(({ event }, view) => {
-    viewModel.take(view);
+    viewModel.update(view);
     failovers.update(view);
-    news.look(event, view);
-    quorumObserver.look(view);
+    news.update(event, view);
+    quorumObserver.update(view);
     if (isFailingOver(view)) observer.hurry();
   });
   const publishing = setInterval(publish, PUBLISH_MS);
@@ -119,7 +119,7 @@ export async function watchEnsemble(
   const tree = watchTree(clients, viewModel, hub, wallMs, {
     replica: () => quorumObserver.replica(),
     lastKnown: () => quorumObserver.lastKnown(),
-    onState: (state, client) => watched.check?.take(state, client),
+    onState: (state, client) => watched.check?.update(state, client),
     onIdentities: (ids) => {
       identities = ids;
     },

@@ -48,7 +48,7 @@ export function watchTree(
         requestDeadlineMs: REQUEST_DEADLINE_MS,
         acceptReadOnly: true,
       }),
-    onChange: (change) => takeChange(change),
+    onChange: (change) => onChange(change),
   });
   const client = (): ZooKeeper => {
     const { state } = tree.session;
@@ -59,19 +59,19 @@ export function watchTree(
   const ensembleTree = clientTree(client);
   const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown });
   const feed = new TreeFeed(hub, [tappedNodes(replica), askedNodes((path) => reader.stat(path))]);
-  const takeChange = (change: TreeChange): void => {
+  const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {
       onState(change.state, tree.session);
-      takeState(change.state, viewModel, hub, wallMs());
+      publishState(change.state, viewModel, hub, wallMs());
       if (change.state.name === 'disconnected') onLost?.();
-      problems.look(change.state);
+      problems.update(change.state);
       if (change.state.name === 'connected') void askWho(tree.session).then(onIdentities);
       return;
     }
     const isRecursive = tree.watching !== 'one-shot';
     viewModel.setWatchKind(isRecursive ? 'recursive watch' : 'watches on what is open');
     if (change.type === 'reset') feed.reread(change.cause !== 'connected');
-    else feed.take(change, isRecursive);
+    else feed.add(change, isRecursive);
   };
   const problems = new ProblemWatch({
     clients,
@@ -113,11 +113,11 @@ const CLIENT_STATES: Readonly<Record<ClientState['name'], ClientView['state']>> 
   closed: 'lost',
 };
 
-function takeState(state: ClientState, viewModel: EnsembleViewModel, hub: Hub, wallMs: number): void {
+function publishState(state: ClientState, viewModel: EnsembleViewModel, hub: Hub, wallMs: number): void {
   const before = viewModel.view().client.state;
   const session = 'sessionId' in state ? state.sessionId : null;
   const client = viewModel.client(CLIENT_STATES[state.name], session, wallMs);
   hub.publish({ kind: 'client', client });
-  if (before !== 'connected' && client.state === 'connected') hub.tell('sessionOpened');
-  if (before === 'connected' && client.state === 'lost') hub.tell('sessionLost');
+  if (before !== 'connected' && client.state === 'connected') hub.addEvent('sessionOpened');
+  if (before === 'connected' && client.state === 'lost') hub.addEvent('sessionLost');
 }

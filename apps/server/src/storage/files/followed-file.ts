@@ -29,30 +29,30 @@ export class FollowedFile {
   #fault: string | null = null;
   #isClosed = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #looking: Promise<void>;
+  #polling: Promise<void>;
 
   constructor(options: FollowedFileOptions) {
     this.#options = options;
-    this.#looking = this.#look();
+    this.#polling = this.#poll();
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#timer);
-    await this.#looking;
+    await this.#polling;
     await this.#file?.handle.close();
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     try {
       await this.#follow();
-      this.#tell(null);
+      this.#report(null);
     } catch (error) {
-      this.#tell(error instanceof Error ? error.message : String(error));
+      this.#report(error instanceof Error ? error.message : String(error));
     }
     if (this.#isClosed) return;
     this.#timer = setTimeout(() => {
-      this.#looking = this.#look();
+      this.#polling = this.#poll();
     }, this.#options.lookMs ?? LOOK_MS);
   }
 
@@ -93,7 +93,7 @@ export class FollowedFile {
     }
   }
 
-  #tell(fault: string | null): void {
+  #report(fault: string | null): void {
     if (fault === this.#fault) return;
     this.#fault = fault;
     this.#options.onFault(fault);

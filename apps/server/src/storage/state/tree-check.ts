@@ -58,7 +58,7 @@ export class TreeCheck {
   }
 
   /** Handles a connection state change of the dashboard's own session. */
-  take(state: ClientState, client: ZooKeeper): void {
+  update(state: ClientState, client: ZooKeeper): void {
     clearInterval(this.#refreshing);
     clearTimeout(this.#retrying);
     this.#isConnected = state.name === 'connected' || state.name === 'read-only';

@@ -20,7 +20,7 @@ const RUNNING_MAX = 8;
 /** Maximum number of jobs waiting for approval. */
 const HELD_MAX = 50;
 /** Interval at which pages receive the progress of a running job, ms. */
-const TELL_MS = 200;
+const PUBLISH_MS = 200;
 /** Interval at which the progress of a running job is stored, ms. A crash loses the progress of one interval. */
 const KEEP_MS = 2_000;
 const ID = /^[a-z0-9-]{1,40}$/;
@@ -53,7 +53,7 @@ export class JobRunner {
   readonly #past: Map<string, StoredJob>;
   readonly #jobs = new Map<string, Job>();
   readonly #running = new Map<string, Promise<void>>();
-  readonly #untold = new Map<string, ReturnType<typeof setTimeout>>();
+  readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   #keeping: Promise<void> = Promise.resolve();
   readonly #works: Works;
@@ -159,7 +159,7 @@ export class JobRunner {
     this.#isClosing = true;
     for (const job of this.#jobs.values()) if (!job.isOver) job.interrupt();
     await Promise.all(this.#running.values());
-    for (const timer of this.#untold.values()) clearTimeout(timer);
+    for (const timer of this.#unpublished.values()) clearTimeout(timer);
     await this.#keeping;
   }
 
@@ -205,7 +205,7 @@ export class JobRunner {
     }
     this.#running.delete(job.id);
     await this.#keep(job).catch((error: unknown) => this.#options.log(`job ${job.id}: ${String(error)}`));
-    this.#tell(job);
+    this.#publish(job);
     if (!this.#isClosing) await this.#makeRoom();
   }
 
@@ -247,16 +247,16 @@ export class JobRunner {
   }
 
   #soon(job: Job): void {
-    if (this.#untold.has(job.id)) return;
-    this.#untold.set(
+    if (this.#unpublished.has(job.id)) return;
+    this.#unpublished.set(
       job.id,
-      setTimeout(() => this.#tell(job), TELL_MS),
+      setTimeout(() => this.#publish(job), PUBLISH_MS),
     );
   }
 
-  #tell(job: Job): void {
-    clearTimeout(this.#untold.get(job.id));
-    this.#untold.delete(job.id);
+  #publish(job: Job): void {
+    clearTimeout(this.#unpublished.get(job.id));
+    this.#unpublished.delete(job.id);
     this.#options.onChange(job.view);
     const keptAtMs = this.#keptAtMs.get(job.id) ?? 0;
     if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;

@@ -9,7 +9,7 @@ import type { Tools } from './works/tools.ts';
 /** Number of writes whose audit records share one fsync. */
 export const WRITES_AT_ONCE = 64;
 
-/** A write of a job. If its reply is lost, `lookAgain` checks whether the write was applied. */
+/** A write of a job. If its reply is lost, `checkOutcome` checks whether the write was applied. */
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before'> {
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**
@@ -20,7 +20,7 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before'> {
    */
   readonly back: (lastZxid: number) => Inverse | null;
   /** Returns the result of the write if it has happened; null if it has not. */
-  readonly lookAgain: (client: ZooKeeper) => Promise<{ readonly value: T } | null>;
+  readonly checkOutcome: (client: ZooKeeper) => Promise<{ readonly value: T } | null>;
 }
 
 /** Result of a write: its value, or the code of the error. */
@@ -79,7 +79,7 @@ async function lookFor<T>(
   client: () => ZooKeeper,
 ): Promise<{ readonly value: T } | null> {
   const isUnknown = error instanceof ZooKeeperError && error.outcomeUnknown;
-  return isUnknown ? write.lookAgain(client()) : null;
+  return isUnknown ? write.checkOutcome(client()) : null;
 }
 
 /**

@@ -162,10 +162,10 @@ export class TreeMaker {
    */
   async #isThere(node: NewNode): Promise<boolean> {
     const { path } = node;
-    const look = () => this.#job.patiently(() => this.#look(path));
-    let now = await look();
+    const read = () => this.#job.patiently(() => this.#read(path));
+    let now = await read();
     if (this.#session === null && (now === null || hasMark(now.acl)) && (await this.identify()))
-      now = await look();
+      now = await read();
     if (now === null || !Buffer.from(now.data ?? []).equals(Buffer.from(node.data ?? []))) return false;
     if (hasMark(now.acl)) {
       this.#unfinished.set(path, { path, acl: node.acl, version: now.aversion, back: null });
@@ -176,7 +176,7 @@ export class TreeMaker {
   }
 
   /** Reads a node's data and ACL. Returns null if the node does not exist or may not be read. */
-  async #look(path: string) {
+  async #read(path: string) {
     const client = this.client();
     try {
       const [{ data }, { acl, stat }] = await Promise.all([client.getData(path), client.getACL(path)]);
@@ -208,7 +208,7 @@ export class TreeMaker {
       }
       if (result.code === 'NONODE') continue;
       const now =
-        result.code === 'BADVERSION' ? await this.#job.patiently(() => this.#look(node.path)) : null;
+        result.code === 'BADVERSION' ? await this.#job.patiently(() => this.#read(node.path)) : null;
       if (now !== null && hasMark(now.acl))
         again.push({ ...node, acl: withoutMark(now.acl), version: now.aversion });
       else if (result.code !== 'BADVERSION') {
@@ -235,7 +235,7 @@ function aclWrite({ path, version, back }: Unfinished, acl: readonly AclView[]):
     intent: { op: 'setACL', path, expectsVersion: version, oldSha256: null, newSha256 },
     write: (client) => client.setACL(path, acl, { version }),
     back: () => back?.(version + 1) ?? null,
-    lookAgain: async (client) => {
+    checkOutcome: async (client) => {
       const now = await client.exists(path);
       return now !== null && now.aversion > version ? { value: now } : null;
     },

@@ -159,7 +159,7 @@ export class ShellSession {
         };
       });
     }
-    return this.#busy ? [] : this.#take();
+    return this.#busy ? [] : this.#drain();
   }
 
   async close(): Promise<void> {
@@ -188,7 +188,7 @@ export class ShellSession {
     const code = outcome?.code ?? null;
     return {
       outcome,
-      lines: this.#take(),
+      lines: this.#drain(),
       cut,
       exitCode: outcome?.exitCode ?? 1,
       code: code === 'TERMINAL_ONLY' ? null : code,
@@ -197,7 +197,7 @@ export class ShellSession {
     };
   }
 
-  #take(): ShellLine[] {
+  #drain(): ShellLine[] {
     const lines = this.#lines;
     this.#lines = [];
     this.#text = 0;

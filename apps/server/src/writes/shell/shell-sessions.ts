@@ -59,7 +59,7 @@ export class ShellSessions {
   async run({ session, line, timeZone }: ShellBody, author: Author): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
     const plan = shell.plan(line);
-    if (plan?.command === 'get') await this.#look(plan.words[1] ?? '/', author);
+    if (plan?.command === 'get') await this.#permitRead(plan.words[1] ?? '/', author);
     const { outcome: _outcome, ...answer } =
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
@@ -94,7 +94,7 @@ export class ShellSessions {
   }
 
   /** Checks whether the user may see a znode's data. @throws NO_RIGHT if the data is masked for this user */
-  async #look(path: string, author: Author): Promise<void> {
+  async #permitRead(path: string, author: Author): Promise<void> {
     const { may, rules } = this.#options;
     if (!rules().hides(path)) return;
     if (!may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });

@@ -26,7 +26,7 @@ function watchMembers() {
     /** Advances the clock by `ms`, then reports that member zk-1 is up or down. */
     async after(ms: number, what: EventView['what']): Promise<void> {
       await vi.advanceTimersByTimeAsync(ms);
-      hub.tell(what, { member: 'zk-1', detail: 'refused' });
+      hub.addEvent(what, { member: 'zk-1', detail: 'refused' });
     },
     async failover(failover: Partial<FailoverSummary>): Promise<void> {
       hub.publish({ kind: 'failover', failover: { state: 'ended', gapMs: 178, ...failover } } as Change);

@@ -41,15 +41,15 @@ it('reports a new leader, a member of a group and a changed configuration, but n
       { path: '/group', facts: { kind: 'group', moves } },
       { path: '/app.json', facts: { kind: 'configuration', current: { version } } },
     ] as unknown as RecipeView[];
-  expect(notices.look(views('0x1', [], 1))).toEqual([]);
-  expect(notices.look(views('0x1', [], 1))).toEqual([]);
+  expect(notices.update(views('0x1', [], 1))).toEqual([]);
+  expect(notices.update(views('0x1', [], 1))).toEqual([]);
   const moves = [{ atMs: 5, id: 'search-1', what: 'left' }];
-  expect(notices.look(views('0x2', moves, 2))).toEqual([
+  expect(notices.update(views('0x2', moves, 2))).toEqual([
     { what: 'roleTaken', path: '/masters', name: 'B', how: null },
     { what: 'left', path: '/group', name: 'search-1' },
     { what: 'configured', path: '/app.json', version: 2 },
   ]);
-  expect(notices.look(views('0x2', moves, 2))).toEqual([]);
+  expect(notices.update(views('0x2', moves, 2))).toEqual([]);
 });
 
 describe('the list of important events', () => {
@@ -66,7 +66,7 @@ describe('the list of important events', () => {
     const notices = await Notices.open({ hub, members, dir: dataDir, recipes: () => [] });
     ends.push(() => hub.close());
     const latest = (): readonly NoticeView[] => {
-      notices.look();
+      notices.refresh();
       const change = (hub.since(0) ?? []).findLast(({ kind }) => kind === 'notices');
       return change?.kind === 'notices' ? change.notices : [];
     };

@@ -18,7 +18,7 @@ const STATUS = {
 
 function metricsOf(view: EnsembleView): string {
   const viewModel = new EnsembleViewModel({ label: 'x', embedded: false, pollIntervalMs: 1_000 }, 0);
-  viewModel.take(view);
+  viewModel.update(view);
   return prometheusText(ensembleFamilies(viewModel.view()));
 }
 

@@ -36,7 +36,7 @@ class Subject {
     this.seq += 1;
     const wallMs = 1_000 * this.seq;
     this.view = foldEvent(this.view, { seq: this.seq, atMs: wallMs, wallMs, member, ...body });
-    this.viewModel.take(this.view);
+    this.viewModel.update(this.view);
     return this;
   }
 
@@ -116,10 +116,10 @@ describe('ensemble view', () => {
 
   it('counts transactions per interval, and returns null without a leader', () => {
     const subject = new Subject(1).answers(1, status(10));
-    subject.viewModel.lay(1_000);
-    subject.answers(1, status(14)).viewModel.lay(1_250);
-    subject.falls(1).viewModel.lay(1_500);
-    subject.answers(1, status(20)).viewModel.lay(1_750);
+    subject.viewModel.addTxnBucket(1_000);
+    subject.answers(1, status(14)).viewModel.addTxnBucket(1_250);
+    subject.falls(1).viewModel.addTxnBucket(1_500);
+    subject.answers(1, status(20)).viewModel.addTxnBucket(1_750);
     expect(subject.viewModel.txnBuckets(10).map(({ txns }) => txns)).toEqual([0, 4, null, 6]);
     expect(subject.viewModel.txnBuckets(2).map(({ spanMs }) => spanMs)).toEqual([250, 250]);
   });

@@ -27,7 +27,7 @@ export function aclWrite(before: AclBefore, wanted: readonly AclView[]): JobWrit
     },
     write: (client) => client.setACL(path, wanted, { version }),
     back: () => aclInverse(before, version + 1),
-    lookAgain: async (client) => {
+    checkOutcome: async (client) => {
       const now = await client.exists(path);
       return now !== null && now.aversion > version ? { value: now } : null;
     },

@@ -28,7 +28,7 @@ export function createWrite({
     intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sha256(data ?? '') },
     write: async (client) => hex64((await client.create(path, data, options)).stat.czxid),
     back: (lastZxid) => unheardCreate(path, data, lastZxid),
-    lookAgain: async (client) => {
+    checkOutcome: async (client) => {
       const stat = await client.exists(path);
       return stat === null ? null : { value: hex64(stat.czxid) };
     },

@@ -103,7 +103,7 @@ export async function deleteAll(
         return true;
       },
       back: () => inverseOf(node),
-      lookAgain: async (client) => {
+      checkOutcome: async (client) => {
         const now = await client.exists(path);
         return now?.czxid === stat.czxid ? null : { value: true };
       },

@@ -185,7 +185,7 @@ function takingOf(step: Written, now: Walked): Taking | null {
         intent: { ...about, op: 'delete', newSha256: null },
         write: (client) => client.delete(path, { version }),
         back: () => back,
-        lookAgain: async (client) => ((await client.exists(path)) === null ? { value: null } : null),
+        checkOutcome: async (client) => ((await client.exists(path)) === null ? { value: null } : null),
       },
       undone: () => back,
     };
@@ -199,7 +199,7 @@ function takingOf(step: Written, now: Walked): Taking | null {
       write: (client) =>
         isData ? client.setData(path, data, { version }) : client.setACL(path, step.acl, { version }),
       back: () => back,
-      lookAgain: async (client) => {
+      checkOutcome: async (client) => {
         const stat = await client.exists(path);
         const left = isData ? stat?.version : stat?.aversion;
         return left !== undefined && left > version ? { value: stat } : null;

@@ -122,7 +122,7 @@ function dataOver(path: string, { data }: UploadNode, now: Found): Over {
       },
       write: (client) => client.setData(path, data, { version }),
       back: () => back(version + 1),
-      lookAgain: async (client) => {
+      checkOutcome: async (client) => {
         const stat = await client.exists(path);
         return stat !== null && stat.version > version ? { value: stat } : null;
       },
