@@ -1,5 +1,8 @@
+import { mayRepeat } from './may-repeat.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
+
+mayRepeat('waits for the list to follow the timeline');
 
 test('opens a moment of the timeline, and lists only what matches a filter', async ({
   page,

@@ -1,4 +1,7 @@
+import { mayRepeat } from './may-repeat.ts';
 import { expect, test } from './vivarium.ts';
+
+mayRepeat('waits for the drawing to follow the tree');
 
 test('the overview shows znodes created by other clients and links to the tree', async ({
   page,

@@ -1,6 +1,9 @@
 import type { Page } from '@playwright/test';
 import type { FailoverView } from '@vivarium/contract';
+import { mayRepeat } from './may-repeat.ts';
 import { amber, confirm, expect, pressAtOnce, row, test, treeUrl, type Vivarium } from './vivarium.ts';
+
+mayRepeat('elections take a random time');
 
 const ENSEMBLE = '/c/local/ensemble';
 

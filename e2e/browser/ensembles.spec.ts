@@ -1,5 +1,8 @@
+import { mayRepeat } from './may-repeat.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
+
+mayRepeat('waits for a second ensemble to connect');
 
 test('an ensemble can be added, found, switched to and removed', async ({ page, vivarium, other }) => {
   await other.create('/payments');

@@ -1,5 +1,8 @@
+import { mayRepeat } from './may-repeat.ts';
 import { accessibilityProblems, expectFitting, PHONE } from './page-checks.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
+
+mayRepeat('measures the layout of a live page');
 
 test('theme and language can be changed and persist after a reload', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/'));

@@ -2,9 +2,12 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { mayRepeat } from './may-repeat.ts';
 import { expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { recordDay } from './recorded-day.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
+
+mayRepeat('waits for periodic samples');
 
 const chart = (page: Page, name: string) => page.locator(`[data-chart="${name}"]`);
 /** Locates a member's value in the legend of a chart. */

@@ -35,8 +35,6 @@ export default defineConfig({
     { name: 'own servers', testMatch: OWN_SERVERS, workers: ownWorkers },
     { name: 'shared server', testIgnore: OWN_SERVERS, workers: sharingWorkers },
   ],
-  // CI repeats a failed test once and lists it as flaky.
-  retries: process.env.CI === undefined ? 0 : 1,
   forbidOnly: true,
   timeout: 480_000,
   expect: { timeout: 120_000 },

@@ -1,6 +1,9 @@
 import { Lock } from '@vivarium/client';
+import { mayRepeat } from './may-repeat.ts';
 import { expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
+
+mayRepeat('waits for watch events and elections');
 
 const recipes = (kind: string, path?: string) =>
   `/c/local/recipes/${kind}${path === undefined ? '' : `?path=${encodeURIComponent(path)}`}`;

@@ -1,4 +1,7 @@
+import { mayRepeat } from './may-repeat.ts';
 import { expect, row, test } from './vivarium.ts';
+
+mayRepeat('waits for jobs that only read');
 
 test('a search finds names and data, links to the nodes, and is kept in the address', async ({
   page,

@@ -1,4 +1,7 @@
+import { mayRepeat } from './may-repeat.ts';
 import { expect, test } from './vivarium.ts';
+
+mayRepeat('waits for figures that are polled');
 
 const WATCHERS = 12;
 

@@ -1,5 +1,3 @@
-import { DataLoss } from './data-loss.ts';
-
 /** A client's write to a register (a test znode). Each value is written only once, so it identifies its write. */
 export interface WriteRecord {
   readonly client: number;
@@ -64,11 +62,10 @@ interface Placed {
   readonly version: number;
 }
 
-/** Throws `DataLoss` if the history contains contradictions. The message lists the first 20. */
+/** Throws if the history contains contradictions. The message lists the first 20. */
 export function expectConsistent(history: History): void {
   const wrong = contradictions(history);
-  if (wrong.length > 0)
-    throw new DataLoss(`${wrong.length} contradictions\n${wrong.slice(0, 20).join('\n')}`);
+  if (wrong.length > 0) throw new Error(`${wrong.length} contradictions\n${wrong.slice(0, 20).join('\n')}`);
 }
 
 /**

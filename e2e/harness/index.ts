@@ -1,7 +1,6 @@
 export { installAdminServer, installApacheVersion } from './apache-versions.ts';
 export { type Finished, type RunOptions, run, spawnGroup } from './children.ts';
 export { Conversation } from './conversation.ts';
-export { DataLoss } from './data-loss.ts';
 export {
   Ensemble,
   type EnsembleMember,

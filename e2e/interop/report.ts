@@ -1,10 +1,6 @@
-import { DataLoss } from '../harness/data-loss.ts';
-
 export interface Failure {
   readonly name: string;
   readonly detail: string;
-  /** True for data loss, which counts as a failure even if a retry would pass. */
-  readonly isFinal: boolean;
 }
 
 /** The results of one suite: passed and failed checks with the reasons, and notes. */
@@ -28,8 +24,8 @@ export class SuiteReport {
     this.passed += 1;
   }
 
-  fail(name: string, detail: string, isFinal = false): void {
-    this.failures.push({ name, detail, isFinal });
+  fail(name: string, detail: string): void {
+    this.failures.push({ name, detail });
     this.note(`FAILED ${name}\n${detail}`);
   }
 
@@ -40,7 +36,7 @@ export class SuiteReport {
       this.pass();
     } catch (error) {
       const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      this.fail(name, detail, error instanceof DataLoss);
+      this.fail(name, detail);
     }
   }
 
@@ -68,7 +64,15 @@ export function firstDifference(apache: readonly string[], vivarium: readonly st
   return undefined;
 }
 
+/** Whether a test of another project's client is about ACLs or logins, judged by its name. It is never run again. */
+export const isAboutAccess = (test: string): boolean => /acl|auth|sasl|security/i.test(test);
+
 export interface Suite {
   readonly name: string;
+  /**
+   * What makes the suite depend on timing. If given, CI repeats the suite once after a failure, and lists the checks
+   * that pass only then as flaky. Not for suites that check durability, undo, audit or access.
+   */
+  readonly mayRepeat?: string;
   run(report: SuiteReport): Promise<void>;
 }

@@ -93,11 +93,7 @@ const lanes: readonly (readonly Suite[])[] = [
 /** Suites that only run when named, because they need more time or memory than CI has. */
 const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
 
-/**
- * In CI, a failed suite runs a second time, and checks that pass on the second run are listed as flaky. A suite that
- * found data loss is not repeated and always fails the run.
- */
-const isRepeated = process.env.CI !== undefined;
+const isCi = process.env.CI !== undefined;
 
 async function main(): Promise<number> {
   const names = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
@@ -133,11 +129,11 @@ async function runLane(lane: readonly Suite[]): Promise<SuiteReport[]> {
   const reports: SuiteReport[] = [];
   for (const suite of lane) {
     const first = await runSuite(suite);
-    if (!isRepeated || first.failures.length === 0 || first.failures.some(({ isFinal }) => isFinal)) {
+    if (first.failures.length === 0 || !isCi || suite.mayRepeat === undefined) {
       reports.push(first);
       continue;
     }
-    first.note('again, because checks failed');
+    first.note(`again, because checks failed and the suite depends on timing: ${suite.mayRepeat}`);
     const second = await runSuite(suite);
     const failedAgain = new Set(second.failures.map(({ name }) => name));
     second.flaky.push(...first.failures.filter(({ name }) => !failedAgain.has(name)));

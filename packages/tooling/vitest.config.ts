@@ -44,8 +44,8 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     hookTimeout: 300_000,
     passWithNoTests: false,
-    // CI repeats a failed test once and lists it as flaky.
-    retry: process.env.CI === undefined ? 0 : 1,
+    // No test is repeated unless its file has this tag and a reason; see test/repetition.test.ts.
+    tags: [{ name: 'may-repeat', retry: process.env.CI === undefined ? 0 : 1 }],
     // Share modules between test files, because reloading them for each file takes longer than its tests.
     isolate: false,
     setupFiles: ['packages/tooling/vitest.setup.ts'],

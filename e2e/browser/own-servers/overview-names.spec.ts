@@ -1,7 +1,10 @@
+import { mayRepeat } from '../may-repeat.ts';
 import { overlappingNames } from '../overlaps.ts';
 import { inBothStyles } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
+
+mayRepeat('measures the layout of a live page');
 
 const WIDTHS = [1024, 1280, 1440, 1920];
 

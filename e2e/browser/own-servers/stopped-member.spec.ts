@@ -1,6 +1,9 @@
+import { mayRepeat } from '../may-repeat.ts';
 import { accessibilityProblems } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { confirm, expect, Vivarium } from '../vivarium.ts';
+
+mayRepeat('waits for timeouts of members');
 
 test('the overview names a stopped member, and what to do without a quorum', async ({ page }) => {
   const vivarium = await Vivarium.start();

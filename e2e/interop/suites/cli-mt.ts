@@ -17,7 +17,11 @@ interface Step {
 }
 
 /** Compares the output of Apache's C shell on both servers. */
-export const cliMtSuite: Suite = { name: 'cli_mt', run: compareAnswers };
+export const cliMtSuite: Suite = {
+  name: 'cli_mt',
+  mayRepeat: 'the C shell prints from several threads',
+  run: compareAnswers,
+};
 
 async function compareAnswers(report: SuiteReport): Promise<void> {
   const [theirs, ours] = await Promise.all([answersOf('reference'), answersOf('subject')]);

@@ -1,7 +1,7 @@
 import { type ClientState, TreeCache, type WatchEvent, ZooKeeper } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { Random } from '../../../packages/engine/test/fuzz/random.ts';
-import { DataLoss, Gate, type RunningServer, type ServerKind, startServer } from '../../harness/index.ts';
+import { Gate, type RunningServer, type ServerKind, startServer } from '../../harness/index.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { reference, subject } from '../subject.ts';
 
@@ -175,7 +175,7 @@ class Survivor {
       throw new Error(`the ephemeral node is another one: ${mine?.czxid}`);
     const { version } = (await this.#client.exists('/counter')) ?? { version: -1 };
     if (version < this.#acknowledged || version > this.#acknowledged + this.#unknown) {
-      throw new DataLoss(
+      throw new Error(
         `${version} writes happened, ${this.#acknowledged} acknowledged, ${this.#unknown} unknown`,
       );
     }

@@ -17,6 +17,7 @@ const PATIENCE_MS = 60_000;
 /** Tests the dashboard in a real Chromium with three Apache members that offer only the client port and `srvr`. */
 export const dashboardApacheSuite: Suite = {
   name: 'dashboard-apache',
+  mayRepeat: "waits for a browser and for elections of Apache's members",
   async run(report) {
     const executablePath = CHROMIUM.find((path) => path !== undefined && path !== '' && existsSync(path));
     if (executablePath === undefined) throw new Error("Debian's chromium is not installed");

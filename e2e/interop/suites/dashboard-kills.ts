@@ -13,7 +13,7 @@ import type {
 } from '@vivarium/contract';
 import { Random } from '../../../packages/engine/test/fuzz/random.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import { DataLoss, freshDirectory, startServer } from '../../harness/index.ts';
+import { freshDirectory, startServer } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
 import { subject } from '../subject.ts';
@@ -94,7 +94,7 @@ class Trial {
 
   async checkChain(): Promise<void> {
     const { firstBrokenLine } = await this.#running.get<AuditCheck>('/api/audit/check');
-    if (firstBrokenLine !== null) throw new DataLoss(`it breaks at line ${firstBrokenLine}`);
+    if (firstBrokenLine !== null) throw new Error(`it breaks at line ${firstBrokenLine}`);
   }
 
   summary(): string {
@@ -134,7 +134,7 @@ class Trial {
     await this.#killSoon();
     const dashboard = await this.#begin();
     const job = (await dashboard.get<JobList>('/api/jobs')).jobs.find((each) => each.id === id);
-    if (job === undefined) throw new DataLoss(`job ${id} was acknowledged and is forgotten`);
+    if (job === undefined) throw new Error(`job ${id} was acknowledged and is forgotten`);
     const changed = work === 'delete' ? NODES - (await this.#count(top)) : await this.#count(top);
     const told = new Map(job.counts).get(COUNTED[work]) ?? 0;
     const most = job.state === 'done' ? told : (job.undo?.writes ?? told);
@@ -211,7 +211,7 @@ class Trial {
       const outcomes = new Map(records.map(({ newSha256, outcome }) => [newSha256, outcome]));
       for (const [text, where] of acknowledged)
         if (where === path && outcomes.get(sha256(text)) === undefined)
-          throw new DataLoss(`"${text}" was acknowledged at ${path} and is not in the audit log`);
+          throw new Error(`"${text}" was acknowledged at ${path} and is not in the audit log`);
       const { data } = await this.#other.getData(path);
       const now = Buffer.from(data ?? []).toString();
       if (now !== 'before' && !outcomes.has(sha256(now))) throw new Error(`nobody wrote "${now}" to ${path}`);

@@ -7,7 +7,7 @@ import {
   serverCommand,
   vivariumScript,
 } from '../../harness/index.ts';
-import type { Suite } from '../report.ts';
+import { isAboutAccess, type Suite } from '../report.ts';
 import { type Side, sides } from '../subject.ts';
 
 const MODULE = 'github.com/go-zookeeper/zk@v1.0.4';
@@ -33,6 +33,10 @@ export const goZkSuite: Suite = {
       if (!passes) report.note(`fails on apache: ${test} (ours: ${results.subject.get(test)})`);
       if (!passes || results.subject.get(test) === true) {
         report.pass();
+        continue;
+      }
+      if (isAboutAccess(test)) {
+        report.fail(test, 'passed on apache, failed on ours');
         continue;
       }
       const failures: Record<Side, number> = { reference: 0, subject: 0 };

@@ -16,6 +16,7 @@ const PATIENCE_MS = 60_000;
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
   name: 'install',
+  mayRepeat: 'waits for npm and for a browser',
   async run(report) {
     const tarball = await packed();
     const global = freshDirectory('global');

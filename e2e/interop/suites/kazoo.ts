@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freshDirectory, run, type ServerKind, serverCommand, writeConfig } from '../../harness/index.ts';
-import type { Suite, SuiteReport } from '../report.ts';
+import { isAboutAccess, type Suite, type SuiteReport } from '../report.ts';
 import { kindOf, type Side, sides } from '../subject.ts';
 
 const packages = '/usr/lib/python3/dist-packages';
@@ -107,7 +107,7 @@ export async function compareKazoo(report: SuiteReport, set: KazooRun): Promise<
 
 /**
  * Reruns a test that had a worse result on our server, three times on each server. Reports a failure only if the test
- * fails more often on our server than on Apache's.
+ * fails more often on our server than on Apache's. A test of access fails at once.
  */
 async function judge(
   test: string,
@@ -117,6 +117,7 @@ async function judge(
 ): Promise<void> {
   const failures: Record<Side, number> = { reference: 0, subject: 0 };
   let detail = first?.detail ?? 'did not run';
+  if (isAboutAccess(test)) return report.fail(test, detail);
   for (let round = 0; round < reruns; round += 1) {
     for (const side of sides) {
       const results = await runTests(kindOf[side], [join(packages, test)], `again-${round}`, set);

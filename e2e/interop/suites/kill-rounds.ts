@@ -1,4 +1,4 @@
-import { DataLoss, RawSession } from '../../harness/index.ts';
+import { RawSession } from '../../harness/index.ts';
 import type { SuiteReport } from '../report.ts';
 
 const WRITERS = 4;
@@ -127,15 +127,15 @@ class Writer {
    */
   async verify(session: RawSession): Promise<void> {
     const own = await session.getData(this.#root);
-    if (own === undefined) throw new DataLoss(`${this.#root} is lost`);
+    if (own === undefined) throw new Error(`${this.#root} is lost`);
     const changes = (count: number): number => (count + 1) >> 1;
     if (own.version < changes(this.acknowledged) || own.version > changes(this.sent)) {
-      throw new DataLoss(
+      throw new Error(
         `${this.#root}: version ${own.version} after ${this.acknowledged} of ${this.sent} writes`,
       );
     }
     const last = own.version === 0 ? '0' : String(2 * own.version - 1);
-    if (own.data !== last) throw new DataLoss(`${this.#root}: ${own.data} at version ${own.version}`);
+    if (own.data !== last) throw new Error(`${this.#root}: ${own.data} at version ${own.version}`);
     const created: number[] = [];
     for (let value = 2; value <= this.sent; value += 2) created.push(value);
     const nodes = await Promise.all(created.map((value) => session.getData(`${this.#root}/${value}`)));
@@ -143,14 +143,12 @@ class Writer {
     const prefix = present === -1 ? nodes.length : present;
     for (const [index, node] of nodes.entries()) {
       const value = created[index]!;
-      if (node === undefined && value <= this.acknowledged)
-        throw new DataLoss(`${this.#root}/${value} is lost`);
-      if (node !== undefined && index > prefix) throw new DataLoss(`${this.#root}: a hole before ${value}`);
+      if (node === undefined && value <= this.acknowledged) throw new Error(`${this.#root}/${value} is lost`);
+      if (node !== undefined && index > prefix) throw new Error(`${this.#root}: a hole before ${value}`);
       if (node !== undefined && node.data !== String(value))
-        throw new DataLoss(`${this.#root}/${value}: ${node.data}`);
+        throw new Error(`${this.#root}/${value}: ${node.data}`);
     }
     const applied = own.version + prefix;
-    if (Math.abs(own.version - prefix) > 1)
-      throw new DataLoss(`${this.#root}: ${applied} writes with a hole`);
+    if (Math.abs(own.version - prefix) > 1) throw new Error(`${this.#root}: ${applied} writes with a hole`);
   }
 }

@@ -24,6 +24,7 @@ const WAYS = [[], ['--probe'], ['--probe', '--tap']] as const;
  */
 export const leaderKillsSuite: Suite = {
   name: 'leader kills',
+  mayRepeat: 'compares measured times',
   async run(report) {
     for (const flags of WAYS) await killLeaders(report, flags);
   },

@@ -11,6 +11,7 @@ import { compareReplica, makeTree, statusModes } from './observing-tree.ts';
  */
 export const observingSuite: Suite = {
   name: 'observing',
+  mayRepeat: 'waits for elections, which take a random time',
   async run(report) {
     for (const kind of ['apache', subject] as const) await observe(report, kind);
   },

@@ -16,7 +16,11 @@ const reference: ServerKind = 'apache-3.9.6';
 const silenceMs = 10_000;
 
 /** Sends the same `reconfig` requests to Apache's ensemble and to ours; all replies must be equal. */
-export const reconfigRequestsSuite: Suite = { name: 'reconfig requests', run: compareAnswers };
+export const reconfigRequestsSuite: Suite = {
+  name: 'reconfig requests',
+  mayRepeat: "Apache's members drop connections while they reconfigure",
+  run: compareAnswers,
+};
 
 /** `<2>` stands for the address of server 2 in the requests: host, quorum port and election port. */
 const requests: readonly RawReconfig[] = [

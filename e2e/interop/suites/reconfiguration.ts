@@ -18,7 +18,11 @@ const config = { reconfigEnabled: 'true', skipACL: 'yes', standaloneEnabled: 'fa
 const BETWEEN = { line: 'printwatches', answer: 'printwatches is on' };
 
 /** Reconfigures an Apache ensemble once with zkCli.sh and once with `vivarium cli`; the output must be the same. */
-export const reconfigurationSuite: Suite = { name: 'reconfiguration', run: compareShells };
+export const reconfigurationSuite: Suite = {
+  name: 'reconfiguration',
+  mayRepeat: "Apache's members drop connections while they reconfigure",
+  run: compareShells,
+};
 
 interface Step {
   readonly title: string;

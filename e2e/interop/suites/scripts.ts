@@ -36,7 +36,11 @@ const verbs: readonly Verb[] = [
 ];
 
 /** Compares zkServer.sh of Apache and ours: commands, output and exit codes. */
-export const scriptsSuite: Suite = { name: 'zkServer.sh', run: compareVerbs };
+export const scriptsSuite: Suite = {
+  name: 'zkServer.sh',
+  mayRepeat: 'zkServer.sh waits a fixed time for its server',
+  run: compareVerbs,
+};
 
 async function compareVerbs(report: SuiteReport): Promise<void> {
   const [theirs, ours] = await Promise.all([answersOf('reference'), answersOf('subject')]);

@@ -8,8 +8,11 @@ const SHAPES = [
   { members: 5, observers: 1 },
   { members: 1, observers: 0 },
 ];
-const FRESH_MINUTES = 10;
+const DERIVED_MINUTES = 10;
 const PINNED_MINUTES = 12;
+
+/** The text from which CI derives seeds. It is fixed, so that only a change of behaviour can change a result. */
+export const CI_ORIGIN = '48787fed2762fed2b7f48bce043f481c8068b592';
 
 const PINNED_EACH = 10;
 /** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
@@ -30,7 +33,7 @@ const REGRESSIONS = [
   { seed: 920_042, ...CHANGING, minutes: 10 },
 ];
 
-/** Returns the runs that use the same seeds at every commit. */
+/** Returns the runs whose seeds do not depend on an origin. */
 export function pinnedRuns() {
   const firstSeeds = SHAPES.flatMap((shape) => {
     const runs = [];
@@ -43,11 +46,8 @@ export function pinnedRuns() {
   return [...firstSeeds, ...REGRESSIONS];
 }
 
-/**
- * Returns run number `index` of the fresh runs, whose seeds are not pinned but derived from the text `origin`. The same
- * text gives the same runs.
- */
-export function freshRun(origin, index) {
+/** Returns run number `index` of those whose seeds are derived from `origin`. The same text gives the same runs. */
+export function derivedRun(origin, index) {
   const seed = createHash('sha256').update(`${origin} ${index}`).digest().readUInt32BE(0) % SEED_MAX;
-  return { seed, ...SHAPES[index % SHAPES.length], minutes: FRESH_MINUTES };
+  return { seed, ...SHAPES[index % SHAPES.length], minutes: DERIVED_MINUTES };
 }

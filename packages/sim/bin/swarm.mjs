@@ -1,30 +1,20 @@
-// `npm run sim -- --ci`: runs simulations on all cores. Some seeds are fixed ("pinned"); the others ("fresh") are
-// derived from the commit. The command fails if the runs contain too little traffic or too few faults to prove
+// `npm run sim -- --ci`: runs simulations on all cores. Some seeds are listed ("pinned"); the others are derived from a
+// fixed text, or from `--origin`. The command fails if the runs contain too little traffic or too few faults to prove
 // anything.
-import { execFileSync, fork } from 'node:child_process';
+import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
-import { freshRun, pinnedRuns } from './swarm-seeds.mjs';
+import { CI_ORIGIN, derivedRun, pinnedRuns } from './swarm-seeds.mjs';
 
-const FRESH = 200;
+const DERIVED = 200;
 /**
- * Maximum number of runs that may be replaced. A run whose seed is not fixed is replaced by another if too little
+ * Maximum number of runs that may be replaced. A run with a derived seed is replaced by the next one if too little
  * happens in it. If more replacements are needed, the simulator itself has a problem.
  */
 const REPLACED_MAX = 20;
 const REPEATED = 20;
 const MINIMA = { hours: 42, faults: 7500, operations: 400_000 };
 const WORKER = fileURLToPath(new URL('./swarm-worker.mjs', import.meta.url));
-
-function currentCommit() {
-  const git = (...args) =>
-    execFileSync('git', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-  try {
-    return git('rev-parse', 'HEAD').trim();
-  } catch {
-    return `${process.pid}.${Date.now()}`;
-  }
-}
 
 export function commandOf({ seed, members, observers, minutes, reconfig }) {
   const shape = `--members ${members} --observers ${observers}${reconfig ? ' --reconfig' : ''}`;
@@ -56,28 +46,25 @@ async function spread(count, next, done) {
   await Promise.all(Array.from({ length: count }, work));
 }
 
-/** Runs all simulations and returns the exit code. Seeds that are not fixed are derived from `origin`. */
-export async function swarm(origin = currentCommit()) {
+/** Runs all simulations and returns the exit code. Seeds that are not pinned are derived from `origin`. */
+export async function swarm(origin = CI_ORIGIN) {
   const startedMs = performance.now();
   const workers = Math.max(1, availableParallelism());
-  console.log(
-    `Fresh seeds are those of ${origin}: npm run sim -- --ci --origin ${origin} runs the same again.`,
-  );
   const sums = { hours: 0, faults: 0, operations: 0 };
   const counts = { passed: 0, failed: 0, void: 0 };
   const hashes = new Map();
   const pinned = pinnedRuns();
-  let fresh = 0;
-  let allowed = FRESH;
+  let derived = 0;
+  let allowed = DERIVED;
   const fail = (line) => {
     counts.failed++;
     console.log(`FAILED ${line}`);
   };
   const next = () =>
-    pinned.shift() ?? (fresh < allowed ? { ...freshRun(origin, fresh++), isFresh: true } : null);
+    pinned.shift() ?? (derived < allowed ? { ...derivedRun(origin, derived++), isDerived: true } : null);
   await spread(workers, next, (run, result) => {
     const { status, violations, traceHash, elapsedMs } = result;
-    if (status === 'void' && run.isFresh && allowed < FRESH + REPLACED_MAX) {
+    if (status === 'void' && run.isDerived && allowed < DERIVED + REPLACED_MAX) {
       counts.void++;
       allowed++;
       console.log(`void, another takes its place: ${commandOf(run)}`);

@@ -1,3 +1,4 @@
+// @module-tag may-repeat: another process may take a port
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

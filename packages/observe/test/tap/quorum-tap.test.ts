@@ -1,3 +1,4 @@
+// @module-tag may-repeat: depends on the timeouts of the tap
 import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';

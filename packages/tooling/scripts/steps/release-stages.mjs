@@ -75,6 +75,13 @@ export const STAGES = [
     arguments: sim(5, 1, 10),
   },
   {
+    name: "simulator, CI's ensembles with fresh seeds",
+    units: 1,
+    seeds: 1,
+    counts: { 'simulated runs of 10 minutes': 200 },
+    arguments: (seed) => ['packages/sim/bin/sim.mjs', '--ci', '--origin', `${seed}`],
+  },
+  {
     name: 'a day of writes, limits of disk and memory',
     units: 2,
     seeds: 1,

@@ -1,3 +1,4 @@
+// @module-tag may-repeat: waits for polls of real members
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag may-repeat: waits for the timers of alerts
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DeclaredAlerts } from '@vivarium/config';

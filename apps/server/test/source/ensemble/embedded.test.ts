@@ -20,8 +20,6 @@ const CLOCKS_MS = 10;
  * does so, because load on the machine lengthens the two by different amounts.
  */
 const isMachineIdle = process.env.VIVARIUM_COMPARE_OUTAGE === '1';
-/** For tests that control members. A repetition would start from a changed ensemble, and add to the audit log. */
-const ONCE = { retry: 0 };
 
 let dataDir: string;
 let dashboard: Dashboard;
@@ -78,55 +76,51 @@ describe('embedded ensemble', () => {
     );
   });
 
-  it(
-    'records the failover after the leader is killed, with the write gap that a client measures',
-    ONCE,
-    async () => {
-      const leader = await page.settled();
-      const writer = new SteadyWriter(dashboard.member);
-      await writer.more(50);
-      const beforeKillMs = Date.now();
-      const result = (await page.control({ action: 'kill', member: leader })).json<ControlResult>();
-      const afterKillMs = Date.now();
-      expect(result.consequence).toMatchObject({ outcome: 'newElection', before: 3, after: 2, needed: 2 });
-      const change = await page.change(isFailoverEnd);
-      await writer.more(50);
-      await writer.stop();
-      const { summary, lanes, marks } = await recordOf(change.kind === 'failover' ? change.failover.id : 0);
-      expect(summary).toMatchObject({
-        cause: { kind: 'killed', member: leader },
-        fromLeader: leader,
-        state: 'ended',
-        toEpoch: (summary.fromEpoch ?? 0) + 1,
-      });
-      expect(summary.toLeader).not.toBe(leader);
-      const { gapSinceMs, gapMs } = summary;
-      if (gapSinceMs === null || gapMs === null) throw new Error('no outage was recorded');
-      expect(gapSinceMs).toBeLessThanOrEqual(afterKillMs + CLOCKS_MS);
-      expect(gapSinceMs + gapMs).toBeGreaterThanOrEqual(beforeKillMs - CLOCKS_MS);
-      const measured = writer.longestGaps;
-      if (isMachineIdle)
-        expect(Math.abs(gapMs - measured.gapMs), JSON.stringify({ gapMs, measured })).toBeLessThan(
-          GAP_TOLERANCE_MS + 2 * measured.blurMs,
-        );
-      expect(summary.electionMs).toBeGreaterThan(0);
-      expect(summary.electionMs).toBeLessThanOrEqual(gapMs + CLOCKS_MS);
-      expect(lanes).toHaveLength(4);
-      const kinds = new Set(marks.map(({ kind }) => kind));
-      for (const kind of [
-        'looking',
-        'voteReceived',
-        'elected',
-        'syncing',
-        'synced',
-        'established',
-        'gapClosed',
-      ])
-        expect(kinds).toContain(kind);
-    },
-  );
+  it('records the failover after the leader is killed, with the write gap that a client measures', async () => {
+    const leader = await page.settled();
+    const writer = new SteadyWriter(dashboard.member);
+    await writer.more(50);
+    const beforeKillMs = Date.now();
+    const result = (await page.control({ action: 'kill', member: leader })).json<ControlResult>();
+    const afterKillMs = Date.now();
+    expect(result.consequence).toMatchObject({ outcome: 'newElection', before: 3, after: 2, needed: 2 });
+    const change = await page.change(isFailoverEnd);
+    await writer.more(50);
+    await writer.stop();
+    const { summary, lanes, marks } = await recordOf(change.kind === 'failover' ? change.failover.id : 0);
+    expect(summary).toMatchObject({
+      cause: { kind: 'killed', member: leader },
+      fromLeader: leader,
+      state: 'ended',
+      toEpoch: (summary.fromEpoch ?? 0) + 1,
+    });
+    expect(summary.toLeader).not.toBe(leader);
+    const { gapSinceMs, gapMs } = summary;
+    if (gapSinceMs === null || gapMs === null) throw new Error('no outage was recorded');
+    expect(gapSinceMs).toBeLessThanOrEqual(afterKillMs + CLOCKS_MS);
+    expect(gapSinceMs + gapMs).toBeGreaterThanOrEqual(beforeKillMs - CLOCKS_MS);
+    const measured = writer.longestGaps;
+    if (isMachineIdle)
+      expect(Math.abs(gapMs - measured.gapMs), JSON.stringify({ gapMs, measured })).toBeLessThan(
+        GAP_TOLERANCE_MS + 2 * measured.blurMs,
+      );
+    expect(summary.electionMs).toBeGreaterThan(0);
+    expect(summary.electionMs).toBeLessThanOrEqual(gapMs + CLOCKS_MS);
+    expect(lanes).toHaveLength(4);
+    const kinds = new Set(marks.map(({ kind }) => kind));
+    for (const kind of [
+      'looking',
+      'voteReceived',
+      'elected',
+      'syncing',
+      'synced',
+      'established',
+      'gapClosed',
+    ])
+      expect(kinds).toContain(kind);
+  });
 
-  it('hands over the leadership, and shows this as the cause of the change', ONCE, async () => {
+  it('hands over the leadership, and shows this as the cause of the change', async () => {
     const leader = await page.settled();
     const answer = await page.control({ action: 'handOver', member: leader, to: null });
     const { consequence, gapMs } = answer.json<ControlResult>();
@@ -139,7 +133,7 @@ describe('embedded ensemble', () => {
     expect(change).toMatchObject({ failover: { cause: { kind: 'handedOver', member: leader } } });
   });
 
-  it('shows a killed member as down, and as running after its restart', ONCE, async () => {
+  it('shows a killed member as down, and as running after its restart', async () => {
     const dead = page.ensemble?.members.find(({ thread }) => thread === 'killed');
     expect(dead).toMatchObject({ state: 'down', cause: 'its thread was ended' });
     const member = dead?.id as number;
@@ -156,7 +150,7 @@ describe('embedded ensemble', () => {
     expect(await modeByStatus(back?.address as string)).toBe('follower');
   });
 
-  it('loses its quorum with the second voter, shows for how long, and regains it', ONCE, async () => {
+  it('loses its quorum with the second voter, shows for how long, and regains it', async () => {
     const leader = await page.settled();
     const [one, other] = [1, 2, 3].filter((id) => id !== leader) as [number, number];
     await page.control({ action: 'kill', member: one });
@@ -172,7 +166,7 @@ describe('embedded ensemble', () => {
     await page.settled();
   });
 
-  it('holds no election when a follower is paused or isolated, and counts its messages', ONCE, async () => {
+  it('holds no election when a follower is paused or isolated, and counts its messages', async () => {
     const leader = await page.settled();
     const member = [1, 2, 3].find((id) => id !== leader) as number;
     await page.control({ action: 'pause', member, forMs: 500 });

@@ -1,3 +1,4 @@
+// @module-tag may-repeat: elections take a random time
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag may-repeat: another process may take a port
 import { mkdtemp, rm } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
