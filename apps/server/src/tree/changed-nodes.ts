@@ -3,6 +3,7 @@ import { kindIn } from './node-kind.ts';
 import type { ReplicaSource } from './replica.ts';
 import { replicaTree } from './replica-tree.ts';
 import { statViewOf } from './stat-view.ts';
+import { type TreeReader, unlessMissing } from './tree-reader.ts';
 
 /** Maximum size of znode data that is pushed to pages with a change, bytes. Pages fetch larger data themselves. */
 const DATA_MAX = 16_384;
@@ -20,33 +21,25 @@ export interface ChangedNode {
   readonly data?: string;
 }
 
-/** Reads a znode after a watch event, which reports that it changed but not how. */
-export interface ChangedNodes {
-  /**
-   * @param zxid the transaction that changed the znode; null if the server does not report it
-   * @returns null if this source cannot provide the znode
-   * @throws ZooKeeperError
-   */
-  read(path: string, zxid: number | null, wantsData: boolean): Promise<ChangedNode | null>;
-}
+/**
+ * Reads a znode after a watch event, which reports that it changed but not how.
+ * @param zxid the transaction that changed the znode; null if the server does not report it
+ * @throws ZooKeeperError
+ */
+export type ChangedNodes = (path: string, zxid: number | null, wantsData: boolean) => Promise<ChangedNode>;
 
-/** Reads changed znodes from the local replica of the tree, so that no request to the ensemble is needed. */
-export function tappedNodes(source: ReplicaSource): ChangedNodes {
-  return {
-    async read(path, zxid, wantsData) {
-      if (zxid === null || !(await source()?.reaches(zxid, TAP_WITHIN_MS))) return null;
-      const replica = source();
-      if (replica === null) return null;
-      const read = await replicaTree(() => replica).data(path);
-      if (typeof read === 'string') return read === 'NONODE' ? { stat: null } : null;
-      const stat = statViewOf(read.stat, kindIn(replica, path, read.stat).owner);
-      const isShown = wantsData && stat.dataLength <= DATA_MAX;
-      return isShown ? { stat, data: Buffer.from(read.data ?? []).toString('base64') } : { stat };
-    },
+/** Reads changed znodes from the replica if it receives the change in time, otherwise their stat from the ensemble. */
+export function changedNodes(source: ReplicaSource, ensemble: TreeReader): ChangedNodes {
+  return async (path, zxid, wantsData) => {
+    const replica = zxid !== null && (await source()?.reaches(zxid, TAP_WITHIN_MS)) ? source() : null;
+    const read = replica && (await replicaTree(() => replica).data(path));
+    if (read === 'NONODE') return { stat: null };
+    if (replica === null || read === null || read === 'NOAUTH') {
+      const stat = unlessMissing(await ensemble.stat(path));
+      return { stat: stat && statViewOf(stat) };
+    }
+    const stat = statViewOf(read.stat, kindIn(replica, path, read.stat).owner);
+    const isShown = wantsData && stat.dataLength <= DATA_MAX;
+    return isShown ? { stat, data: Buffer.from(read.data ?? []).toString('base64') } : { stat };
   };
-}
-
-/** Reads the stat over the dashboard's own connection. */
-export function askedNodes(stat: (path: string) => Promise<StatView | null>): ChangedNodes {
-  return { read: async (path) => ({ stat: await stat(path) }) };
 }

@@ -13,7 +13,7 @@ import type { TreeSource } from './tree-source.ts';
  * Interval between searches of the tree for recipes and for applications such as Kafka, ms. The searches run only while
  * a page shows the tree summary (`Outline`).
  */
-const LOOK_MS = 10_000;
+const SEARCH_MS = 10_000;
 /** Above this number of znodes, recipes are searched for only when a user opens a recipe page. */
 const SEARCHED_MAX = 500;
 /** Above this number of znodes, `getAllChildrenNumber` is not used, because each call scans all paths. */
@@ -42,7 +42,7 @@ export function openOutline(
       wallMs,
     });
   let roots: ReadonlySet<string> = new Set();
-  let lookedAtMs = Number.NEGATIVE_INFINITY;
+  let searchedAtMs = Number.NEGATIVE_INFINITY;
   return new Outline({
     hub,
     tree,
@@ -61,8 +61,8 @@ export function openOutline(
     isApplication: (path) => roots.has(path),
     recipesBelow: (path) => recipes.latestBelow(path),
     onUpdate(znodes) {
-      if (performance.now() - lookedAtMs < LOOK_MS) return;
-      lookedAtMs = performance.now();
+      if (performance.now() - searchedAtMs < SEARCH_MS) return;
+      searchedAtMs = performance.now();
       // Ignore errors such as a lost connection, because the next call searches again.
       if ((znodes ?? Number.POSITIVE_INFINITY) <= SEARCHED_MAX) recipes.found(null).catch(() => undefined);
       applications

@@ -1,10 +1,10 @@
-import type { Change, OutlineView, RecipeView } from '@vivarium/contract';
-import { CANARY_PATH } from '@vivarium/observe';
+import type { OutlineView, RecipeView } from '@vivarium/contract';
 import type { Hub } from '../../stream/hub.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { KnownNodes } from './plant/known-nodes.ts';
 import { Recency } from './plant/recency.ts';
+import { Redrawer } from './plant/redrawer.ts';
 import { readOutline } from './read-outline.ts';
 import type { TreeSource } from './tree-source.ts';
 import { WriteRates } from './write-rates.ts';
@@ -43,11 +43,8 @@ export class Outline {
   readonly #known: KnownNodes;
   readonly #recency = new Recency();
   readonly #rates = new WriteRates();
-  readonly #unfollow: () => void;
+  readonly #redrawer: Redrawer;
   readonly #idle: ReturnType<typeof setInterval>;
-  #isDirty = true;
-  #isDrawing = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
   #drawnAtMs = Number.NEGATIVE_INFINITY;
   #view: OutlineView | null = null;
   #text = '';
@@ -55,76 +52,37 @@ export class Outline {
   constructor(deps: OutlineDeps) {
     this.#deps = deps;
     this.#known = new KnownNodes(deps.tree, deps.kindOf);
-    this.#unfollow = deps.hub.follow((changes) => this.#follow(changes));
-    this.#idle = setInterval(() => this.#renew(), IDLE_MS);
+    this.#redrawer = new Redrawer({
+      hub: deps.hub,
+      known: this.#known,
+      recency: this.#recency,
+      isSeen: () => deps.hub.isOutlineSeen(),
+      delayMs: () => Math.max(0, REDRAW_MS - (performance.now() - this.#drawnAtMs)),
+      draw: () => this.#draw(),
+      onChange: (path, change) => this.#rates.note(path, change, deps.hub.nowMs),
+    });
+    this.#idle = setInterval(() => this.#redrawer.refresh(), IDLE_MS);
   }
 
   /** Call when a page starts to show the outline. Sends the last outline immediately, then starts an update. */
   refresh(): void {
     if (this.#view !== null) this.#deps.hub.publish({ kind: 'outline', outline: this.#view });
-    this.#renew();
+    this.#redrawer.refresh();
   }
 
   close(): void {
-    clearTimeout(this.#timer);
     clearInterval(this.#idle);
-    this.#unfollow();
-  }
-
-  #renew(): void {
-    this.#isDirty = true;
-    this.#schedule();
-  }
-
-  #follow(changes: readonly Change[] | null): void {
-    if (changes === null) this.#known.clear();
-    for (const change of changes ?? []) {
-      if (change.kind === 'reread') this.#known.clear();
-      if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) continue;
-      const { path } = change;
-      this.#known.evict(change);
-      if (change.change === 'deleted') this.#recency.forget(path);
-      else if (change.change !== 'children') this.#recency.touch(path, this.#deps.hub.nowMs);
-      this.#rates.note(path, change.change, this.#deps.hub.nowMs);
-      this.#isDirty = true;
-    }
-    if (changes === null) this.#isDirty = true;
-    this.#schedule();
-  }
-
-  #schedule(): void {
-    const { hub } = this.#deps;
-    if (!this.#isDirty || this.#isDrawing || this.#timer !== undefined || !hub.isOutlineSeen()) return;
-    const waitMs = REDRAW_MS - (performance.now() - this.#drawnAtMs);
-    this.#timer = setTimeout(
-      () => {
-        this.#timer = undefined;
-        void this.#draw();
-      },
-      Math.max(0, waitMs),
-    );
+    this.#redrawer.close();
   }
 
   async #draw(): Promise<void> {
-    const { hub, onUpdate } = this.#deps;
-    this.#isDrawing = true;
-    this.#isDirty = false;
     this.#drawnAtMs = performance.now();
-    try {
-      const view = await this.#read();
-      onUpdate(view.znodes);
-      const text = JSON.stringify({ ...view, readAtMs: 0 });
-      this.#view = view;
-      if (text !== this.#text) hub.publish({ kind: 'outline', outline: view });
-      this.#text = text;
-    } catch {
-      // The read failed, for example while disconnected. Pages keep the last outline and show its age. The next change
-      // to the tree triggers another update.
-      this.#known.clear();
-    } finally {
-      this.#isDrawing = false;
-      this.#schedule();
-    }
+    const view = await this.#read();
+    this.#deps.onUpdate(view.znodes);
+    const text = JSON.stringify({ ...view, readAtMs: 0 });
+    this.#view = view;
+    if (text !== this.#text) this.#deps.hub.publish({ kind: 'outline', outline: view });
+    this.#text = text;
   }
 
   #read(): Promise<OutlineView> {

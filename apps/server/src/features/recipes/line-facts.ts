@@ -51,7 +51,7 @@ export function waitsFor(line: readonly InLine[], at: number): InLine | null {
 /** Returns the alias of a session, which the page shows instead of the secret session id. */
 export type AliasOf = (owner: bigint) => string;
 
-interface Looked {
+interface LineRead {
   readonly path: string;
   readonly line: readonly InLine[];
   /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
@@ -60,10 +60,10 @@ interface Looked {
   readonly aliasOf: AliasOf;
 }
 
-export function lockFacts(looked: Looked, memory: RecipeMemory): LockFacts {
-  const { line } = looked;
+export function lockFacts(read: LineRead, memory: RecipeMemory): LockFacts {
+  const { line } = read;
   const held = holdersOf(line);
-  const everyone = participants(looked, held, memory);
+  const everyone = participants(read, held, memory);
   const herds = new Map<string, number>();
   for (const { watches } of everyone) if (watches !== null) herds.set(watches, (herds.get(watches) ?? 0) + 1);
   const rest = line.slice(held);
@@ -78,8 +78,8 @@ export function lockFacts(looked: Looked, memory: RecipeMemory): LockFacts {
   };
 }
 
-export function electionFacts(looked: Looked, memory: RecipeMemory, endOf: EndOf): ElectionFacts {
-  const [leader = null, ...candidates] = participants(looked, Math.min(1, looked.line.length), memory);
+export function electionFacts(read: LineRead, memory: RecipeMemory, endOf: EndOf): ElectionFacts {
+  const [leader = null, ...candidates] = participants(read, Math.min(1, read.line.length), memory);
   const reign =
     leader === null
       ? null
@@ -89,22 +89,22 @@ export function electionFacts(looked: Looked, memory: RecipeMemory, endOf: EndOf
           text: leader.text,
           session: leader.session,
           token: leader.token,
-          fromMs: leader.heldSinceMs ?? looked.nowMs,
+          fromMs: leader.heldSinceMs ?? read.nowMs,
           fromKind: leader.heldSinceKind ?? 'atLeast',
         };
   return {
     kind: 'election',
     leader,
     candidates,
-    total: looked.line.length,
-    lineage: memory.reign(reign, looked.nowMs, endOf),
+    total: read.line.length,
+    lineage: memory.reign(reign, read.nowMs, endOf),
     observedSinceMs: memory.sinceMs,
   };
 }
 
 /** Returns the participants to show. Skips a participant whose znode was deleted after the `getChildren` call. */
 function participants(
-  { path, line, nodes, nowMs, aliasOf }: Looked,
+  { path, line, nodes, nowMs, aliasOf }: LineRead,
   held: number,
   memory: RecipeMemory,
 ): RecipeParticipant[] {

@@ -35,7 +35,7 @@ export class RecipeMemory {
    * detected.
    */
   recognised: Recognised | null = null;
-  private looks = 0;
+  private reads = 0;
   private held = new Map<string, Held>();
   private readonly reigns: RecipeReign[] = [];
   private members: ReadonlySet<string> | null = null;
@@ -52,8 +52,8 @@ export class RecipeMemory {
    * first read, the time of that read is returned, although it may have acquired the lock earlier.
    */
   holding(names: readonly string[], nowMs: number): ReadonlyMap<string, Held> {
-    const kind = this.looks === 0 ? 'atLeast' : 'seen';
-    this.looks += 1;
+    const kind = this.reads === 0 ? 'atLeast' : 'seen';
+    this.reads += 1;
     this.held = new Map(names.map((name) => [name, this.held.get(name) ?? { sinceMs: nowMs, kind }]));
     return this.held;
   }

@@ -129,8 +129,8 @@ export class RecipeReader {
     if (kind === 'queue') {
       const nodes = await this.#nodes(path, names);
       const claims = await this.#claims(path);
-      const looked = { stat: node.stat, names, nodes, claims };
-      return queueFacts(looked, memory, wallMs(), aliasOf);
+      const read = { stat: node.stat, names, nodes, claims };
+      return queueFacts(read, memory, wallMs(), aliasOf);
     }
     const line = inLine(names);
     const nodes = await this.#nodes(
@@ -139,8 +139,8 @@ export class RecipeReader {
     );
     // Skip participants that were deleted after the children were listed, because they no longer block anybody.
     const there = line.filter(({ name }, at) => at >= RECIPE_ROWS_MAX || nodes.has(name));
-    const looked = { path, line: there, nodes, nowMs: wallMs(), aliasOf };
-    return kind === 'lock' ? lockFacts(looked, memory) : electionFacts(looked, memory, endOf);
+    const read = { path, line: there, nodes, nowMs: wallMs(), aliasOf };
+    return kind === 'lock' ? lockFacts(read, memory) : electionFacts(read, memory, endOf);
   }
 
   async #claims(path: string): Promise<Claims | null> {

@@ -34,16 +34,15 @@ const CHANGES = {
  */
 export class TreeFeed {
   readonly #hub: Hub;
-  readonly #sources: readonly ChangedNodes[];
+  readonly #readChanged: ChangedNodes;
   /** Paths whose stat must be read again, each with the zxid of its last change. */
   readonly #dirty = new Map<string, number | null>();
   #isReading = false;
   #rereadAtMs = 0;
 
-  /** @param sources readers of changed znodes. They are tried in order, and the last one must never return null. */
-  constructor(hub: Hub, sources: readonly ChangedNodes[]) {
+  constructor(hub: Hub, readChanged: ChangedNodes) {
     this.#hub = hub;
-    this.#sources = sources;
+    this.#readChanged = readChanged;
   }
 
   /**
@@ -99,13 +98,8 @@ export class TreeFeed {
 
   async #readStat(path: string, zxid: number | null): Promise<void> {
     try {
-      const isOpen = this.#hub.isOpen(path);
-      for (const source of this.#sources) {
-        const node = await source.read(path, zxid, isOpen);
-        if (node === null) continue;
-        this.#hub.publish({ kind: 'znode', change: 'stat', path, ...node });
-        return;
-      }
+      const node = await this.#readChanged(path, zxid, this.#hub.isOpen(path));
+      this.#hub.publish({ kind: 'znode', change: 'stat', path, ...node });
     } catch (error) {
       // If the connection is lost, skip the stat. After a reconnect, browsers reload all znodes that they show.
       if (!(error instanceof ZooKeeperError)) throw error;

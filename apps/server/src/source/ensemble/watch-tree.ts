@@ -3,7 +3,7 @@ import type { ClientView } from '@vivarium/contract';
 import { ErrorCode } from '@vivarium/jute';
 import { type TreeChange, TreeObserver } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
-import { askedNodes, tappedNodes } from '../../tree/changed-nodes.ts';
+import { changedNodes } from '../../tree/changed-nodes.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { LastKnownSource, ReplicaSource } from '../../tree/replica.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
@@ -58,7 +58,7 @@ export function watchTree(
   };
   const ensembleTree = clientTree(client);
   const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown });
-  const feed = new TreeFeed(hub, [tappedNodes(replica), askedNodes((path) => reader.stat(path))]);
+  const feed = new TreeFeed(hub, changedNodes(replica, ensembleTree));
   const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {
       onState(change.state, tree.session);

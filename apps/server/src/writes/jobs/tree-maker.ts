@@ -3,6 +3,7 @@ import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
+import { clientTree } from '../../tree/client-tree.ts';
 import type { Inverse } from '../guard/inverse.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import { isMasked } from '../znodes/znode-writer.ts';
@@ -177,14 +178,10 @@ export class TreeMaker {
 
   /** Reads a node's data and ACL. Returns null if the node does not exist or may not be read. */
   async #read(path: string) {
-    const client = this.client();
-    try {
-      const [{ data }, { acl, stat }] = await Promise.all([client.getData(path), client.getACL(path)]);
-      return { data, acl, aversion: stat.aversion };
-    } catch (error) {
-      if (error instanceof ZooKeeperError && ['NOAUTH', 'NONODE'].includes(error.codeName)) return null;
-      throw error;
-    }
+    const tree = clientTree(this.client);
+    const [read, list] = await Promise.all([tree.data(path), tree.acl(path)]);
+    if (typeof read === 'string' || typeof list === 'string') return null;
+    return { data: read.data, acl: list.acl, aversion: list.stat.aversion };
   }
 
   /**

@@ -8,6 +8,8 @@ import type { Recency } from './recency.ts';
 /** If a node has more children than this, their names are not read. */
 export const LISTED_CHILDREN_MAX = 1_000;
 
+export type NodeChange = Extract<Change, { kind: 'znode' }>;
+
 export interface Known {
   readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
   readonly made: NodeKind;
@@ -66,7 +68,7 @@ export class KnownNodes {
   }
 
   /** Evicts the cached znodes that a change makes stale. */
-  evict(change: Extract<Change, { kind: 'znode' }>): void {
+  evict(change: NodeChange): void {
     const { path } = change;
     const parent = parentOrNull(path);
     if (change.change !== 'created') this.#nodes.delete(path);

@@ -1,6 +1,5 @@
-import { type Change, PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
+import { PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
 import { joinPath, nameOf, parentOrNull } from '@vivarium/jute';
-import { CANARY_PATH } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
 import type { KindSource } from '../../../tree/node-kind.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
@@ -8,6 +7,7 @@ import { collect } from '../../../tree/walk.ts';
 import { chooseChildren } from './choose.ts';
 import { type Known, KnownNodes, LISTED_CHILDREN_MAX } from './known-nodes.ts';
 import { Recency } from './recency.ts';
+import { Redrawer } from './redrawer.ts';
 
 /** Shortest time between two updates of the tree drawing, ms. */
 const REDRAW_MS = 250;
@@ -23,87 +23,42 @@ const DEPTH_MAX = 8;
 export class Plant {
   readonly #hub: Hub;
   readonly #recency = new Recency();
-  readonly #unfollow: () => void;
   readonly #known: KnownNodes;
-  #isDirty = true;
-  #isGrowing = false;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #redrawer: Redrawer;
   #view: PlantView | null = null;
 
   constructor(hub: Hub, tree: TreeReader, kindOf: KindSource) {
     this.#hub = hub;
     this.#known = new KnownNodes(tree, kindOf);
-    this.#unfollow = hub.follow((changes) => this.#follow(changes));
+    this.#redrawer = new Redrawer({
+      hub,
+      known: this.#known,
+      recency: this.#recency,
+      isSeen: () => hub.isPlantSeen(),
+      delayMs: () => REDRAW_MS,
+      draw: async () => {
+        this.#view = { nodes: await this.#nodes(), readAtMs: hub.nowMs };
+        hub.publish({ kind: 'plant', plant: this.#view });
+      },
+    });
   }
 
   /** Call when a page starts to show the tree drawing. Sends the last drawing at once and schedules an update. */
   refresh(): void {
     if (this.#view !== null) this.#hub.publish({ kind: 'plant', plant: this.#view });
-    this.#isDirty = true;
-    this.#schedule();
+    this.#redrawer.refresh();
   }
 
   close(): void {
-    clearTimeout(this.#timer);
-    this.#unfollow();
-  }
-
-  #follow(changes: readonly Change[] | null): void {
-    if (changes === null) this.#forgetAll();
-    else for (const change of changes) this.#onChange(change);
-    this.#schedule();
-  }
-
-  #onChange(change: Change): void {
-    if (change.kind === 'reread') this.#forgetAll();
-    if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
-    const { path } = change;
-    if (change.change === 'deleted') this.#recency.forget(path);
-    else if (change.change !== 'children') this.#recency.touch(path, this.#hub.nowMs);
-    this.#known.evict(change);
-    this.#isDirty = true;
-  }
-
-  #forgetAll(): void {
-    this.#known.clear();
-    this.#isDirty = true;
-  }
-
-  #schedule(): void {
-    if (!this.#isDirty || this.#isGrowing || this.#timer !== undefined || !this.#hub.isPlantSeen()) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      void this.#grow();
-    }, REDRAW_MS);
-  }
-
-  async #grow(): Promise<void> {
-    this.#isGrowing = true;
-    this.#isDirty = false;
-    try {
-      const nodes = await this.#nodes();
-      this.#view = { nodes, readAtMs: this.#hub.nowMs };
-      this.#hub.publish({ kind: 'plant', plant: this.#view });
-    } catch {
-      // If reading the znodes fails, for example while disconnected, pages keep the last drawing and show its age. The
-      // next change in the tree triggers another update.
-      this.#known.clear();
-    } finally {
-      this.#isGrowing = false;
-      this.#schedule();
-    }
+    this.#redrawer.close();
   }
 
   async #nodes(): Promise<PlantNode[]> {
     const alive = this.#alive();
     const visit = async (path: string) => {
       const node = await this.#known.read(path);
-      return (
-        node && {
-          found: this.#known.draw(path, node, this.#recency),
-          next: this.#branches(path, node, alive),
-        }
-      );
+      if (node === null) return null;
+      return { found: this.#known.draw(path, node, this.#recency), next: this.#branches(path, node, alive) };
     };
     const { found: drawn } = await collect(visit, READS_IN_FLIGHT, (level, { depth, found }) => {
       // If there is not enough room, recently changed nodes come first.

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { ZooKeeperError } from '@vivarium/client';
 import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { Replica } from '../../../tree/replica.ts';
+import { orRefusal } from '../../../tree/tree-reader.ts';
 import { compare, type Found } from './compare-nodes.ts';
 import { type PastNode, pastNodes } from './past-nodes.ts';
 
@@ -26,7 +26,7 @@ export async function planRestore(
   let bytes = 0;
   for await (const chunk of pastNodes(past, path, isWhole)) {
     for (const node of chunk) {
-      const found = find(now, node.path);
+      const found = await find(now, node.path);
       const step = stepOf(node, found);
       // Ancestors of `path` (`isImplied`) are restored only if they no longer exist.
       if (node.isImplied && step !== 'create') continue;
@@ -47,19 +47,11 @@ function stepOf(node: PastNode, now: Found | null): RestoreStep {
   return difference === 'skipped' ? 'ephemeral' : difference;
 }
 
-function find(now: Replica, path: string): Found | null {
-  try {
-    const node = now.node(path);
-    const acl = now.acl(path);
-    return {
-      data: node.data ?? null,
-      stat: node.stat,
-      made: kindIn(now, path, node.stat),
-      acl: acl === null ? null : acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })),
-      isUnfinished: false,
-    };
-  } catch (error) {
-    if (error instanceof ZooKeeperError && error.codeName === 'NONODE') return null;
-    throw error;
-  }
+/** Reads the replica itself, because a `TreeReader` would mask the digest ids that the plan compares. */
+async function find(now: Replica, path: string): Promise<Found | null> {
+  const node = await orRefusal(() => now.node(path));
+  if (typeof node === 'string') return null;
+  const { data = null, stat } = node;
+  const acl = now.acl(path)?.map(({ scheme, id, perms }) => ({ scheme, id, perms })) ?? null;
+  return { data, stat, made: kindIn(now, path, stat), acl, isUnfinished: false };
 }

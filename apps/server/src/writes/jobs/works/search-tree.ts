@@ -61,7 +61,7 @@ async function searchReplica(
     isCaseSensitive: body.matchCase,
     limit: HITS_MAX,
   } as const;
-  const take = ({ where: place, path, excerpt, bytes }: TextHit): void => {
+  const onHit = ({ where: place, path, excerpt, bytes }: TextHit): void => {
     if (place !== 'name' && isHidden(path)) return;
     job.add(place === 'name' ? 'names' : 'data');
     const detail = place === 'name' ? {} : { detail: Buffer.from(excerpt).toString('utf8') };
@@ -69,16 +69,16 @@ async function searchReplica(
   };
   const { nodeCount } = replica;
   job.expect(nodeCount);
-  let told = 0;
-  const end = await replica.search(wanted, take, job.signal, (done) => {
-    const by = Math.round(done * nodeCount) - told;
-    told += by;
+  let reported = 0;
+  const end = await replica.search(wanted, onHit, job.signal, (done) => {
+    const by = Math.round(done * nodeCount) - reported;
+    reported += by;
     job.advance(by);
   });
   job.signal.throwIfAborted();
   job.add('looked', end.searched);
   job.expect(end.searched);
-  job.advance(end.searched - told);
+  job.advance(end.searched - reported);
 }
 
 /** Returns the text around the first match; null if there is none. Invalid UTF-8 is replaced by �. */
