@@ -424,7 +424,7 @@ export {
   recipeView,
 } from './recipes.ts';
 export { type Right, type Role, right, role } from './right.ts';
-export * as ROUTES from './routes/all-routes.ts';
+export { ROUTES } from './routes/all-routes.ts';
 export type { Route } from './routes/route.ts';
 export type { RouteBody, RouteKey, RoutePath, RouteQuery, RouteResponse } from './routes/route-types.ts';
 export { type SearchBody, type SizesBody, searchBody, sizesBody } from './search.ts';

@@ -1,28 +1,58 @@
-// The HTTP API by resource. The server registers its routes from these tables, and the page is typed from them.
-export { aboutRoutes as about } from './about.ts';
-export { accessRoutes as access } from './access.ts';
-export { activityRoutes as activity } from './activity.ts';
-export { alertsRoutes as alerts } from './alerts.ts';
-export { applicationsRoutes as applications } from './applications.ts';
-export { auditRoutes as audit } from './audit.ts';
-export { bulkRoutes as bulk } from './bulk.ts';
-export { connectionsRoutes as connections } from './connections.ts';
-export { demoRoutes as demo } from './demo.ts';
-export { ensembleRoutes as ensemble } from './ensemble.ts';
-export { ensemblesRoutes as ensembles } from './ensembles.ts';
-export { guardRoutes as guard } from './guard.ts';
-export { historyRoutes as history } from './history.ts';
-export { identityRoutes as identity } from './identity.ts';
-export { jobsRoutes as jobs } from './jobs.ts';
-export { meRoutes as me } from './me.ts';
-export { pageSessionRoutes as pageSession } from './page-session.ts';
-export { pastRoutes as past } from './past.ts';
-export { quotaRoutes as quota } from './quota.ts';
-export { recipesRoutes as recipes } from './recipes.ts';
-export { seriesRoutes as series } from './series.ts';
-export { sessionsRoutes as sessions } from './sessions.ts';
-export { shellRoutes as shell } from './shell.ts';
-export { streamRoutes as stream } from './stream.ts';
-export { transferRoutes as transfer } from './transfer.ts';
-export { treeRoutes as tree } from './tree.ts';
-export { undoRoutes as undo } from './undo.ts';
+import { aboutRoutes } from './about.ts';
+import { accessRoutes } from './access.ts';
+import { activityRoutes } from './activity.ts';
+import { alertsRoutes } from './alerts.ts';
+import { applicationsRoutes } from './applications.ts';
+import { auditRoutes } from './audit.ts';
+import { bulkRoutes } from './bulk.ts';
+import { connectionsRoutes } from './connections.ts';
+import { demoRoutes } from './demo.ts';
+import { ensembleRoutes } from './ensemble.ts';
+import { ensemblesRoutes } from './ensembles.ts';
+import { guardRoutes } from './guard.ts';
+import { historyRoutes } from './history.ts';
+import { identityRoutes } from './identity.ts';
+import { jobsRoutes } from './jobs.ts';
+import { meRoutes } from './me.ts';
+import { pageSessionRoutes } from './page-session.ts';
+import { pastRoutes } from './past.ts';
+import { quotaRoutes } from './quota.ts';
+import { recipesRoutes } from './recipes.ts';
+import { seriesRoutes } from './series.ts';
+import { sessionsRoutes } from './sessions.ts';
+import { shellRoutes } from './shell.ts';
+import { streamRoutes } from './stream.ts';
+import { transferRoutes } from './transfer.ts';
+import { treeRoutes } from './tree.ts';
+import { undoRoutes } from './undo.ts';
+
+/** The HTTP API by resource. The server registers its routes from these tables, and the page is typed from them. */
+export const ROUTES = {
+  about: aboutRoutes,
+  access: accessRoutes,
+  activity: activityRoutes,
+  alerts: alertsRoutes,
+  applications: applicationsRoutes,
+  audit: auditRoutes,
+  bulk: bulkRoutes,
+  connections: connectionsRoutes,
+  demo: demoRoutes,
+  ensemble: ensembleRoutes,
+  ensembles: ensemblesRoutes,
+  guard: guardRoutes,
+  history: historyRoutes,
+  identity: identityRoutes,
+  jobs: jobsRoutes,
+  me: meRoutes,
+  pageSession: pageSessionRoutes,
+  past: pastRoutes,
+  quota: quotaRoutes,
+  recipes: recipesRoutes,
+  series: seriesRoutes,
+  sessions: sessionsRoutes,
+  shell: shellRoutes,
+  stream: streamRoutes,
+  transfer: transferRoutes,
+  tree: treeRoutes,
+  undo: undoRoutes,
+};

@@ -1,5 +1,5 @@
 import type { Static, TSchema } from 'typebox';
-import type * as ROUTES from './all-routes.ts';
+import type { ROUTES } from './all-routes.ts';
 
 type Tables = (typeof ROUTES)[keyof typeof ROUTES];
 type Intersection<Union> = (Union extends unknown ? (each: Union) => void : never) extends (
