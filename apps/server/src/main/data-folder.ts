@@ -9,7 +9,7 @@ import { FolderLock } from '../storage/state/folder-lock.ts';
  */
 export async function openDataFolder(dataDir: string, stack: CloseStack): Promise<FolderLock> {
   await mkdir(dataDir, { recursive: true, mode: 0o700 });
-  const lock = await FolderLock.take(dataDir);
+  const lock = await FolderLock.acquire(dataDir);
   stack.defer(() => lock.release());
   await refuseNewer(dataDir);
   return lock;

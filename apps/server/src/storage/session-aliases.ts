@@ -1,8 +1,6 @@
-import { createHmac, randomBytes } from 'node:crypto';
-import { readStored } from './files/read-stored.ts';
-import { replaceFile } from './files/replace-file.ts';
+import { createHmac } from 'node:crypto';
+import { KeyFile } from './files/key-file.ts';
 
-const KEY = /^[0-9a-f]{64}$/;
 const ALIAS_CHARS = 8;
 /** Number of cached aliases. Without the cache, each list of sessions computes one HMAC for every session. */
 const CACHED_MAX = 50_000;
@@ -25,11 +23,7 @@ export class SessionAliases {
    * after a restart.
    */
   static async open(file: string): Promise<SessionAliases> {
-    const kept = (await readStored(file)) ?? '';
-    if (KEY.test(kept)) return new SessionAliases(kept);
-    const key = randomBytes(32).toString('hex');
-    await replaceFile(file, key);
-    return new SessionAliases(key);
+    return new SessionAliases(await new KeyFile(file).readOrCreate());
   }
 
   of(session: bigint): string {

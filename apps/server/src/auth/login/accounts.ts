@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { StoredFile } from '../../storage/stored-file.ts';
+import Type, { type Static } from 'typebox';
+import { SharedList } from '../../storage/files/shared-list.ts';
 import { digest, draw } from '../draw.ts';
 import { hashPassword, isPassword } from './passwords.ts';
 
@@ -7,15 +8,16 @@ import { hashPassword, isPassword } from './passwords.ts';
 export const INVITATION_MS = 3 * 24 * 3_600_000;
 const NAME = /^[a-z0-9][a-z0-9._@+-]{0,62}$/;
 
-export interface Account {
-  readonly name: string;
+const accountSchema = Type.Object({
+  name: Type.String(),
   /** argon2id hash of the password; null until the person has chosen a password. */
-  readonly hash: string | null;
+  hash: Type.Union([Type.String(), Type.Null()]),
   /** When the password was set, ISO 8601. Login sessions that began before this time are invalid. */
-  readonly since: string;
+  since: Type.String(),
   /** The pending link for choosing a password; null if the account has no such link. */
-  readonly invitation: { readonly digest: string; readonly untilMs: number } | null;
-}
+  invitation: Type.Union([Type.Object({ digest: Type.String(), untilMs: Type.Number() }), Type.Null()]),
+});
+export type Account = Readonly<Static<typeof accountSchema>>;
 
 /** Normalises a typed account name; null if it is not a valid name. */
 export function accountName(typed: string): string | null {
@@ -25,11 +27,11 @@ export function accountName(typed: string): string | null {
 
 /** Accounts of this server, in `accounts.json` of the data folder. */
 export class Accounts {
-  readonly #file: StoredFile<Account>;
+  readonly #file: SharedList<typeof accountSchema>;
   readonly #nowMs: () => number;
 
   constructor(dataDir: string, nowMs: () => number) {
-    this.#file = new StoredFile(join(dataDir, 'accounts.json'));
+    this.#file = new SharedList(join(dataDir, 'accounts.json'), accountSchema);
     this.#nowMs = nowMs;
   }
 

@@ -1,20 +1,22 @@
 import { join } from 'node:path';
+import Type, { type Static } from 'typebox';
 import type { Principal } from '../../base/principal.ts';
-import { StoredFile } from '../../storage/stored-file.ts';
+import { SharedList } from '../../storage/files/shared-list.ts';
 import { digest, draw } from '../draw.ts';
 import { API_TOKEN_BEGIN } from '../secrets.ts';
 
 const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
-export interface ApiToken {
+const tokenSchema = Type.Object({
   /** Access rules refer to the token as `token:NAME`. */
-  readonly name: string;
+  name: Type.String(),
   /** Hash of the token. The token itself is not stored. */
-  readonly digest: string;
+  digest: Type.String(),
   /** Creation time, ISO 8601. */
-  readonly since: string;
-  readonly until: string;
-}
+  since: Type.String(),
+  until: Type.String(),
+});
+export type ApiToken = Readonly<Static<typeof tokenSchema>>;
 
 /** Returns whether a token can have this name. */
 export function isTokenName(name: string): boolean {
@@ -23,11 +25,11 @@ export function isTokenName(name: string): boolean {
 
 /** Tokens with which programs use the API, in `api-tokens.json` of the data folder. */
 export class ApiTokens {
-  readonly #file: StoredFile<ApiToken>;
+  readonly #file: SharedList<typeof tokenSchema>;
   readonly #nowMs: () => number;
 
   constructor(dataDir: string, nowMs: () => number) {
-    this.#file = new StoredFile(join(dataDir, 'api-tokens.json'));
+    this.#file = new SharedList(join(dataDir, 'api-tokens.json'), tokenSchema);
     this.#nowMs = nowMs;
   }
 

@@ -66,7 +66,6 @@ class AlertService implements Alerts {
   readonly #timers: readonly ReturnType<typeof setInterval>[];
   /** Newest first. */
   #messages: readonly AlertMessage[];
-  #saving: Promise<void> = Promise.resolve();
 
   constructor(deps: AlertsDeps, file: AlertsFile, stored: StoredAlerts) {
     const { alerts, state, tag } = deps;
@@ -120,7 +119,7 @@ class AlertService implements Alerts {
     this.#source.close();
     await Promise.all(this.#channels.map((channel) => channel.close()));
     this.#save();
-    await this.#saving;
+    await this.#file.settled();
   }
 
   get #sender(): Sender {
@@ -185,12 +184,10 @@ class AlertService implements Alerts {
   }
 
   #save(): void {
-    this.#saving = this.#saving.then(() =>
-      this.#file.write({
-        firing: this.#evaluator.firing.map(({ toldMs, ...alert }) => ({ alert, toldMs })),
-        messages: [...this.#messages],
-        znodes: [...this.#source.znodes],
-      }),
-    );
+    void this.#file.save({
+      firing: this.#evaluator.firing.map(({ toldMs, ...alert }) => ({ alert, toldMs })),
+      messages: [...this.#messages],
+      znodes: [...this.#source.znodes],
+    });
   }
 }

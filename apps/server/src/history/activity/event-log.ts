@@ -1,11 +1,8 @@
-import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AlertView, EndedSession, NoticeFacts } from '@vivarium/contract';
-import { makeFolder } from '../../storage/files/make-folder.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
+import Type from 'typebox';
+import { JsonLines } from '../../storage/files/json-lines.ts';
 
-/** Format version of the file's lines. Lines with a later version stay in the file but are ignored. */
-const VERSION = 1;
 const AGE_MAX_MS = 30 * 86_400_000;
 const BYTES_MAX = 8 * 1024 * 1024;
 /** Time for which new lines are buffered before they are written to the file, ms. */
@@ -33,40 +30,27 @@ export type LoggedFacts =
   /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 
-export type LoggedEvent = LoggedFacts & { readonly v: number; readonly atMs: number };
+export type LoggedEvent = LoggedFacts & { readonly atMs: number };
+const schema = Type.Unsafe<LoggedEvent>(Type.Object({ atMs: Type.Number(), kind: Type.String() }));
 
 /** Stores the events of one ensemble as JSON lines. When the file reaches its size limit, old lines are dropped. */
 export class EventLog {
-  readonly #file: string;
+  readonly #file: JsonLines<typeof schema>;
   readonly #wallMs: () => number;
-  readonly #onFault: (cause: string) => void;
   #events: LoggedEvent[];
-  #bytes: number;
-  #waiting = '';
+  #pending: LoggedEvent[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #writing: Promise<void> = Promise.resolve();
-  #hasFailed = false;
 
-  private constructor(file: string, text: string, wallMs: () => number, onFault: (cause: string) => void) {
+  private constructor(file: JsonLines<typeof schema>, stored: readonly LoggedEvent[], wallMs: () => number) {
     this.#file = file;
     this.#wallMs = wallMs;
-    this.#onFault = onFault;
-    this.#events = eventsIn(text, wallMs() - AGE_MAX_MS);
-    this.#bytes = Buffer.byteLength(text);
+    this.#events = this.#recent(stored);
   }
 
-  static async open(
-    directory: string,
-    wallMs: () => number,
-    onFault: (cause: string) => void,
-  ): Promise<EventLog> {
-    await makeFolder(directory);
-    const file = join(directory, 'events.jsonl');
-    const text = await readFile(file, 'utf8').catch(() => '');
-    const log = new EventLog(file, text, wallMs, onFault);
-    // A crash can leave the last line incomplete, so start the next event on a new line.
-    if (text !== '' && !text.endsWith('\n')) log.#waiting = '\n';
-    return log;
+  static async open(directory: string, wallMs: () => number): Promise<EventLog> {
+    const file = new JsonLines(join(directory, 'events.jsonl'), { version: 1, schema });
+    return new EventLog(file, await file.read().catch(() => []), wallMs);
   }
 
   /** All events that are kept, oldest first. */
@@ -75,9 +59,9 @@ export class EventLog {
   }
 
   add(facts: LoggedFacts, atMs = this.#wallMs()): void {
-    const event = { v: VERSION, atMs, ...facts };
+    const event = { atMs, ...facts };
     this.#events.push(event);
-    this.#waiting += `${JSON.stringify(event)}\n`;
+    this.#pending.push(event);
     this.#timer ??= setTimeout(() => this.#write(), WRITE_MS);
   }
 
@@ -89,57 +73,33 @@ export class EventLog {
   #write(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const text = this.#waiting;
-    this.#waiting = '';
-    if (text === '') return;
-    this.#writing = this.#writing.then(async () => {
-      try {
-        await appendFile(this.#file, text, { mode: 0o600 });
-        this.#bytes += Buffer.byteLength(text);
-        if (this.#bytes > BYTES_MAX) await this.#shorten();
-        this.#hasFailed = false;
-      } catch (error) {
-        // If the folder is not writable, the events are only kept in memory until this process exits.
-        if (!this.#hasFailed) this.#onFault(error instanceof Error ? error.message : String(error));
-        this.#hasFailed = true;
-      }
-    });
+    const events = this.#pending.splice(0);
+    if (events.length === 0) return;
+    // If a write fails, the file reports that, and the events stay in memory until this process exits.
+    this.#writing = this.#writing.then(() => this.#append(events)).catch(() => undefined);
   }
 
-  /**
-   * Drops the oldest lines of the file. Three kinds of events have separate size limits: client addresses, client roles
-   * (such as "broker 3") and all others. This keeps the many address events from pushing out the role events.
-   */
-  async #shorten(): Promise<void> {
-    const lines = (await readFile(this.#file, 'utf8')).split('\n');
-    const left = { addresses: BYTES_MAX / 4, roles: BYTES_MAX / 8, others: BYTES_MAX / 4 };
-    const kept = lines.toReversed().filter((line) => {
-      const isClient = line.includes('"kind":"client"');
-      const share = !isClient ? 'others' : line.includes('"role":{') ? 'roles' : 'addresses';
-      left[share] -= Buffer.byteLength(line) + 1;
-      return left[share] >= 0;
-    });
-    const text = kept.reverse().join('\n');
-    await replaceFile(this.#file, text);
-    this.#bytes = Buffer.byteLength(text);
-    this.#events = eventsIn(text, this.#wallMs() - AGE_MAX_MS);
+  async #append(events: readonly LoggedEvent[]): Promise<void> {
+    await this.#file.append(events);
+    if (this.#file.bytes > BYTES_MAX) this.#events = this.#recent(await this.#file.compact(withinLimits));
+  }
+
+  #recent(events: readonly LoggedEvent[]): LoggedEvent[] {
+    const fromMs = this.#wallMs() - AGE_MAX_MS;
+    return events.filter(({ atMs }) => atMs >= fromMs);
   }
 }
 
-function eventsIn(text: string, fromMs: number): LoggedEvent[] {
-  return text.split('\n').flatMap((line) => {
-    const event = parsed(line);
-    return event !== null && event.v === VERSION && event.atMs >= fromMs ? [event] : [];
+/**
+ * Drops the oldest events. Three kinds of events have separate size limits: client addresses, client roles (such as
+ * "broker 3") and all others. This keeps the many address events from pushing out the role events.
+ */
+function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const left = { addresses: BYTES_MAX / 4, roles: BYTES_MAX / 8, others: BYTES_MAX / 4 };
+  const newest = events.toReversed().filter((event) => {
+    const share = event.kind !== 'client' ? 'others' : event.role === undefined ? 'addresses' : 'roles';
+    left[share] -= Buffer.byteLength(JSON.stringify(event)) + 1;
+    return left[share] >= 0;
   });
-}
-
-/** Parses a line of the event log. Returns null if the line is empty or damaged, for example by a crash. */
-function parsed(line: string): LoggedEvent | null {
-  if (line === '') return null;
-  try {
-    const event = JSON.parse(line) as LoggedEvent | null;
-    return typeof event?.atMs === 'number' && typeof event.kind === 'string' ? event : null;
-  } catch {
-    return null;
-  }
+  return newest.reverse();
 }

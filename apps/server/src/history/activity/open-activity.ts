@@ -47,7 +47,7 @@ export interface ActivityDeps extends EventSources {
 export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promise<Activity> {
   const { dir, status, transactions, aliases, applications, audit, connection, wallMs, log: print } = deps;
   const onFault = (cause: string): void => print(`activity: ${cause}`);
-  const log = stack.use(await EventLog.open(dir, wallMs, onFault));
+  const log = stack.use(await EventLog.open(dir, wallMs));
   const isOwn = (session: bigint): boolean => deps.writer.clients.hasOpened(session);
   const clients = new ClientRegistry({ log, aliases, applications, isOwn });
   const index = stack.use(await TxnIndex.open({ directory: join(dir, 'activity'), wallMs, onFault }));

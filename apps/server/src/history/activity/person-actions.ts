@@ -1,4 +1,5 @@
 import { CANARY_PATH } from '@vivarium/observe';
+import { type JsonObject, parseObject } from '../../base/json.ts';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';
 
@@ -78,16 +79,12 @@ export class PersonActions {
   }
 }
 
-type Line = Readonly<Record<string, unknown>> & { readonly seq: number; readonly at: string };
+type Line = JsonObject & { readonly seq: number; readonly at: string };
 
 function parsed(text: string): Line | null {
   if (text === '') return null;
-  try {
-    const line = JSON.parse(text) as Partial<Line> | null;
-    return typeof line?.seq === 'number' && typeof line.at === 'string' ? (line as Line) : null;
-  } catch {
-    return null;
-  }
+  const line = parseObject(text);
+  return typeof line?.seq === 'number' && typeof line.at === 'string' ? (line as Line) : null;
 }
 
 function actionOf(line: Line): PersonAction {

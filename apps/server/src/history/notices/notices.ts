@@ -1,24 +1,19 @@
 import { join } from 'node:path';
-import {
-  NOTICES_KEPT_MS,
-  type NoticeFacts,
-  type NoticeView,
-  noticeView,
-  type RecipeView,
-} from '@vivarium/contract';
+import { NOTICES_KEPT_MS, type NoticeFacts, noticeView, type RecipeView } from '@vivarium/contract';
+import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
-import { readStored } from '../../storage/files/read-stored.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
+import { JsonFile } from '../../storage/files/json-file.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
 
-const VERSION = 1;
 /** Interval at which recipes are checked for changes to report, ms. */
 const CHECK_MS = 5_000;
 /** Shortest time between two writes of the file, ms. */
 const SAVE_MS = 30_000;
+
+const schema = Type.Object({ events: Type.Array(noticeView) });
 
 export interface NoticesDeps {
   readonly hub: Hub;
@@ -34,14 +29,14 @@ export interface NoticesDeps {
  */
 export class Notices {
   readonly #deps: NoticesDeps;
-  readonly #file: string;
+  readonly #file: JsonFile<typeof schema>;
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
   readonly #unfollow: () => void;
   readonly #checking: ReturnType<typeof setInterval>;
   #saving: ReturnType<typeof setTimeout> | undefined;
 
-  private constructor(deps: NoticesDeps, file: string, list: NoticeList) {
+  private constructor(deps: NoticesDeps, file: JsonFile<typeof schema>, list: NoticeList) {
     this.#deps = deps;
     this.#file = file;
     this.#list = list;
@@ -52,53 +47,38 @@ export class Notices {
   }
 
   static async open(deps: NoticesDeps): Promise<Notices> {
-    const file = join(deps.dir, 'events.json');
-    return new Notices(deps, file, new NoticeList(await readNotices(file, deps.hub.nowMs)));
+    const file = new JsonFile(join(deps.dir, 'events.json'), {
+      version: 1,
+      schema,
+      salvage: ({ events }) => ({ events: [events].flat().filter((each) => fits(noticeView, each)) }),
+    });
+    const stored = (await file.read())?.events ?? [];
+    const recent = stored.filter(({ atMs }) => deps.hub.nowMs - atMs < NOTICES_KEPT_MS);
+    return new Notices(deps, file, new NoticeList(recent));
   }
 
   add(facts: NoticeFacts | null, atMs = this.#deps.hub.nowMs): void {
     if (facts === null) return;
     this.#list.add(facts, atMs);
-    this.#publish();
-    this.#saving ??= setTimeout(() => void this.#save(), SAVE_MS);
+    this.refresh();
+    this.#saving ??= setTimeout(() => this.#save(), SAVE_MS);
   }
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   refresh(): void {
-    this.#publish();
+    this.#deps.hub.publish({ kind: 'notices', notices: [...this.#list.all] });
   }
 
   async close(): Promise<void> {
     this.#unfollow();
     clearInterval(this.#checking);
-    if (this.#saving !== undefined) await this.#save();
+    if (this.#saving !== undefined) this.#save();
+    await this.#file.settled();
   }
 
-  #publish(): void {
-    this.#deps.hub.publish({ kind: 'notices', notices: [...this.#list.all] });
-  }
-
-  async #save(): Promise<void> {
+  #save(): void {
     clearTimeout(this.#saving);
     this.#saving = undefined;
-    const text = JSON.stringify({ version: VERSION, events: this.#list.all });
-    // Ignore write errors. The events stay in memory, and users notice an unwritable data folder anyway, because the
-    // dashboard then refuses to write znodes.
-    await replaceFile(this.#file, text).catch(() => undefined);
-  }
-}
-
-/** Reads the stored events. Returns an empty list if the file is missing or this version cannot parse it. */
-async function readNotices(file: string, nowMs: number): Promise<readonly NoticeView[]> {
-  const text = await readStored(file);
-  if (text === null) return [];
-  try {
-    const { version, events } = JSON.parse(text) as Record<string, unknown>;
-    if (version !== VERSION || !Array.isArray(events)) return [];
-    return events.filter(
-      (each): each is NoticeView => fits(noticeView, each) && nowMs - each.atMs < NOTICES_KEPT_MS,
-    );
-  } catch {
-    return [];
+    void this.#file.save({ events: [...this.#list.all] });
   }
 }

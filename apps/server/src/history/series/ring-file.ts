@@ -1,5 +1,6 @@
 import { type FileHandle, open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { asidePath } from '../../storage/files/data-file.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import type { SampleValues } from './member-sample.ts';
 import {
@@ -70,8 +71,9 @@ export class RingFile {
       const sinceMs = sinceOf((await found.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer);
       if (sinceMs !== null) return await new RingFile(found, sinceMs).#resume(nowMs);
       await found.close();
-      await rename(file, `${file}.unreadable`);
-      onSetAside(`${file}.unreadable`);
+      const aside = asidePath(file);
+      await rename(file, aside);
+      onSetAside(aside);
     }
     const handle = await open(file, 'wx+', 0o600);
     await handle.write(headerOf(nowMs), 0, HEADER_BYTES, 0);

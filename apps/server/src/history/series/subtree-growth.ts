@@ -1,9 +1,8 @@
-import { rename } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import type { GrowthView } from '@vivarium/contract';
 import type { SubtreeCounts } from '@vivarium/observe';
-import { readStored } from '../../storage/files/read-stored.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
+import Type, { type Static } from 'typebox';
+import { JsonFile } from '../../storage/files/json-file.ts';
 import type { SampleClock } from './sampler.ts';
 
 const MINUTE_MS = 60_000;
@@ -11,7 +10,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 /** Hourly size records are kept up to this age, ms; older ones are thinned to one a day. */
 const HOURLY_MS = DAY_MS + HOUR_MS;
-const KEPT_MS = 90 * DAY_MS;
+const RETENTION_MS = 90 * DAY_MS;
 /**
  * To record subtree sizes, at most `SUBTREES` znodes are visited. For each of them, the sizes of its `BRANCHES` largest
  * child subtrees are stored.
@@ -26,10 +25,10 @@ const SAME_GROWTH = 0.8;
 
 /** Znode count and data bytes of each subtree, by path. */
 type Sizes = Readonly<Record<string, readonly [number, number]>>;
-interface SizeRecord {
-  readonly atMs: number;
-  readonly sizes: Sizes;
-}
+const sizesSchema = Type.Record(Type.String(), Type.Array(Type.Number(), { minItems: 2, maxItems: 2 }));
+const sizeRecord = Type.Object({ atMs: Type.Number(), sizes: Type.Unsafe<Sizes>(sizesSchema) });
+type SizeRecord = Static<typeof sizeRecord>;
+const schema = Type.Object({ records: Type.Array(sizeRecord) });
 
 export interface SubtreeGrowthOptions {
   readonly dir: string;
@@ -42,61 +41,58 @@ export interface SubtreeGrowthOptions {
 /** Remembers the sizes of the largest subtrees, to find those that grow. */
 export class SubtreeGrowth {
   readonly #options: SubtreeGrowthOptions;
-  readonly #file: string;
+  readonly #file: JsonFile<typeof schema>;
   readonly #stop: () => void;
-  /** Null while the file cannot be read. Nothing is recorded then, because that would overwrite the history. */
-  #records: readonly SizeRecord[] | null;
-  #taking: Promise<void> = Promise.resolve();
+  #records: SizeRecord[];
+  #recording: Promise<void> = Promise.resolve();
 
-  private constructor(options: SubtreeGrowthOptions, file: string, records: readonly SizeRecord[] | null) {
+  private constructor(options: SubtreeGrowthOptions, file: JsonFile<typeof schema>, records: SizeRecord[]) {
     this.#options = options;
     this.#file = file;
     this.#records = records;
     this.#stop = options.clock.every(MINUTE_MS, () => {
-      this.#taking = this.#taking.then(() => this.#sample()).catch((error) => this.#complain(error));
+      this.#recording = this.#recording
+        .then(() => this.#record())
+        .catch((error) => options.log(`The sizes of subtrees could not be recorded: ${error}`));
     });
   }
 
   static async open(options: SubtreeGrowthOptions): Promise<SubtreeGrowth> {
-    const file = join(options.dir, 'subtrees.json');
-    const records = await readRecords(file, options.log).catch((error: Error) => {
-      options.log(`Recording of subtree sizes is paused: ${error.message}`);
-      return null;
-    });
-    return new SubtreeGrowth(options, file, records);
+    const file = new JsonFile(join(options.dir, 'subtrees.json'), { version: 1, schema });
+    return new SubtreeGrowth(options, file, await readRecords(file));
   }
 
   async view(): Promise<GrowthView> {
     const now = await this.#sizes();
     const atMs = this.#options.clock.wallMs();
     const before =
-      this.#records?.findLast((record) => atMs - record.atMs >= DAY_MS) ??
-      this.#records?.find((record) => atMs - record.atMs >= HOUR_MS);
+      this.#records.findLast((record) => atMs - record.atMs >= DAY_MS) ??
+      this.#records.find((record) => atMs - record.atMs >= HOUR_MS);
     if (now === null || before === undefined) return { sinceMs: null, subtrees: null };
     return { sinceMs: before.atMs, subtrees: growthOf(before.sizes, now, (atMs - before.atMs) / DAY_MS) };
   }
 
   /** Resolves when no record is being written. */
   async settled(): Promise<void> {
-    await this.#taking;
+    await this.#recording;
   }
 
   async close(): Promise<void> {
     this.#stop();
-    await this.#taking;
+    await this.#recording;
   }
 
-  async #sample(): Promise<void> {
-    // If the file could not be read at startup, try again. Do not log a failure, because `open` already has.
-    this.#records ??= await readRecords(this.#file, this.#options.log).catch(() => null);
-    if (this.#records === null) return;
+  async #record(): Promise<void> {
+    // Pause until the file can be read, so that its history is continued.
+    if (this.#file.problem === 'unreadable') this.#records = await readRecords(this.#file);
+    if (this.#file.problem === 'unreadable') return;
     const atMs = this.#options.clock.wallMs();
     const last = this.#records.at(-1);
     if (last !== undefined && atMs >= last.atMs && atMs - last.atMs < HOUR_MS) return;
     const sizes = await this.#sizes();
     if (sizes === null) return;
     this.#records = [...thinned(this.#records, atMs), { atMs, sizes }];
-    await replaceFile(this.#file, JSON.stringify({ version: 1, records: this.#records }));
+    await this.#file.save({ records: this.#records });
   }
 
   async #sizes(): Promise<Sizes | null> {
@@ -105,7 +101,7 @@ export class SubtreeGrowth {
     await counts.ready();
     const sizes: Record<string, readonly [number, number]> = {};
     const open = [{ path: '/', nodes: 0 }];
-    for (let taken = 0; taken < SUBTREES; taken += 1) {
+    for (let visited = 0; visited < SUBTREES; visited += 1) {
       const next = open.shift();
       if (next === undefined) break;
       for (const path of counts.largestBelow(next.path, BRANCHES)) {
@@ -118,10 +114,10 @@ export class SubtreeGrowth {
     }
     return sizes;
   }
+}
 
-  #complain(error: unknown): void {
-    this.#options.log(`The sizes of subtrees could not be recorded: ${error}`);
-  }
+async function readRecords(file: JsonFile<typeof schema>): Promise<SizeRecord[]> {
+  return (await file.read().catch(() => null))?.records ?? [];
 }
 
 /** Returns the subtrees that grew, fastest first. */
@@ -168,33 +164,8 @@ function mostNodes(sizes: Sizes, path: string): number {
 function thinned(records: readonly SizeRecord[], nowMs: number): readonly SizeRecord[] {
   const dayOf = ({ atMs }: SizeRecord): number => Math.floor(atMs / DAY_MS);
   return records.filter((record, at) => {
-    if (record.atMs > nowMs || nowMs - record.atMs > KEPT_MS) return false;
+    if (record.atMs > nowMs || nowMs - record.atMs > RETENTION_MS) return false;
     const before = records[at - 1];
     return nowMs - record.atMs <= HOURLY_MS || before === undefined || dayOf(before) !== dayOf(record);
   });
-}
-
-/** Loads the stored size records. A file with invalid content is renamed to `*.unreadable`. */
-async function readRecords(file: string, log: (text: string) => void): Promise<readonly SizeRecord[]> {
-  const text = await readStored(file);
-  if (text === null) return [];
-  try {
-    const { version, records } = JSON.parse(text) as { version?: unknown; records?: unknown };
-    if (version === 1 && Array.isArray(records) && records.every(isRecord)) return records;
-  } catch {
-    // Invalid JSON is handled below, like any other invalid content.
-  }
-  const aside = `${file}.unreadable`;
-  await rename(file, aside);
-  log(`The sizes of subtrees could not be read. They are kept as ${aside}, and recording starts again`);
-  return [];
-}
-
-function isRecord(value: unknown): value is SizeRecord {
-  if (typeof value !== 'object' || value === null || !('atMs' in value) || !('sizes' in value)) return false;
-  const { atMs, sizes } = value;
-  if (typeof atMs !== 'number' || typeof sizes !== 'object' || sizes === null) return false;
-  return Object.values(sizes).every(
-    (size) => Array.isArray(size) && size.length === 2 && size.every((n) => typeof n === 'number'),
-  );
 }

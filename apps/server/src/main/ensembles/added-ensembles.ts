@@ -2,10 +2,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { formatEndpoint, parseConnectString } from '@vivarium/client';
 import type { AddEnsembleBody, AddEnsembleResult, ReachResult } from '@vivarium/contract';
+import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
 import type { ConnectedEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { checkServer } from '../../source/connection/server-check.ts';
-import { StoredFile } from '../../storage/stored-file.ts';
+import { SharedList } from '../../storage/files/shared-list.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
 import { type Pinned, pinnedClients } from './pinned-clients.ts';
@@ -16,19 +17,20 @@ const HOSTS_MAX = 16;
 const RETRY_MS = 30_000;
 
 /** Stored settings of an ensemble that the user added in the browser. Its secrets are never sent to the browser. */
-export interface StoredEnsemble {
-  readonly name: string;
-  readonly title: string;
-  readonly tag: string | null;
-  readonly connect: string;
+const storedEnsemble = Type.Object({
+  name: Type.String(),
+  title: Type.String(),
+  tag: Type.Union([Type.String(), Type.Null()]),
+  connect: Type.String(),
   /** `user:password` for the scheme digest. */
-  readonly login: string | null;
+  login: Type.Union([Type.String(), Type.Null()]),
   /**
    * Certificates as PEM text; null if TLS is not used. `ca` holds the CA certificates, and `own` holds our client
    * certificate with its key. Either string may be empty.
    */
-  readonly tls: { readonly ca: string; readonly own: string } | null;
-}
+  tls: Type.Union([Type.Object({ ca: Type.String(), own: Type.String() }), Type.Null()]),
+});
+export type StoredEnsemble = Static<typeof storedEnsemble>;
 
 export interface AddedEnsemblesOptions {
   readonly server: DashboardServer;
@@ -40,12 +42,12 @@ export interface AddedEnsemblesOptions {
 /** The ensembles that the user added on the page in single-user mode. They are reopened at the next start. */
 export class AddedEnsembles {
   readonly #options: AddedEnsemblesOptions;
-  readonly #file: StoredFile<StoredEnsemble>;
+  readonly #file: SharedList<typeof storedEnsemble>;
   readonly #closing = new AbortController();
 
   constructor(options: AddedEnsemblesOptions) {
     this.#options = options;
-    this.#file = new StoredFile(join(options.dataDir, 'added-ensembles.json'));
+    this.#file = new SharedList(join(options.dataDir, 'added-ensembles.json'), storedEnsemble);
   }
 
   /** Opens all stored ensembles, without waiting for those that cannot be reached. */

@@ -7,6 +7,7 @@ import {
   type AuditRecord,
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
+import { type JsonObject, parseObject } from '../../base/json.ts';
 import { readBack, readOn } from '../files/whole-lines.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { findOutcomes, type Place } from './audit-outcomes.ts';
@@ -16,7 +17,7 @@ import { ChainCheck } from './chain-check.ts';
 /** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
 const PART_BYTES = 33_554_432;
 
-type Line = Readonly<Record<string, unknown>>;
+type Line = JsonObject;
 
 interface Found extends Place {
   readonly line: Line;
@@ -44,7 +45,7 @@ export async function searchAudit(
       const lines = bytes.toString('utf8').split('\n').reverse();
       for (const text of lines) {
         if (!marks.every((mark) => text.includes(mark))) continue;
-        const line = parse(text);
+        const line = parseObject(text);
         if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
         if (line.seq < before && fits(line)) found.push({ seq: line.seq, file, from, line });
         if (found.length > AUDIT_PAGE) return pageOf(files, found, canUndo, found[AUDIT_PAGE - 1]?.line);
@@ -97,7 +98,7 @@ function isOver(base: string, files: readonly string[], file: number, from: stri
 
 function oldestIn(lines: readonly string[]): Line | undefined {
   for (const text of lines.toReversed()) {
-    const line = parse(text);
+    const line = parseObject(text);
     if (typeof line?.seq === 'number') return line;
   }
   return undefined;
@@ -157,13 +158,4 @@ function recordOf(
 
 function textOf(value: unknown): string | null {
   return typeof value === 'string' ? value : null;
-}
-
-function parse(text: string): Line | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Line) : null;
-  } catch {
-    return null;
-  }
 }

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { parseObject } from '../../base/json.ts';
 
 /** Value of `prev` in the first record of the hash chain. */
 export const FIRST_HASH = '0'.repeat(64);
@@ -13,16 +14,14 @@ const NEWLINE = 0x0a;
 export interface Chained {
   readonly seq: number;
   readonly hash: string;
+  /** Format version; missing in version 1. */
+  readonly v?: unknown;
 }
 
 /** Parses a line for its sequence number and hash; null if the line is not an audit record. */
 export function chained(line: string): Chained | null {
-  try {
-    const record = JSON.parse(line) as Partial<Chained> | null;
-    return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as Chained) : null;
-  } catch {
-    return null;
-  }
+  const record: Partial<Chained> | null = parseObject(line);
+  return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as Chained) : null;
 }
 
 /**

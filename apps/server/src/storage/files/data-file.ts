@@ -30,7 +30,7 @@ export function reportProblem(path: string, problem: FileReport['problem'], caus
   const text = {
     unreadable: `cannot be read (${code}). Check its owner and permissions, or move it away`,
     newer: 'was written by a newer Vivarium, and this one cannot read it',
-    damaged: 'is damaged. Restore it from a backup, or move it away',
+    damaged: `is damaged. Restore it from a backup, or move it away. If Vivarium rewrites it, the damaged content is kept as ${asidePath(path)}`,
     cut: 'ends in an incomplete line, which is ignored',
     unwritable: `cannot be written (${code})`,
   }[problem];

@@ -1,6 +1,6 @@
 /** Time for which repeats of a line are only counted, ms. */
 const FOLD_MS = 60_000;
-const LOOK_MS = 5_000;
+const FLUSH_MS = 5_000;
 
 interface Fold {
   readonly sinceMs: number;
@@ -22,7 +22,7 @@ export class FoldedLines {
   constructor(write: (line: string) => void, wallMs: () => number) {
     this.#write = write;
     this.#wallMs = wallMs;
-    this.#timer = setInterval(() => this.#finish(wallMs() - FOLD_MS), LOOK_MS);
+    this.#timer = setInterval(() => this.#finish(wallMs() - FOLD_MS), FLUSH_MS);
     this.#timer.unref();
   }
 

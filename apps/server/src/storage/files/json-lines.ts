@@ -53,7 +53,8 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     const lines = this.#encode(entries);
     return this.enqueue(async () => {
       if (this.#header !== '' && this.problem === 'newer') this.throwProblem();
-      const text = (this.#isLineOpen ? '\n' : '') + (this.#bytes === 0 ? this.#header : '') + lines;
+      const header = this.#bytes === 0 ? this.#header : '';
+      const text = (header || (this.#isLineOpen ? '\n' : '')) + lines;
       const bytes = this.#bytes + Buffer.byteLength(text);
       if (bytes > (this.#format.maxBytes ?? bytes)) return false;
       await makeFolder(dirname(this.path));

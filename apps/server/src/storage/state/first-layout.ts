@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { parseObject } from '../../base/json.ts';
 import type { EnsembleState } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';
 
@@ -89,7 +90,7 @@ async function labelsOf(dataDir: string, ids: ReadonlySet<string>): Promise<Map<
   const files = (await namesIn(dataDir)).filter((name) => /^audit.*\.jsonl$/.test(name));
   for (const file of files) {
     for await (const line of createInterface({ input: createReadStream(join(dataDir, file)) })) {
-      const record = parse(line);
+      const record = parseObject(line);
       if (typeof record?.connection !== 'string') continue;
       for (const id of [record.job, `w${record.seq}`])
         if (typeof id === 'string' && ids.has(id)) labels.set(id, record.connection);
@@ -101,18 +102,9 @@ async function labelsOf(dataDir: string, ids: ReadonlySet<string>): Promise<Map<
 /** Returns the id of the uploaded file that a stored job refers to; null if the job has no upload. */
 async function uploadOf(jobFile: string): Promise<string | null> {
   const text = await readFile(jobFile, 'utf8').catch(() => '');
-  const { spec } = (parse(text) ?? {}) as { spec?: { body?: { upload?: unknown } } };
+  const { spec } = (parseObject(text) ?? {}) as { spec?: { body?: { upload?: unknown } } };
   const upload = spec?.body?.upload;
   return typeof upload === 'string' ? upload : null;
-}
-
-function parse(text: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : null;
-  } catch {
-    return null;
-  }
 }
 
 const idOf = (name: string): string => name.replace(/\.jsonl$/, '');

@@ -5,6 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
 import Type, { type Static } from 'typebox';
 import { fits } from '../../base/fits.ts';
+import { parseObject } from '../../base/json.ts';
 import { isRunning, processSpace, processStart } from './process-start.ts';
 
 export const LOCK_FILE = 'vivarium.lock';
@@ -54,7 +55,7 @@ export class FolderLock {
    * Locks a data folder. `silentMs` is how long a lock file must go untouched to count as stale.
    * @throws StartError while another process uses the folder; nothing in it has changed then
    */
-  static async take(dataDir: string, silentMs = SILENT_MS): Promise<FolderLock> {
+  static async acquire(dataDir: string, silentMs = SILENT_MS): Promise<FolderLock> {
     const file = join(dataDir, LOCK_FILE);
     const { pid } = process;
     const start = await processStart(pid);
@@ -66,7 +67,7 @@ export class FolderLock {
       try {
         await write(own, holder);
         if (before === 'none') {
-          if (await takeFree(own, file)) break;
+          if (await createLock(own, file)) break;
           continue;
         }
         // Two processes may have found the same stale lock. The last one to replace the file gets the lock; the other
@@ -104,11 +105,10 @@ export class FolderLock {
 /** Reads a lock file: 'none' if it is missing, null if it is unreadable (incomplete, or from a newer release). */
 async function readHolder(file: string): Promise<Holder | null | 'none'> {
   try {
-    const value: unknown = JSON.parse(await readFile(file, 'utf8'));
+    const value = parseObject(await readFile(file, 'utf8'));
     return fits(holderShape, value) ? value : null;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'none';
-    if (error instanceof SyntaxError) return null;
     throw error;
   }
 }
@@ -118,7 +118,7 @@ async function write(file: string, holder: Holder): Promise<void> {
 }
 
 /** Creates the lock file from the prepared file `own`; returns false if another process created it first. */
-async function takeFree(own: string, file: string): Promise<boolean> {
+async function createLock(own: string, file: string): Promise<boolean> {
   try {
     await link(own, file);
     return true;

@@ -1,11 +1,7 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type SafeMode, safeMode } from '@vivarium/contract';
 import Type from 'typebox';
-import { fits } from '../../base/fits.ts';
-import { replaceFile } from '../files/replace-file.ts';
-
-export const GUARD_VERSION = 2;
+import { JsonFile } from '../files/json-file.ts';
 
 /** Safe mode and protected paths that users chose for one ensemble. The paths include any chroot. */
 export interface GuardChoice {
@@ -14,14 +10,13 @@ export interface GuardChoice {
   readonly prefixes: readonly string[];
 }
 
-/** Fallback for an unreadable guard file: block all writes, because the chosen safe mode is unknown. */
-const UNREADABLE: GuardChoice = { mode: 'locked', prefixes: [] };
+/** Fallback for a damaged guard file: block all writes, because the chosen safe mode is unknown. */
+const LOCKED: GuardChoice = { mode: 'locked', prefixes: [] };
 const STRICTNESS: readonly (SafeMode | null)[] = [null, 'open', 'review', 'locked'];
 
-const choiceShape = Type.Object({
-  mode: Type.Union([safeMode, Type.Null()]),
-  prefixes: Type.Array(Type.String()),
-});
+const choiceShape = Type.Unsafe<GuardChoice>(
+  Type.Object({ mode: Type.Union([safeMode, Type.Null()]), prefixes: Type.Array(Type.String()) }),
+);
 /** Version 1 had one file for all ensembles, with their connect strings as labels. */
 const firstShape = Type.Array(
   Type.Object({ connection: Type.String(), mode: safeMode, prefixes: Type.Array(Type.String()) }),
@@ -39,18 +34,18 @@ export function mergeChoices(choices: readonly GuardChoice[]): GuardChoice {
   };
 }
 
-/**
- * Reads the stored guard settings; null if the file is missing. Invalid content yields the mode `locked`.
- * @throws any other file system error
- */
-export async function readGuard(file: string): Promise<GuardChoice | null> {
-  const value = await readJson(file);
-  if (value === undefined) return null;
-  return fits(choiceShape, value) ? { mode: value.mode, prefixes: value.prefixes } : UNREADABLE;
-}
+/** The `guard.json` of one ensemble. */
+export class GuardFile extends JsonFile<typeof choiceShape> {
+  constructor(path: string) {
+    super(path, { version: 2, schema: choiceShape });
+  }
 
-export function writeGuard(file: string, { mode, prefixes }: GuardChoice): Promise<void> {
-  return replaceFile(file, JSON.stringify({ version: GUARD_VERSION, mode, prefixes }));
+  /** Returns null if the file is missing, and the mode `locked` if it is damaged. @throws StartError if unreadable */
+  override async read(): Promise<GuardChoice | null> {
+    const choice = await super.read();
+    if (this.problem !== null) return LOCKED;
+    return choice && { mode: choice.mode, prefixes: choice.prefixes };
+  }
 }
 
 /**
@@ -61,23 +56,7 @@ export async function firstGuard(
   dataDir: string,
   isMine: (label: string) => boolean,
 ): Promise<GuardChoice[]> {
-  const value = await readJson(join(dataDir, 'guard.json'));
-  if (value === undefined) return [];
-  return fits(firstShape, value) ? value.filter(({ connection }) => isMine(connection)) : [UNREADABLE];
-}
-
-/** Parses a JSON file. Returns undefined if the file is missing, and null if it is not valid JSON. */
-async function readJson(file: string): Promise<unknown> {
-  let text: string;
-  try {
-    text = await readFile(file, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const file = new JsonFile(join(dataDir, 'guard.json'), { version: 1, schema: firstShape });
+  const choices = (await file.read()) ?? [];
+  return file.problem === null ? choices.filter(({ connection }) => isMine(connection)) : [LOCKED];
 }

@@ -1,8 +1,7 @@
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import Type, { type Static } from 'typebox';
-import { fits } from '../../base/fits.ts';
-import { replaceFile } from '../files/replace-file.ts';
+import { JsonFile } from '../files/json-file.ts';
 import {
   EMBEDDED_NAME,
   ENSEMBLES,
@@ -11,11 +10,9 @@ import {
   NAME,
   stateOf,
 } from './ensemble-state.ts';
-import { firstGuard, mergeChoices, readGuard, writeGuard } from './guard-file.ts';
+import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, type Fit, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
 
-export const ENSEMBLE_FILE = 'ensemble.json';
-export const ENSEMBLE_VERSION = 1;
 const HOSTS_MAX = 64;
 
 const knownShape = Type.Object({
@@ -32,6 +29,11 @@ const knownShape = Type.Object({
   trees: Type.Array(treeFacts),
 });
 type Known = Static<typeof knownShape>;
+
+/** Returns the file that describes the ensemble whose folder is `dir`. */
+export function ensembleFile(dir: string): JsonFile<typeof knownShape> {
+  return new JsonFile(join(dir, 'ensemble.json'), { version: 1, schema: knownShape, indent: 1 });
+}
 
 /** Observed properties of an ensemble that runs elsewhere. */
 export interface Sighting {
@@ -55,11 +57,11 @@ export interface Recognised {
 export class KnownEnsembles {
   readonly #dataDir: string;
   readonly #wallMs: () => number;
-  readonly #known: Map<string, Known>;
+  readonly #known = new Map<string, Known>();
+  readonly #files = new Map<string, JsonFile<typeof knownShape>>();
 
-  private constructor(dataDir: string, known: Map<string, Known>, wallMs: () => number) {
+  private constructor(dataDir: string, wallMs: () => number) {
     this.#dataDir = dataDir;
-    this.#known = known;
     this.#wallMs = wallMs;
   }
 
@@ -68,10 +70,9 @@ export class KnownEnsembles {
       if (error.code === 'ENOENT') return [];
       throw error;
     });
-    const known = new Map<string, Known>();
-    for (const name of names.filter((each) => NAME.test(each)))
-      known.set(name, await readKnown(dataDir, name));
-    return new KnownEnsembles(dataDir, known, wallMs);
+    const ensembles = new KnownEnsembles(dataDir, wallMs);
+    for (const name of names.filter((each) => NAME.test(each))) await ensembles.#load(name);
+    return ensembles;
   }
 
   /** Returns the stored state of the embedded ensemble, whose members run in this process. */
@@ -123,7 +124,7 @@ export class KnownEnsembles {
       const [like] = related;
       if (like !== undefined && name === undefined) note = noteOf(chosen, like.known, like.fit);
     }
-    await this.#saw(chosen, addresses, isContradicted ? null : tree);
+    await this.#update(chosen, addresses, isContradicted ? null : tree);
     return { state: stateOf(this.#dataDir, chosen, root), note };
   }
 
@@ -147,8 +148,8 @@ export class KnownEnsembles {
    * Stores the fingerprint of an ensemble's tree (path, czxid and ctime of its top-level znodes), so that the ensemble
    * can be recognized later.
    */
-  async saw(name: string, tree: TreeSight): Promise<void> {
-    await this.#saw(name, [], tree);
+  async recordTree(name: string, tree: TreeSight): Promise<void> {
+    await this.#update(name, [], tree);
   }
 
   /** Formats an ensemble's name and hosts for use in a message. */
@@ -162,11 +163,11 @@ export class KnownEnsembles {
     return [...this.#known.keys()];
   }
 
-  async #saw(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
+  async #update(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
     const known = this.#known.get(name);
     if (known === undefined) return;
     const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
-    await this.#keep({
+    await this.#store({
       name,
       hosts: [...new Set([...addresses, ...known.hosts])].slice(0, HOSTS_MAX),
       seenAtMs: this.#wallMs(),
@@ -186,7 +187,7 @@ export class KnownEnsembles {
     const dir = ensembleFolder(this.#dataDir, name);
     await mkdir(dir, { recursive: true, mode: 0o700 });
     const guards = await Promise.all(
-      related.map((each) => readGuard(join(ensembleFolder(this.#dataDir, each), 'guard.json'))),
+      related.map((each) => new GuardFile(join(ensembleFolder(this.#dataDir, each), 'guard.json')).read()),
     );
     const choices = [
       ...guards.filter((guard) => guard !== null),
@@ -194,36 +195,32 @@ export class KnownEnsembles {
     ];
     // Write the guard settings before registering the ensemble, so that a crash in between cannot leave the ensemble
     // unprotected.
-    if (choices.length > 0) await writeGuard(join(dir, 'guard.json'), mergeChoices(choices));
-    await this.#keep({ name, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
+    if (choices.length > 0) await new GuardFile(join(dir, 'guard.json')).write(mergeChoices(choices));
+    await this.#store({ name, hosts: [...hosts], seenAtMs: this.#wallMs(), trees: [] });
   }
 
-  async #keep(known: Known): Promise<void> {
+  /**
+   * Without a usable file, the description is empty. This keeps the name reserved, so that no other ensemble inherits
+   * the data stored under it.
+   */
+  async #load(name: string): Promise<void> {
+    const file = ensembleFile(ensembleFolder(this.#dataDir, name));
+    const stored = await file.read().catch(() => null);
+    this.#files.set(name, file);
+    this.#known.set(name, { hosts: [], seenAtMs: 0, trees: [], ...stored, name });
+  }
+
+  async #store(known: Known): Promise<void> {
+    const file = this.#files.get(known.name) ?? ensembleFile(ensembleFolder(this.#dataDir, known.name));
+    this.#files.set(known.name, file);
     this.#known.set(known.name, known);
-    const file = join(ensembleFolder(this.#dataDir, known.name), ENSEMBLE_FILE);
-    await replaceFile(file, `${JSON.stringify({ version: ENSEMBLE_VERSION, ...known }, null, 1)}\n`);
+    if (file.problem !== 'unreadable') await file.write(known);
   }
 
   #freeName(): string {
     let number = 1;
     while (this.#known.has(`ensemble-${number}`)) number += 1;
     return `ensemble-${number}`;
-  }
-}
-
-/**
- * Reads the stored description of an ensemble. If the file is unreadable, returns an empty description. This keeps the
- * name reserved, so that no other ensemble inherits the data stored under it.
- */
-async function readKnown(dataDir: string, name: string): Promise<Known> {
-  const blank = { name, hosts: [], seenAtMs: 0, trees: [] };
-  try {
-    const value: unknown = JSON.parse(
-      await readFile(join(ensembleFolder(dataDir, name), ENSEMBLE_FILE), 'utf8'),
-    );
-    return fits(knownShape, value) ? { ...value, name } : blank;
-  } catch {
-    return blank;
   }
 }
 

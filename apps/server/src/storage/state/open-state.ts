@@ -1,7 +1,12 @@
-import { formatEndpoint, ZooKeeperError } from '@vivarium/client';
+import {
+  type Endpoint,
+  formatEndpoint,
+  type ZooKeeper,
+  ZooKeeperError,
+  type ZooKeeperOptions,
+} from '@vivarium/client';
 import { StartError } from '@vivarium/host';
 import { ErrorCode } from '@vivarium/jute';
-import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { EMBEDDED_NAME, type EnsembleState, NAME } from './ensemble-state.ts';
 import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
@@ -9,13 +14,20 @@ import { TreeCheck } from './tree-check.ts';
 import { readTreeFacts, type TreeSight } from './tree-facts.ts';
 
 /** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
-const LOOK_MS = 2_000;
+const READ_TIMEOUT_MS = 2_000;
 
 export interface OpenedState {
   readonly state: EnsembleState;
   readonly known: KnownEnsembles;
   /** Checks for each new session that the servers still hold the same znode tree; null for the embedded ensemble. */
   readonly check: TreeCheck | null;
+}
+
+/** Creates clients for the servers of an ensemble. */
+interface ClientFactory {
+  readonly servers: readonly Endpoint[];
+  readonly chroot: string;
+  open(options: ZooKeeperOptions): ZooKeeper;
 }
 
 export interface StateOptions {
@@ -41,7 +53,7 @@ export async function openEmbeddedState(options: StateOptions): Promise<OpenedSt
  */
 export async function openConnectedState(
   options: StateOptions,
-  clients: EnsembleClients,
+  clients: ClientFactory,
   name?: string,
 ): Promise<OpenedState> {
   if (name !== undefined && (name === EMBEDDED_NAME || !NAME.test(name)))
@@ -51,7 +63,7 @@ export async function openConnectedState(
   const known = await openKnown(options);
   const hosts = clients.servers.map(formatEndpoint);
   const root = clients.chroot || '/';
-  const tree = await lookAt(clients, root);
+  const tree = await connectAndRead(clients, root);
   const { state, note } = await known.recognise({
     hosts,
     root,
@@ -77,7 +89,7 @@ function checkOf(known: KnownEnsembles, state: EnsembleState): TreeCheck {
   return new TreeCheck({
     root: state.root,
     known: known.factsOf(state),
-    keep: (sight) => known.saw(state.name, sight),
+    store: (sight) => known.recordTree(state.name, sight),
   });
 }
 
@@ -88,8 +100,8 @@ async function openKnown({ dataDir, log }: StateOptions): Promise<KnownEnsembles
 }
 
 /** Connects and reads the facts that identify the znode tree (see `treeFacts`). Null if no server answers. */
-async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight | null> {
-  const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: LOOK_MS });
+async function connectAndRead(clients: ClientFactory, root: string): Promise<TreeSight | null> {
+  const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: READ_TIMEOUT_MS });
   // Stop waiting once every server has failed, so that the page can show the reason.
   const failed = new AbortController();
   let failures = 0;
@@ -98,7 +110,7 @@ async function lookAt(clients: EnsembleClients, root: string): Promise<TreeSight
     if (failures >= clients.servers.length) failed.abort(new ZooKeeperError(ErrorCode.connectionLoss));
   });
   try {
-    await client.connect({ deadlineMs: LOOK_MS, signal: failed.signal });
+    await client.connect({ deadlineMs: READ_TIMEOUT_MS, signal: failed.signal });
     return await readTreeFacts(client, root);
   } catch (error) {
     if (error instanceof ZooKeeperError) return null;

@@ -15,7 +15,7 @@ export interface TreeCheckOptions {
   /** Fingerprint by which the tree is recognized, stored by an earlier check; null if there was no earlier check. */
   readonly known: TreeFacts | null;
   /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
-  readonly keep: (sight: TreeSight) => Promise<void>;
+  readonly store: (sight: TreeSight) => Promise<void>;
 }
 
 interface Doubt {
@@ -163,7 +163,7 @@ export class TreeCheck {
   async #learn(sight: TreeSight): Promise<void> {
     this.#known = sight;
     // If storing fails, the fingerprint stays in memory until this process ends.
-    await this.#options.keep(sight).catch(() => undefined);
+    await this.#options.store(sight).catch(() => undefined);
   }
 
   #settle(doubt: Doubt | null): void {

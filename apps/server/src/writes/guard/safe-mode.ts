@@ -2,7 +2,7 @@ import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } fr
 import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
-import { type GuardChoice, readGuard, strictest, writeGuard } from '../../storage/state/guard-file.ts';
+import { type GuardChoice, GuardFile, strictest } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { type Asker, Unlocks } from './unlocks.ts';
 
@@ -40,12 +40,13 @@ export interface SafeModeOptions {
 export class SafeMode {
   readonly check: TreeCheck | null;
   readonly #options: SafeModeOptions;
+  readonly #file: GuardFile;
   readonly #unlocks: Unlocks;
   #choice: GuardChoice;
-  #saving: Promise<void> = Promise.resolve();
 
-  private constructor(options: SafeModeOptions, choice: GuardChoice) {
+  private constructor(options: SafeModeOptions, file: GuardFile, choice: GuardChoice) {
     this.#options = options;
+    this.#file = file;
     this.#choice = choice;
     this.check = options.check ?? null;
     this.#unlocks = new Unlocks({
@@ -58,10 +59,11 @@ export class SafeMode {
 
   /**
    * Loads the stored safe mode and protected paths. If the file's content is invalid, the mode is `locked`.
-   * @throws the file system's error if the file exists but cannot be read
+   * @throws StartError if the file exists but cannot be read
    */
   static async open(options: SafeModeOptions): Promise<SafeMode> {
-    return new SafeMode(options, (await readGuard(options.file)) ?? { mode: null, prefixes: [] });
+    const file = new GuardFile(options.file);
+    return new SafeMode(options, file, (await file.read()) ?? { mode: null, prefixes: [] });
   }
 
   get #least(): Mode | null {
@@ -178,7 +180,7 @@ export class SafeMode {
 
   async close(): Promise<void> {
     this.#unlocks.endAll();
-    await this.#saving;
+    await this.#file.settled();
   }
 
   #isLocked(asker: Asker): boolean {
@@ -186,11 +188,8 @@ export class SafeMode {
   }
 
   #changed(): Promise<void> {
-    const { file, onChange } = this.#options;
-    onChange(this.view);
-    const choice = this.#choice;
-    this.#saving = this.#saving.catch(() => undefined).then(() => writeGuard(file, choice));
-    return this.#saving;
+    this.#options.onChange(this.view);
+    return this.#file.write(this.#choice);
   }
 }
 

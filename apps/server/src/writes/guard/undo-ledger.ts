@@ -3,11 +3,11 @@ import type { Inverse } from './inverse.ts';
 
 /** The file in which an `UndoLedger` stores a job's undo steps. */
 export interface LedgerFile {
-  /** Undo steps that earlier runs of this job stored, one JSON object per line. */
-  readonly earlier: string;
-  append(text: string): Promise<void>;
-  /** Replaces the stored undo steps with `text`. If `text` is too large, stores nothing and returns null. */
-  replace(text: string): Promise<UndoOffer | null>;
+  /** Undo steps that earlier runs of this job stored. */
+  readonly earlier: readonly Inverse[];
+  append(steps: readonly Inverse[]): Promise<void>;
+  /** Replaces the stored undo steps with `steps`. If they are too large, stores nothing and returns null. */
+  replace(steps: readonly Inverse[]): Promise<UndoOffer | null>;
 }
 
 /**
@@ -21,7 +21,7 @@ export class UndoLedger {
   readonly #file: LedgerFile | null;
   readonly #done: Inverse[] = [];
 
-  /** `file` is null for a job whose undo steps are too large to store. */
+  /** `file` is null for a job whose undo steps are too large to store, or whose earlier steps are damaged. */
   constructor(file: LedgerFile | null) {
     this.#file = file;
   }
@@ -31,7 +31,7 @@ export class UndoLedger {
    * that the job continues.
    */
   async plan(inverses: readonly Inverse[]): Promise<void> {
-    if (inverses.length > 0) await this.#file?.append(linesOf(inverses)).catch(() => undefined);
+    if (inverses.length > 0) await this.#file?.append(inverses).catch(() => undefined);
   }
 
   /** Records that a write of the job has completed. `inverse` is the write that would undo it. */
@@ -41,11 +41,6 @@ export class UndoLedger {
 
   async close(): Promise<UndoOffer | null> {
     if (this.#file === null) return null;
-    return this.#file.replace(this.#file.earlier + linesOf(this.#done)).catch(() => null);
+    return this.#file.replace([...this.#file.earlier, ...this.#done]).catch(() => null);
   }
-}
-
-/** Serializes undo steps as JSON, one per line, in the order of the writes that they would undo. */
-export function linesOf(inverses: readonly Inverse[]): string {
-  return inverses.map((each) => `${JSON.stringify(each)}\n`).join('');
 }

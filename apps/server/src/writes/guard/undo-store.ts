@@ -1,13 +1,10 @@
-import { appendFile, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNDO_BYTES_MAX, UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
 import { FaultError, refuse } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
-import { makeFolder } from '../../storage/files/make-folder.ts';
-import { isNewer } from '../../storage/files/refuse-newer.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
+import { JsonLines } from '../../storage/files/json-lines.ts';
 import { type Inverse, inverse } from './inverse.ts';
-import { linesOf, UndoLedger } from './undo-ledger.ts';
+import { UndoLedger } from './undo-ledger.ts';
 
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 const STORE_BYTES_MAX = 268_435_456;
@@ -17,9 +14,9 @@ const STORE_BYTES_MAX = 268_435_456;
  */
 const BYTES_MAX = 2 * UNDO_BYTES_MAX;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
-/** Format version, written in each file's header line. Version 1 files differ only in having no header. */
-const VERSION = 2;
-const HEAD = `${JSON.stringify({ format: 'vivarium-undo', version: VERSION })}\n`;
+/** Version 1 files differ only in having no header line. */
+const FORMAT = { header: 'vivarium-undo', version: 2, schema: inverse, maxBytes: BYTES_MAX };
+type UndoFile = JsonLines<typeof inverse>;
 
 /** Stores undo steps on disk, keyed by job id or, for a single write, by `w` plus its audit sequence number. */
 export class UndoStore {
@@ -27,20 +24,20 @@ export class UndoStore {
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
   /** File size in bytes for each undo id, oldest first. */
-  readonly #kept: Map<string, number>;
+  readonly #sizes: Map<string, number>;
   #bytes = 0;
 
   private constructor(
     dir: string,
-    kept: Map<string, number>,
+    sizes: Map<string, number>,
     wallMs: () => number,
     missing: (id: string) => FaultError,
   ) {
     this.#dir = dir;
     this.#missing = missing;
-    this.#kept = kept;
+    this.#sizes = sizes;
     this.#wallMs = wallMs;
-    for (const bytes of kept.values()) this.#bytes += bytes;
+    for (const bytes of sizes.values()) this.#bytes += bytes;
   }
 
   /** @param missing creates the error for an unknown id */
@@ -62,7 +59,7 @@ export class UndoStore {
   }
 
   has(id: string): boolean {
-    return this.#kept.has(id);
+    return this.#sizes.has(id);
   }
 
   /**
@@ -70,7 +67,9 @@ export class UndoStore {
    * there are no steps or they are too large.
    */
   async keep(id: string, inverses: readonly Inverse[]): Promise<UndoOffer | null> {
-    return this.#replace(id, linesOf(inverses));
+    const file = this.#file(id);
+    if (this.has(id)) await file.read();
+    return this.#replace(id, file, inverses);
   }
 
   /**
@@ -79,56 +78,40 @@ export class UndoStore {
    */
   async begin(id: string, isKept = true): Promise<UndoLedger> {
     if (!isKept) return new UndoLedger(null);
-    const earlier = this.has(id) ? await this.#wholeLines(id) : '';
+    const file = this.#file(id);
+    const earlier = this.has(id) ? await file.read() : [];
+    if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
+    // A rewrite would remove the damaged lines, and the remaining steps would then look complete.
+    if (file.problem === 'damaged') return new UndoLedger(null);
+    // Remove a line that a crash left incomplete. Its write was never sent.
+    if (file.problem === 'cut') await file.replace(earlier);
     return new UndoLedger({
       earlier,
-      append: (text) => this.#append(id, text),
-      replace: (text) => this.#replace(id, text),
+      append: async (steps) => {
+        if (await file.append(steps)) this.#setSize(id, file.bytes);
+      },
+      replace: (steps) => this.#replace(id, file, steps),
     });
   }
 
-  /**
-   * Returns the stored lines. If a crash left the last line incomplete, removes that line, so that new text is not
-   * appended to it.
-   */
-  async #wholeLines(id: string): Promise<string> {
-    const text = await readFile(this.#file(id), 'utf8');
-    const whole = text.slice(0, text.lastIndexOf('\n') + 1);
-    if (whole !== text) {
-      await replaceFile(this.#file(id), whole);
-      this.#note(id, whole.length);
-    }
-    return withoutHead(whole);
-  }
-
-  async #append(id: string, text: string): Promise<void> {
-    const before = this.#kept.get(id) ?? 0;
-    const added = before === 0 ? HEAD + text : text;
-    const bytes = before + added.length;
-    if (bytes > BYTES_MAX) return;
-    if (before === 0) await makeFolder(this.#dir);
-    await appendFile(this.#file(id), added, { mode: 0o600 });
-    this.#note(id, bytes);
-  }
-
-  async #replace(id: string, text: string): Promise<UndoOffer | null> {
-    if (text === '' || text.length > BYTES_MAX) {
+  async #replace(id: string, file: UndoFile, steps: readonly Inverse[]): Promise<UndoOffer | null> {
+    if (file.problem === 'newer') return null;
+    if (steps.length === 0 || !(await file.replace(steps))) {
       await this.forget(id);
       return null;
     }
-    await replaceFile(this.#file(id), HEAD + text);
-    this.#note(id, HEAD.length + text.length);
+    this.#setSize(id, file.bytes);
     await this.#makeRoom();
-    return this.offer(id, text.split('\n').length - 1);
+    return this.offer(id, steps.length);
   }
 
-  #note(id: string, bytes: number): void {
-    this.#bytes += bytes - (this.#kept.get(id) ?? 0);
-    this.#kept.set(id, bytes);
+  #setSize(id: string, bytes: number): void {
+    this.#bytes += bytes - (this.#sizes.get(id) ?? 0);
+    this.#sizes.set(id, bytes);
   }
 
-  #file(id: string): string {
-    return join(this.#dir, `${id}.jsonl`);
+  #file(id: string): UndoFile {
+    return new JsonLines(join(this.#dir, `${id}.jsonl`), FORMAT);
   }
 
   offer(id: string, writes: number): UndoOffer {
@@ -142,8 +125,7 @@ export class UndoStore {
   async offerOf(id: string): Promise<UndoOffer | null> {
     if (!this.has(id)) return null;
     try {
-      const { length } = await this.read(id);
-      return length === 0 ? null : this.offer(id, length);
+      return this.offer(id, (await this.read(id)).length);
     } catch (error) {
       if (error instanceof FaultError) return null;
       throw error;
@@ -155,44 +137,26 @@ export class UndoStore {
    * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT
    */
   async read(id: string): Promise<Inverse[]> {
-    if (!this.#kept.has(id)) throw this.#missing(id);
-    const text = withoutHead(await readFile(this.#file(id), 'utf8'));
-    const inverses: Inverse[] = [];
-    // A retried write stores its undo step twice, so drop duplicates. Also drop a partly written last line.
-    const lines = text.slice(0, text.lastIndexOf('\n') + 1).split('\n');
-    for (const line of new Set(lines.reverse())) {
-      if (line === '') continue;
-      const value: unknown = JSON.parse(line);
-      if (!fits(inverse, value)) throw refuse('NOT_UNDOABLE');
-      inverses.push(value);
-    }
-    return inverses;
+    if (!this.#sizes.has(id)) throw this.#missing(id);
+    const file = this.#file(id);
+    const steps = await file.read();
+    if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
+    if (file.problem === 'damaged' || steps.length === 0) throw refuse('NOT_UNDOABLE');
+    // A retried write stores its undo step twice, so drop duplicates.
+    return [...new Map(steps.reverse().map((step) => [JSON.stringify(step), step])).values()];
   }
 
   /** Deletes the undo steps of a job or write, so that it cannot be undone twice. */
   async forget(id: string): Promise<void> {
-    this.#bytes -= this.#kept.get(id) ?? 0;
-    this.#kept.delete(id);
-    await rm(this.#file(id), { force: true });
+    this.#bytes -= this.#sizes.get(id) ?? 0;
+    this.#sizes.delete(id);
+    await rm(this.#file(id).path, { force: true });
   }
 
   async #makeRoom(): Promise<void> {
-    for (const id of this.#kept.keys()) {
+    for (const id of this.#sizes.keys()) {
       if (this.#bytes <= STORE_BYTES_MAX) return;
       await this.forget(id);
     }
   }
-}
-
-/**
- * Removes the first line, which contains the version of the format. Files of version 1 have no such line.
- *
- * @throws NEWER_FORMAT
- */
-function withoutHead(text: string): string {
-  if (!text.startsWith('{"format"')) return text;
-  const end = text.indexOf('\n');
-  if (end === -1) return '';
-  if (isNewer(JSON.parse(text.slice(0, end)), 'version', VERSION)) throw refuse('NEWER_FORMAT');
-  return text.slice(end + 1);
 }

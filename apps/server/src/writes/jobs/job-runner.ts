@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   JOB_ITEMS_PAGE,
@@ -12,7 +12,6 @@ import {
 import { type FaultError, refuse } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
-import { makeFolder } from '../../storage/files/make-folder.ts';
 import { Job, type JobSpec, RESUMABLE } from './job.ts';
 import { readItems, readStoredJob, type StoredJob, writeStoredJob } from './stored-job.ts';
 
@@ -204,7 +203,7 @@ export class JobRunner {
       await this.#options.audit.end([[record, outcome]]).catch(() => undefined);
     }
     this.#running.delete(job.id);
-    await this.#keep(job).catch((error: unknown) => this.#options.log(`job ${job.id}: ${String(error)}`));
+    await this.#keep(job).catch(() => undefined);
     this.#publish(job);
     if (!this.#isClosing) await this.#makeRoom();
   }
@@ -220,18 +219,10 @@ export class JobRunner {
     return audit.beginJob(entry);
   }
 
-  /** Stores jobs one at a time, because two calls at once could write the same file. */
+  /** Stores jobs one at a time, because two calls at once could write the same file. The files report errors. */
   #keep(job: Job): Promise<void> {
     this.#keptAtMs.set(job.id, this.#options.wallMs());
-    const mine = this.#keeping.then(async () => {
-      const dir = this.folder(job.id);
-      await makeFolder(dir);
-      if (job.isOver) {
-        const text = job.items.map((item) => `${JSON.stringify(item)}\n`).join('');
-        await writeFile(join(dir, 'items.jsonl'), text, { mode: 0o600 });
-      }
-      await writeStoredJob(dir, job);
-    });
+    const mine = this.#keeping.then(() => writeStoredJob(this.folder(job.id), job));
     this.#keeping = mine.catch(() => undefined);
     return mine;
   }
@@ -260,7 +251,7 @@ export class JobRunner {
     this.#options.onChange(job.view);
     const keptAtMs = this.#keptAtMs.get(job.id) ?? 0;
     if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;
-    this.#keep(job).catch((error: unknown) => this.#options.log(`job ${job.id}: ${String(error)}`));
+    this.#keep(job).catch(() => undefined);
   }
 }
 

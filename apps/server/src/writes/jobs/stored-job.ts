@@ -1,15 +1,12 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
-import type { TSchema } from 'typebox';
+import Type, { type TSchema } from 'typebox';
 import { faultOf } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
-import { isNewer } from '../../storage/files/refuse-newer.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
-import type { JobSpec } from './job.ts';
-
-/** Format version of a stored job. Version 1 differs only in having no version field. */
-const VERSION = 2;
+import type { JsonObject } from '../../base/json.ts';
+import { JsonFile } from '../../storage/files/json-file.ts';
+import { JsonLines } from '../../storage/files/json-lines.ts';
+import type { Job, JobSpec } from './job.ts';
 
 /** A job as it is stored on disk, so that it survives a server restart. */
 export interface StoredJob {
@@ -38,49 +35,59 @@ const DEFAULTS: Partial<JobView> = {
   undo: null,
 };
 
-export function writeStoredJob(dir: string, { view, spec }: StoredJob): Promise<void> {
-  return replaceFile(join(dir, 'job.json'), JSON.stringify({ version: VERSION, view, spec }));
+/** `spec` is not validated here, because each kind of job validates its own. */
+const schema = Type.Unsafe<StoredJob>(Type.Object({ view: jobView }));
+
+function jobFile(dir: string): JsonFile<typeof schema> {
+  return new JsonFile(join(dir, 'job.json'), {
+    // Version 1 differs only in having no version field.
+    version: 2,
+    schema,
+    migrate: ({ view, spec = null }) => ({ view: knownPart(jobView, view, DEFAULTS), spec }),
+    // A newer job is listed, but cannot be resumed or undone. A damaged one still does not fit the schema.
+    salvage: ({ view }) => ({
+      view: { ...(view as object), fault: faultOf('NEWER_FORMAT'), canResume: false, undo: null },
+      spec: null,
+    }),
+  });
+}
+
+function itemsFile(dir: string): JsonLines<typeof jobItem> {
+  return new JsonLines(join(dir, 'items.jsonl'), {
+    schema: jobItem,
+    migrate: (item) => knownPart(jobItem, item, { detail: null, bytes: null, nodes: null }),
+  });
+}
+
+/** Stores a job, and first its results if it has ended. */
+export async function writeStoredJob(dir: string, job: Job): Promise<void> {
+  if (job.isOver) await itemsFile(dir).replace(job.items);
+  await jobFile(dir).write({ view: job.view, spec: job.spec });
 }
 
 /** Reads the job stored in `dir`; null if none can be read, or if this release does not know the job's kind. */
-export async function readStoredJob(dir: string): Promise<StoredJob | null> {
-  try {
-    const value = JSON.parse(await readFile(join(dir, 'job.json'), 'utf8'));
-    if (isNewer(value, 'version', VERSION)) {
-      const facts = { ...value.view, fault: faultOf('NEWER_FORMAT'), canResume: false, undo: null };
-      const shown = knownPart(jobView, facts, DEFAULTS);
-      return fits(jobView, shown) ? { view: shown, spec: null } : null;
-    }
-    const view = knownPart(jobView, value.view, DEFAULTS);
-    // `spec` is not validated here, because each kind of job validates its own.
-    return fits(jobView, view) ? { view, spec: (value.spec ?? null) as JobSpec | null } : null;
-  } catch {
-    return null;
-  }
+export function readStoredJob(dir: string): Promise<StoredJob | null> {
+  return jobFile(dir)
+    .read()
+    .catch(() => null);
 }
 
-/** Reads the results of a job. Skips a line that a crash left incomplete. */
-export async function readItems(dir: string): Promise<JobItem[]> {
-  const text = await readFile(join(dir, 'items.jsonl'), 'utf8').catch(() => '');
-  return text.split('\n').flatMap((line) => {
-    try {
-      const item = knownPart(jobItem, JSON.parse(line), { detail: null, bytes: null, nodes: null });
-      return fits(jobItem, item) ? [item] : [];
-    } catch {
-      return [];
-    }
-  });
+/** Reads the results of a job, without damaged lines. */
+export function readItems(dir: string): Promise<JobItem[]> {
+  return itemsFile(dir)
+    .read()
+    .catch(() => []);
 }
 
 /** Copies the fields that the schema declares from `value`. Missing or invalid fields are taken from `defaults`. */
 function knownPart(
   { properties }: { readonly properties: Readonly<Record<string, TSchema>> },
-  value: Readonly<Record<string, unknown>>,
-  defaults: Readonly<Record<string, unknown>>,
+  value: unknown,
+  defaults: JsonObject,
 ): unknown {
   return Object.fromEntries(
     Object.entries(properties).map(([name, schema]) => {
-      const part = withoutExtras(schema, value[name]);
+      const part = withoutExtras(schema, (value as JsonObject | null)?.[name]);
       return [name, fits(schema, part) ? part : defaults[name]];
     }),
   );

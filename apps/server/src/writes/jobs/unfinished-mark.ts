@@ -1,11 +1,9 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { ZooKeeper } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
-import { readStored } from '../../storage/files/read-stored.ts';
-import { replaceFile } from '../../storage/files/replace-file.ts';
+import { KeyFile } from '../../storage/files/key-file.ts';
 
 const USER = 'vivarium-unfinished';
-const PASSWORD = /^[0-9a-f]{64}$/;
 const ALL_PERMS = 31;
 
 /**
@@ -28,11 +26,7 @@ export class UnfinishedMark {
    * password to replace this temporary ACL entry with the final ACL on the nodes that still have it.
    */
   static async open(file: string): Promise<UnfinishedMark> {
-    const kept = (await readStored(file)) ?? '';
-    if (PASSWORD.test(kept)) return new UnfinishedMark(kept);
-    const password = randomBytes(32).toString('hex');
-    await replaceFile(file, password);
-    return new UnfinishedMark(password);
+    return new UnfinishedMark(await new KeyFile(file).readOrCreate());
   }
 
   /**

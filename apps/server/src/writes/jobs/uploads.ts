@@ -72,14 +72,15 @@ export class Uploads {
   /**
    * Returns the header line of an uploaded file.
    *
-   * @throws OTHER_ENSEMBLE if the upload belongs to another ensemble; BAD_UPLOAD if it is missing or invalid
+   * @throws OTHER_ENSEMBLE if the upload belongs to another ensemble; BAD_UPLOAD if it is missing or invalid;
+   * NEWER_FORMAT
    */
   async head(id: string): Promise<UploadHead> {
     if (!ID.test(id)) throw refuse('BAD_UPLOAD');
     const path = this.#path(id);
     if (!existsSync(path)) throw this.#missing(id);
     for await (const { bytes } of readOn(path)) {
-      const head = headOf(bytes.toString('utf8', 0, bytes.indexOf('\n') + 1));
+      const head = headOf(path, bytes.toString('utf8', 0, bytes.indexOf('\n') + 1));
       // Convert a file that has no header line: the first release stored uploads unconverted.
       return head ?? (await this.#convert(id, path));
     }

@@ -9,6 +9,8 @@ import {
 import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
+import { parseObject } from '../../base/json.ts';
+import { isNewer, reportProblem } from '../../storage/files/data-file.ts';
 import { cleanText } from './clean-text.ts';
 import type { FormatReader, FoundNode } from './found-node.ts';
 import { inOrder } from './in-order.ts';
@@ -16,13 +18,14 @@ import { Intake, type Slice } from './intake.ts';
 import { aclOf } from './node-line.ts';
 import { readerFor, START_BYTES } from './recognise.ts';
 
+const VERSION = 1;
 const WINDOW_BYTES = 1_048_576;
 const PIECE_BYTES = 262_144;
 
 /** First line of a converted upload. Imports read only this format, whatever the format of the original file. */
 export const uploadHead = Type.Object({
   format: Type.Literal('vivarium-upload'),
-  version: Type.Literal(1),
+  version: Type.Literal(VERSION),
   source: importFormat,
   root: Type.String(),
   nodes: Type.Integer(),
@@ -102,7 +105,7 @@ async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promis
   const root = intake.top();
   const head: UploadHead = {
     format: 'vivarium-upload',
-    version: 1,
+    version: VERSION,
     source,
     root,
     nodes: slices.size,
@@ -153,15 +156,22 @@ function lineOf(value: object): string {
   return `${JSON.stringify(value)}\n`;
 }
 
-/** Parses the first line of a converted upload; null for any other line. */
-export function headOf(line: string): UploadHead | null {
-  const value = parse(line);
-  return fits(uploadHead, value) ? value : null;
+/**
+ * Parses the first line of the stored upload at `path`; null if the upload is not converted yet.
+ * @throws NEWER_FORMAT, BAD_UPLOAD
+ */
+export function headOf(path: string, line: string): UploadHead | null {
+  const head = parseObject(line);
+  if (head !== null && head.format !== 'vivarium-upload') return null;
+  if (fits(uploadHead, head)) return head;
+  const problem = isNewer(head?.version, VERSION) ? 'newer' : 'damaged';
+  reportProblem(path, problem);
+  throw refuse(problem === 'newer' ? 'NEWER_FORMAT' : 'BAD_UPLOAD');
 }
 
 /** Parses a line after the header of a converted upload, which `convertUpload` has already checked. */
 export function uploadLineOf(line: string): UploadLine {
-  const value = parse(line) as NodeLine | { readonly failure: ImportFinding };
+  const value = parseObject(line) as NodeLine | { readonly failure: ImportFinding };
   if ('failure' in value) return value;
   const { path, text, base64, acl, kind, ttlMs = null, implied = false, parent = false } = value;
   const data =
@@ -179,12 +189,4 @@ export function uploadLineOf(line: string): UploadLine {
       hasChildren: parent,
     },
   };
-}
-
-function parse(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
 }

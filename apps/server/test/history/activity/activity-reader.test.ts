@@ -27,7 +27,7 @@ const logs: EventLog[] = [];
 async function opened({ hasTap = true, brokers = [] as readonly bigint[] } = {}) {
   const onFault = (cause: string) => expect.fail(cause);
   const wallMs = () => 3 * DAY_MS;
-  const log = await EventLog.open(directory, wallMs, onFault);
+  const log = await EventLog.open(directory, wallMs);
   logs.push(log);
   const index = await TxnIndex.open({ directory: join(directory, 'index'), wallMs, onFault });
   const aliases = await SessionAliases.open(join(directory, 'alias.key'));

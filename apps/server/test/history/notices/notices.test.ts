@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
@@ -98,5 +98,20 @@ describe('the list of important events', () => {
     const { notices, latest } = await openIn(dataDir, 0);
     expect(latest()).toEqual([]);
     await notices.close();
+  });
+
+  it('shows the events that it understands, and sets the file with the others aside', async () => {
+    const dataDir = await folder();
+    const known = { id: 1, atMs: 0, firstAtMs: 0, count: 1, facts: { what: 'quorumLost' } };
+    const text = JSON.stringify({
+      version: 1,
+      events: [{ ...known, id: 2, facts: { what: 'later' } }, known],
+    });
+    await writeFile(join(dataDir, 'events.json'), text);
+    const { notices, latest } = await openIn(dataDir, 0);
+    expect(latest()).toEqual([known]);
+    notices.add({ what: 'quorumLost' });
+    await notices.close();
+    expect(await readFile(join(dataDir, 'events.json.unreadable'), 'utf8')).toBe(text);
   });
 });

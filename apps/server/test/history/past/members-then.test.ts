@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/event-log.ts';
 import { membersThen } from '../../../src/history/past/members-then.ts';
 
-const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ v: 1, atMs, ...facts });
+const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ atMs, ...facts });
 const EVENTS = [
   event(1_000, { kind: 'leader', name: 'zk-1', epoch: 4 }),
   event(5_000, {

@@ -1,8 +1,9 @@
 import { mkdtemp, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { growthOf, SubtreeGrowth } from '../../../src/history/series/subtree-growth.ts';
+import { onFileProblem } from '../../../src/storage/files/data-file.ts';
 import { SteppedClock } from './stepped-clock.ts';
 
 const HOUR_MS = 3_600_000;
@@ -75,9 +76,11 @@ it('knows nothing without a tap', async () => {
 
 it('sets a file aside that it cannot read', async () => {
   await writeFile(join(dir, 'subtrees.json'), '{"version":1,"records":[{"atMs":"x"}]}');
+  onTestFinished(onFileProblem(dir, ({ message }) => logged.push(message)));
   const growth = await open();
+  await pass(growth, 1);
   await growth.close();
-  expect(logged).toEqual([expect.stringContaining('subtrees.json.unreadable')]);
+  expect(logged).toEqual([expect.stringMatching(/is damaged.*subtrees\.json\.unreadable/)]);
   expect(await readFile(join(dir, 'subtrees.json.unreadable'), 'utf8')).toContain('"x"');
 });
 
@@ -87,6 +90,7 @@ it('keeps the history during a read error, and continues it afterwards', async (
   await writeFile(`${file}.good`, JSON.stringify({ version: 1, records: [first] }));
   // Make the file a symlink to itself. Not even root can read such a link, but a write could still replace it.
   await symlink(file, file);
+  onTestFinished(onFileProblem(dir, ({ message }) => logged.push(message)));
   const growth = await open();
   await pass(growth, 1);
   expect(await readlink(file)).toBe(file);

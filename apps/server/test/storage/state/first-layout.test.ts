@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { moveFirstHistory, moveFirstLayout } from '../../../src/storage/state/first-layout.ts';
-import { readGuard } from '../../../src/storage/state/guard-file.ts';
+import { GuardFile } from '../../../src/storage/state/guard-file.ts';
 import { KnownEnsembles } from '../../../src/storage/state/known-ensembles.ts';
 
 const EMBEDDED = 'local · 3+1 embedded';
@@ -76,8 +76,10 @@ describe('data folder of version 1', () => {
   it('protects an ensemble with the strictest of the choices for its servers, in any order', async () => {
     await writeFirstLayout();
     await move();
-    expect(await readGuard(join(dataDir, 'ensembles/local/guard.json'))).toMatchObject({ mode: 'open' });
-    expect(await readGuard(join(dataDir, 'ensembles/ensemble-1/guard.json'))).toEqual({
+    expect(await new GuardFile(join(dataDir, 'ensembles/local/guard.json')).read()).toMatchObject({
+      mode: 'open',
+    });
+    expect(await new GuardFile(join(dataDir, 'ensembles/ensemble-1/guard.json')).read()).toEqual({
       mode: 'locked',
       prefixes: ['/zookeeper', '/a', '/b'],
     });
@@ -87,7 +89,7 @@ describe('data folder of version 1', () => {
     await write('guard.json', '[{"connection":');
     const known = await move();
     const { state } = await known.recognise({ hosts: ['zk9:2181'], root: '/', tree: null });
-    expect(await readGuard(join(state.dir, 'guard.json'))).toMatchObject({ mode: 'locked' });
+    expect(await new GuardFile(join(state.dir, 'guard.json')).read()).toMatchObject({ mode: 'locked' });
   });
 
   it('is moved completely by the next start after an interruption', async () => {

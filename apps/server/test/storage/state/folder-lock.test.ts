@@ -88,7 +88,7 @@ describe('lock of a data folder', () => {
 
   /** Writes a lock file that nobody holds. It describes this process, except for the fields in `change`. */
   async function leave(change: object): Promise<void> {
-    const lock = await FolderLock.take(dataDir);
+    const lock = await FolderLock.acquire(dataDir);
     const holder = JSON.parse(await readFile(file(), 'utf8'));
     await lock.release();
     await writeFile(file(), JSON.stringify({ ...holder, ...change }));
@@ -100,25 +100,25 @@ describe('lock of a data folder', () => {
     ['a process in another container that has ended', { space: 'another container', pid: 1 }],
   ])('is replaced if it was left by %s', async (_case, change) => {
     await leave(change);
-    await (await FolderLock.take(dataDir, SILENT_MS)).release();
+    await (await FolderLock.acquire(dataDir, SILENT_MS)).release();
   });
 
   it('is replaced if a crash cut its file off', async () => {
     await writeFile(file(), '{"version":1,"pi');
-    await (await FolderLock.take(dataDir, SILENT_MS)).release();
+    await (await FolderLock.acquire(dataDir, SILENT_MS)).release();
   });
 
   it('is respected if its process is not visible, for example in another container', async () => {
-    const lock = await FolderLock.take(dataDir);
+    const lock = await FolderLock.acquire(dataDir);
     const holder = JSON.parse(await readFile(file(), 'utf8'));
     await writeFile(file(), JSON.stringify({ ...holder, space: 'another container' }));
-    await expect(FolderLock.take(dataDir)).rejects.toThrow('in use by process');
+    await expect(FolderLock.acquire(dataDir)).rejects.toThrow('in use by process');
     await lock.release();
   });
 
   it('is acquired by exactly one of several processes that find a dead lock', async () => {
     await leave({ start: '1' });
-    const taken = await Promise.allSettled(Array.from({ length: 8 }, () => FolderLock.take(dataDir)));
+    const taken = await Promise.allSettled(Array.from({ length: 8 }, () => FolderLock.acquire(dataDir)));
     const locks = taken.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
     expect(locks).toHaveLength(1);
     await locks[0]?.release();

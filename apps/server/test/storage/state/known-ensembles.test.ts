@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { readGuard, writeGuard } from '../../../src/storage/state/guard-file.ts';
+import { GuardFile } from '../../../src/storage/state/guard-file.ts';
 import { KnownEnsembles } from '../../../src/storage/state/known-ensembles.ts';
 import { compareTrees, type TreeSight } from '../../../src/storage/state/tree-facts.ts';
 
@@ -103,8 +103,8 @@ describe('ensemble that runs elsewhere', () => {
   it('inherits the protections of its original or its predecessor', async () => {
     await nameOf(['zk1:2181'], tree(100, { app: 10 }));
     const guard = { mode: 'locked', prefixes: ['/app'] } as const;
-    await writeGuard(join(dataDir, 'ensembles/ensemble-1/guard.json'), guard);
+    await new GuardFile(join(dataDir, 'ensembles/ensemble-1/guard.json')).write(guard);
     expect(await nameOf(['zk1:2181'], tree(3, {}))).toBe('ensemble-2');
-    expect(await readGuard(join(dataDir, 'ensembles/ensemble-2/guard.json'))).toEqual(guard);
+    expect(await new GuardFile(join(dataDir, 'ensembles/ensemble-2/guard.json')).read()).toEqual(guard);
   });
 });

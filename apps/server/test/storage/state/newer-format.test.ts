@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
 import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
 import { readStoredJob } from '../../../src/writes/jobs/stored-job.ts';
+import { Uploads } from '../../../src/writes/jobs/uploads.ts';
 
 let dataDir: string;
 
@@ -65,5 +66,17 @@ it('refuses an undo record of a newer format and keeps its file', async () => {
   const store = await UndoStore.open(join(dataDir, 'undo'), () => 0);
   await expect(store.read('w1')).rejects.toThrow('NEWER_FORMAT');
   expect(await store.offerOf('w1')).toBeNull();
+  await expect(store.begin('w1')).rejects.toThrow('NEWER_FORMAT');
+  expect(await store.keep('w1', [])).toBeNull();
+  expect(await readFile(file, 'utf8')).toBe(text);
+});
+
+it.each([
+  ['NEWER_FORMAT', '{"format":"vivarium-upload","version":99}\n{"path":"/a"}\n'],
+  ['BAD_UPLOAD', '{"format":"vivarium-upload","vers\n{"path":"/a"}\n'],
+])('refuses an upload with %s if its header is newer or damaged, and keeps its file', async (code, text) => {
+  const file = await write('uploads/u1.jsonl', text);
+  const uploads = await Uploads.open(join(dataDir, 'uploads'), () => 0);
+  await expect(uploads.head('u1')).rejects.toThrow(code);
   expect(await readFile(file, 'utf8')).toBe(text);
 });

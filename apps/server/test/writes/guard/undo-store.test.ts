@@ -76,6 +76,18 @@ describe('stored inverses of a job', () => {
     },
   );
 
+  it('are refused as a whole if a line in the middle is damaged, also after the job is resumed', async () => {
+    await (await open()).keep('job', [taken('/a')]);
+    await appendFile(join(dir, 'job.jsonl'), `{"op":"del\n${JSON.stringify(taken('/c'))}\n`);
+    const store = await open();
+    expect(await store.offerOf('job')).toBeNull();
+    const ledger = await store.begin('job');
+    await ledger.plan([taken('/d')]);
+    ledger.did(taken('/d'));
+    expect(await ledger.close()).toBeNull();
+    await expect(store.read('job')).rejects.toThrow('NOT_UNDOABLE');
+  });
+
   it('are deleted if no write happened, or if they are too large', async () => {
     const store = await open();
     const ledger = await store.begin('job');

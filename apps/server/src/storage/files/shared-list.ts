@@ -1,14 +1,12 @@
-import { readFileSync, statSync } from 'node:fs';
 import { chown, mkdir, open, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
-import { isNewer } from './files/refuse-newer.ts';
-import { replaceFile } from './files/replace-file.ts';
+import Type, { type Static, type TSchema } from 'typebox';
+import { JsonFile } from './json-file.ts';
 
-const VERSION = 1;
-/** Minimum time between two checks of whether the file has changed, ms. */
-const NOTICED_MS = 1_000;
+/** Minimum time between two reads of the file, ms. */
+const REREAD_MS = 1_000;
 const LOCK_TRIES = 40;
 const LOCK_PAUSE_MS = 50;
 /** A lock file older than this is assumed to belong to a dead process and is removed, ms. */
@@ -18,21 +16,21 @@ const LOCK_MS = 10_000;
  * A list stored as a JSON file in the data folder; only the file's owner can read it. The server and commands like
  * `vivarium account` may change the file concurrently, and each picks up the other's changes.
  */
-export class StoredFile<Entry> {
-  readonly #path: string;
+export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
+  readonly #file;
   #entries: readonly Entry[] = [];
-  #state = '';
   #readAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(path: string) {
-    this.#path = path;
+  constructor(path: string, entry: Schema) {
+    const schema = Type.Unsafe<{ entries: readonly Entry[] }>(Type.Object({ entries: Type.Array(entry) }));
+    this.#file = new JsonFile(path, { version: 1, schema, indent: 1, isRequired: true });
   }
 
-  /** Returns the list, which may be up to a second out of date. @throws StartError if a newer release wrote the file */
+  /** Returns the list, which may be up to a second out of date. @throws StartError if the file cannot be used */
   entries(): readonly Entry[] {
     const nowMs = performance.now();
-    if (nowMs - this.#readAtMs >= NOTICED_MS) {
-      this.#read();
+    if (nowMs - this.#readAtMs >= REREAD_MS) {
+      this.#entries = this.#file.readSync()?.entries ?? [];
       this.#readAtMs = nowMs;
     }
     return this.#entries;
@@ -40,36 +38,19 @@ export class StoredFile<Entry> {
 
   /** Calls `change` with the current list and stores the list that it returns. */
   async change(change: (entries: readonly Entry[]) => readonly Entry[]): Promise<void> {
+    const { path } = this.#file;
     // An account may be made before the first start of the server.
-    await mkdir(dirname(this.#path), { recursive: true, mode: 0o700 });
-    const unlock = await lock(`${this.#path}.lock`);
+    await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+    const unlock = await lock(`${path}.lock`);
     try {
-      this.#read();
-      const entries = change(this.#entries);
-      await replaceFile(this.#path, `${JSON.stringify({ version: VERSION, entries }, null, 1)}\n`);
-      await giveToOwner(this.#path);
+      const entries = change(this.#file.readSync()?.entries ?? []);
+      await this.#file.write({ entries });
+      await giveToOwner(path);
       this.#entries = entries;
-      this.#state = '';
     } finally {
       await unlock();
     }
   }
-
-  #read(): void {
-    const now = statSync(this.#path, { throwIfNoEntry: false });
-    const state = now === undefined ? 'none' : `${now.ino}/${now.mtimeMs}/${now.size}`;
-    if (state === this.#state) return;
-    const stored =
-      now === undefined ? { entries: [] } : (JSON.parse(readFileSync(this.#path, 'utf8')) as Stored<Entry>);
-    if (isNewer(stored, 'version', VERSION))
-      throw new StartError(`${this.#path} was written by a newer Vivarium, and this one cannot read it`);
-    this.#entries = stored.entries;
-    this.#state = state;
-  }
-}
-
-interface Stored<Entry> {
-  readonly entries: readonly Entry[];
 }
 
 /**
