@@ -4,7 +4,15 @@ import css from './diff.module.css';
 import { type DiffLine, diffLines } from './diff-lines.ts';
 
 const CONTEXT_LINES = 3;
+/** Most lines in one element. The browser lays out a full block only when it scrolls into view. */
+const BLOCK_LINES = 200;
 const SIGN = { same: ' ', removed: '−', added: '+' } as const;
+
+interface Block {
+  readonly key: number;
+  readonly kind: DiffLine['kind'] | 'fold';
+  readonly rows: string[];
+}
 
 export interface DiffProps {
   readonly before: string;
@@ -15,7 +23,7 @@ export interface DiffProps {
 
 /** Shows the difference of two texts by line, with unchanged parts shortened. */
 export function Diff({ before, after, beforeLabel, afterLabel }: DiffProps) {
-  const lines = useMemo(() => folded(diffLines(before, after)), [before, after]);
+  const blocks = useMemo(() => blocksOf(diffLines(before, after)), [before, after]);
   return (
     <div className={css.diff}>
       <div className={`label ${css.legend}`}>
@@ -24,17 +32,11 @@ export function Diff({ before, after, beforeLabel, afterLabel }: DiffProps) {
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <pre className={`mono ${css.diffBody}`} tabIndex={0}>
-        {lines.map(({ line, key }) =>
-          line === null ? (
-            <span key={key} className={css.fold}>
-              {'  …\n'}
-            </span>
-          ) : (
-            <span key={key} className={css[line.kind]}>
-              {`${SIGN[line.kind]} ${visibleLine(line.text)}\n`}
-            </span>
-          ),
-        )}
+        {blocks.map(({ key, kind, rows }) => (
+          <span key={key} className={css[kind]} data-full={rows.length === BLOCK_LINES}>
+            {rows.join('')}
+          </span>
+        ))}
       </pre>
     </div>
   );
@@ -45,16 +47,19 @@ function visibleLine(text: string): string {
   return text.split('\t').map(visible).join('\t');
 }
 
-function folded(lines: readonly DiffLine[]): { key: number; line: DiffLine | null }[] {
-  const near = new Set<number>();
-  for (const [index, line] of lines.entries()) {
-    if (line.kind === 'same') continue;
-    for (let at = index - CONTEXT_LINES; at <= index + CONTEXT_LINES; at += 1) near.add(at);
+/** Groups the lines that are shown into blocks of one kind, and replaces the others by folds. */
+function blocksOf(lines: readonly DiffLine[]): Block[] {
+  const blocks: Block[] = [];
+  for (const [index, { kind, text }] of lines.entries()) {
+    const near = lines.slice(Math.max(0, index - CONTEXT_LINES), index + CONTEXT_LINES + 1);
+    const last = blocks.at(-1);
+    if (near.every((line) => line.kind === 'same')) {
+      if (last?.kind !== 'fold') blocks.push({ key: index, kind: 'fold', rows: ['  …\n'] });
+      continue;
+    }
+    const row = `${SIGN[kind]} ${visibleLine(text)}\n`;
+    if (last?.kind === kind && last.rows.length < BLOCK_LINES) last.rows.push(row);
+    else blocks.push({ key: index, kind, rows: [row] });
   }
-  const shown: { key: number; line: DiffLine | null }[] = [];
-  for (const [index, line] of lines.entries()) {
-    if (near.has(index)) shown.push({ key: index, line });
-    else if (shown.at(-1)?.line !== null || shown.length === 0) shown.push({ key: index, line: null });
-  }
-  return shown;
+  return blocks;
 }

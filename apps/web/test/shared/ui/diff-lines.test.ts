@@ -28,4 +28,23 @@ describe('text difference', () => {
       }),
     );
   });
+
+  it('shows two edits that are thousands of lines apart as two changes', () => {
+    const before = Array.from({ length: 5_000 }, (_, at) => (at % 2 === 0 ? `line ${at}` : '},'));
+    const after = before.with(10, 'first').with(4_000, 'second');
+    expect(diffLines(before.join('\n'), after.join('\n')).filter(({ kind }) => kind !== 'same')).toEqual([
+      { kind: 'removed', text: 'line 10' },
+      { kind: 'added', text: 'first' },
+      { kind: 'removed', text: 'line 4000' },
+      { kind: 'added', text: 'second' },
+    ]);
+  });
+
+  // An unbounded search would run for hours on these 1 MB, which have few kinds of lines.
+  it('shows a part that differs too much as replaced, between the equal ends', () => {
+    const half = (line: string): string => `${line}\n`.repeat(250_000);
+    const lines = diffLines(`top\n${half('a')}${half('b')}end`, `top\n${half('b')}${half('a')}end`);
+    const starts = lines.flatMap(({ kind }, at) => (kind === lines[at - 1]?.kind ? [] : [`${kind} ${at}`]));
+    expect(starts).toEqual(['same 0', 'removed 1', 'added 500001', 'same 1000001']);
+  });
 });

@@ -25,4 +25,22 @@ describe('three-way merge', () => {
       }),
     );
   });
+
+  it('merges an edit that lies between two others, which are thousands of lines apart', () => {
+    const base = Array.from({ length: 50_000 }, (_, at) => (at % 2 === 0 ? `line ${at}` : '},'));
+    const mine = base.with(10, 'first').with(40_000, 'second');
+    const { text, overlaps } = merge(base.join('\n'), mine.join('\n'), base.with(2_000, 'theirs').join('\n'));
+    expect(overlaps).toBe(0);
+    expect(text === mine.with(2_000, 'theirs').join('\n')).toBe(true);
+  });
+
+  // An unbounded search would run for hours on these 1 MB, which have few kinds of lines.
+  it('keeps both versions of a text that one side rewrote completely', () => {
+    const half = (line: string): string => `${line}\n`.repeat(250_000);
+    const [base, mine] = [`${half('a')}${half('b')}`, `${half('b')}${half('a')}`];
+    const theirs = `${half('a')}c\n${half('b')}`;
+    const { text, overlaps } = merge(base, mine, theirs);
+    expect(overlaps).toBe(1);
+    expect(text === `<<<<<<< mine\n${mine}=======\n${theirs}>>>>>>> theirs\n`).toBe(true);
+  });
 });
