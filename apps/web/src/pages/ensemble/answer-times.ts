@@ -1,3 +1,5 @@
+import { scaleLinear } from 'd3-scale';
+import { line } from 'd3-shape';
 import { createStore, useStore } from '../../shared/store.ts';
 import { changes } from '../../shared/stores/changes.ts';
 
@@ -41,21 +43,16 @@ export function sparkline(
   widthPx: number,
   heightPx: number,
 ): Sparkline {
-  const stepPx = widthPx / (KEPT - 1);
-  let d = '';
-  let isDown = false;
-  let tip: Sparkline['tip'] = null;
-  for (const [at, ms] of points.entries()) {
-    tip = null;
-    if (ms !== null) {
-      const x = widthPx - (points.length - 1 - at) * stepPx;
-      const y = heightPx - 1 - Math.min(1, ms / topMs) * (heightPx - 2);
-      d += `${isDown ? 'L' : 'M'}${x.toFixed(1)} ${y.toFixed(1)}`;
-      tip = { x, y };
-    }
-    isDown = ms !== null;
-  }
-  return { d, tip };
+  const x = scaleLinear([points.length - KEPT, points.length - 1], [0, widthPx]);
+  const y = scaleLinear([0, topMs], [heightPx - 1, 1]).clamp(true);
+  const path = line<number | null>(
+    (_, at) => x(at),
+    (ms) => y(ms ?? 0),
+  )
+    .defined((ms) => ms !== null)
+    .digits(1);
+  const newest = points.at(-1) ?? null;
+  return { d: path(points) ?? '', tip: newest === null ? null : { x: widthPx, y: y(newest) } };
 }
 
 /** Returns the top of the scale that all sparklines share: the slowest response time, but at least 2 ms. */

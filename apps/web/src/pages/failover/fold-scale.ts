@@ -1,3 +1,5 @@
+import { scaleLinear } from 'd3-scale';
+
 /**
  * The time axis compresses a period without events if the period is longer than `IDLE_MS` and also longer than the
  * fraction `IDLE_SHARE` of the whole recording.
@@ -55,16 +57,10 @@ export function foldScale(
 ): FoldScale {
   const breaksMax = Math.max(1, Math.floor(((x1 - x0) * BREAKS_SHARE) / BREAK_PX));
   const pieces = piecesOf(idleOf(times, from, to, breaksMax), [from, to], [x0, x1]);
-  const at = (tMs: number): number => {
-    const clamped = Math.max(from, Math.min(to, tMs));
-    const piece = pieces.find((each) => clamped <= each.to) ?? (pieces.at(-1) as Piece);
-    return piece.x + (piece.width * (clamped - piece.from)) / Math.max(1e-9, piece.to - piece.from);
-  };
-  const invert = (x: number): number => {
-    const clamped = Math.max(x0, Math.min(x1, x));
-    const piece = pieces.find((each) => clamped <= each.x + each.width) ?? (pieces.at(-1) as Piece);
-    return piece.from + ((clamped - piece.x) * (piece.to - piece.from)) / Math.max(1e-9, piece.width);
-  };
+  const at = scaleLinear(
+    [from, ...pieces.map((piece) => piece.to)],
+    [x0, ...pieces.map(({ x, width }) => x + width)],
+  ).clamp(true);
   const breaks = pieces
     .filter(({ isBreak }) => isBreak)
     .map((piece) => ({ fromTMs: piece.from, toTMs: piece.to, x: piece.x + piece.width / 2 }));
@@ -86,7 +82,7 @@ export function foldScale(
       return true;
     });
   };
-  return Object.assign(at, { invert, breaks, ticks });
+  return Object.assign((tMs: number) => at(tMs), { invert: at.invert, breaks, ticks });
 }
 
 /** Returns the idle periods to compress, in chronological order. If there are more than `most`, keeps the longest. */

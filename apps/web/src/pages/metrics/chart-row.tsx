@@ -1,10 +1,11 @@
 import type { MemberSeries } from '@vivarium/contract';
+import { scaleLinear } from 'd3-scale';
 import { type PointerEvent, useMemo } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { shortNames } from '../../shared/member/short-names.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { Chart, Line } from './charts.ts';
-import { type Area, xOf, yOf } from './curve.ts';
+import { type Area, stepScale, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
 import css from './metrics.module.css';
@@ -47,15 +48,14 @@ export function ChartRow(props: ChartRowProps) {
   );
   const { lines, kind } = chart;
   const silent = useMemo(() => silentSteps(lines, members), [lines, members]);
-  const xOfMs = useMemo(
-    () => (ms: number) => area.left + ((ms - fromMs) / (toMs - fromMs)) * (area.right - area.left),
-    [area, fromMs, toMs],
-  );
-  const msAt = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): number => {
-    const share = (clientX - currentTarget.getBoundingClientRect().left - SCALE_PX) / (width - SCALE_PX);
-    return fromMs + Math.min(1, Math.max(0, share)) * (toMs - fromMs);
-  };
-  const x = xOf(step, count, area);
+  const xOfMs = useMemo(() => scaleLinear([fromMs, toMs], [area.left, area.right]), [area, fromMs, toMs]);
+  const msAt = ({ clientX, currentTarget }: PointerEvent<HTMLElement>): number =>
+    xOfMs
+      .copy()
+      .clamp(true)
+      .invert(clientX - currentTarget.getBoundingClientRect().left);
+  const x = stepScale(count, area)(step);
+  const y = yScale(scale, area);
   const { selected } = hand;
   const name = mt(`chart.${kind.name}`);
   return (
@@ -94,12 +94,12 @@ export function ChartRow(props: ChartRowProps) {
                 className={css.dot}
                 r={3.5}
                 cx={x}
-                cy={yOf(value, scale, area)}
+                cy={y(value)}
                 fill={strokeOf(at, lines.length === 1).stroke}
               />
             );
           })}
-          <Tag {...{ lines, step, x }} yOfValue={(value) => yOf(value, scale, area)} />
+          <Tag {...{ lines, step, x }} yOfValue={y} />
         </svg>
       </div>
       {lines.length === 1 ? (

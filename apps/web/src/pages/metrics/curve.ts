@@ -1,3 +1,5 @@
+import { type ScaleLinear, scaleLinear } from 'd3-scale';
+import { area as areaShape } from 'd3-shape';
 import type { Line } from './charts.ts';
 import type { Scale } from './scale.ts';
 
@@ -9,57 +11,34 @@ export interface Area {
   readonly bottom: number;
 }
 
-export function yOf(value: number, { low, high }: Scale, { top, bottom }: Area): number {
-  const share = (value - low) / (high - low || 1);
-  return bottom - Math.min(1, Math.max(0, share)) * (bottom - top);
+/** Returns the function from a value to its y coordinate, px. */
+export function yScale({ low, high }: Scale, { top, bottom }: Area): ScaleLinear<number, number> {
+  return scaleLinear([low, high], [bottom, top]).clamp(true);
 }
 
-/** Returns the x coordinate of the middle of a time step, px. */
-export function xOf(step: number, count: number, { left, right }: Area): number {
-  return left + ((step + 0.5) / Math.max(1, count)) * (right - left);
+/** Returns the function from a time step to the x coordinate of its middle, px. */
+export function stepScale(count: number, { left, right }: Area): ScaleLinear<number, number> {
+  return scaleLinear([-0.5, Math.max(1, count) - 0.5], [left, right]);
 }
 
 /**
- * Splits a chart line into segments, each a list of time step indexes. A segment ends only where the member did not
- * answer. It continues where the member merely omitted the metric because nothing happened.
+ * Returns the SVG paths of a chart line and of the filled area below it. The line breaks only where the member did not
+ * answer. It continues where the member merely omitted the metric because nothing happened. An isolated value is a
+ * closed path without length, which a round line cap draws as a dot.
  */
-export function partsOf({ values, answered }: Pick<Line, 'values' | 'answered'>): readonly number[][] {
-  const parts: number[][] = [];
-  let isOpen = false;
-  for (const [step, value] of values.entries()) {
-    if (value === null) {
-      if ((answered[step] ?? null) === null) isOpen = false;
-      continue;
-    }
-    if (!isOpen) parts.push([]);
-    parts.at(-1)?.push(step);
-    isOpen = true;
-  }
-  return parts;
-}
-
-/** Returns the SVG path of a chart line. An isolated value is drawn as a dot. */
-export function curveOf(line: Line, scale: Scale, area: Area): string {
-  const count = line.values.length;
-  const point = (step: number) =>
-    `${xOf(step, count, area).toFixed(1)} ${yOf(line.values[step] ?? 0, scale, area).toFixed(1)}`;
-  return partsOf(line)
-    .map((steps) => (steps.length === 1 ? `M${point(steps[0] ?? 0)}h.1` : `M${steps.map(point).join('L')}`))
-    .join('');
-}
-
-/** Returns the SVG path of the filled area below a chart line. */
-export function groundOf(line: Line, scale: Scale, area: Area): string {
-  const count = line.values.length;
-  const point = (step: number) =>
-    `${xOf(step, count, area).toFixed(1)} ${yOf(line.values[step] ?? 0, scale, area).toFixed(1)}`;
-  return partsOf(line)
-    .filter((steps) => steps.length > 1)
-    .map((steps) => {
-      const [first = 0] = steps;
-      return `M${xOf(first, count, area).toFixed(1)} ${area.bottom}L${steps.map(point).join('L')}V${area.bottom}z`;
-    })
-    .join('');
+export function pathsOf(
+  { values, answered }: Pick<Line, 'values' | 'answered'>,
+  scale: Scale,
+  area: Area,
+): { readonly curve: string; readonly ground: string } {
+  const steps = [...values.keys()].filter(
+    (step) => values[step] !== null || (answered[step] ?? null) === null,
+  );
+  const [x, y] = [stepScale(values.length, area), yScale(scale, area)];
+  const ground = areaShape<number>(x, area.bottom, (step) => y(values[step] ?? 0))
+    .defined((step) => values[step] !== null)
+    .digits(1);
+  return { curve: ground.lineY1().digits(1)(steps) ?? '', ground: ground(steps) ?? '' };
 }
 
 /** Merges consecutive indexes into `[from, until]` ranges; `until` is exclusive. */

@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import type { Chart } from './charts.ts';
-import { type Area, curveOf, groundOf, runsOf, yOf } from './curve.ts';
+import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
 import css from './metrics.module.css';
@@ -40,7 +40,8 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
   const { left, right, top, bottom } = area;
   const isAlone = lines.length === 1;
   const stepPx = (right - left) / Math.max(1, count);
-  const limitY = limit !== null && limit <= scale.high ? yOf(limit, scale, area) : null;
+  const y = yScale(scale, area);
+  const limitY = limit !== null && limit <= scale.high ? y(limit) : null;
   return (
     <>
       {runsOf(silent).map(([from, until]) => (
@@ -55,8 +56,8 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
       ))}
       {scale.ticks.map((tick) => (
         <g key={tick}>
-          <path className={css.gridline} d={`M${left} ${yOf(tick, scale, area)}H${right}`} />
-          <text className={css.number} x={left - 7} y={yOf(tick, scale, area) + 4} textAnchor="end">
+          <path className={css.gridline} d={`M${left} ${y(tick)}H${right}`} />
+          <text className={css.number} x={left - 7} y={y(tick) + 4} textAnchor="end">
             {tickText(tick, kind.unit, t)}
           </text>
         </g>
@@ -76,12 +77,15 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
           </text>
         </>
       )}
-      {lines.map((line, at) => (
-        <g key={line.name}>
-          {isAlone ? <path className={css.ground} d={groundOf(line, scale, area)} /> : null}
-          <path className={css.line} {...strokeOf(at, isAlone)} d={curveOf(line, scale, area)} />
-        </g>
-      ))}
+      {lines.map((line, at) => {
+        const { curve, ground } = pathsOf(line, scale, area);
+        return (
+          <g key={line.name}>
+            {isAlone ? <path className={css.ground} d={ground} /> : null}
+            <path className={css.line} {...strokeOf(at, isAlone)} d={curve} />
+          </g>
+        );
+      })}
     </>
   );
 });

@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import type { Chart, Values } from './charts.ts';
 
 export interface Scale {
@@ -6,8 +7,6 @@ export interface Scale {
   readonly ticks: readonly number[];
 }
 
-/** Allowed intervals between axis ticks, before scaling by a power of ten: 15 stands for 1.5, 15, 150 and so on. */
-const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
 /**
  * If a metric's limit exceeds the highest plotted value by more than this factor, the limit is shown only as text.
  * Extending the y-axis up to the limit would flatten the curve.
@@ -15,6 +14,8 @@ const NICE = [10, 15, 20, 25, 30, 40, 50, 75, 100];
 const LIMIT_IN_SIGHT = 6;
 /** Minimum distance between two ticks, as a fraction of the chart's height. */
 const TICKS_APART = 0.2;
+/** Number of intervals between ticks that an axis aims for. */
+const STEPS = 2;
 const KIB = 1_024;
 
 /** Returns a y-axis scale that covers all values of a chart, with about three ticks. */
@@ -23,31 +24,26 @@ export function scaleOf({ kind, lines, limit }: Chart): Scale {
   const high = Math.max(0, ...values);
   // Sizes are shown in KiB, MiB and so on, so pick ticks that are round in that unit.
   const unit = kind.unit === 'bytes' ? unitOf(high) : 1;
-  const isWhole = kind.unit === 'count' || kind.unit === 'bytes';
-  const least = isWhole ? unit : unit / 10;
-  if (kind.isRelative === true && values.length > 0) {
-    const low = Math.min(...values);
-    const step = unit * niceStep(Math.max((high - low) / 2, high / 200) / unit, isWhole && unit === 1);
-    const start = Math.floor(low / step) * step;
-    const count = Math.max(2, Math.ceil((high - start) / step));
-    const ticks = Array.from({ length: count + 1 }, (_, at) => start + at * step);
-    return { low: start, high: start + count * step, ticks };
-  }
-  const step = unit * niceStep(Math.max(high / 2, least) / unit, isWhole && unit === 1);
-  const isLimitSeen = limit !== null && limit > high && limit <= LIMIT_IN_SIGHT * high;
-  const top = isLimitSeen ? Math.max(2 * step, 1.12 * limit) : 2 * step;
-  const ticks = step / top < TICKS_APART ? [0, 2 * step] : [0, step, 2 * step];
-  return { low: 0, high: top, ticks };
+  const isRelative = kind.isRelative === true && values.length > 0;
+  const low = isRelative ? Math.min(...values) : 0;
+  // The least span keeps the ticks of counts whole, and an almost constant value from looking like a large change.
+  const isWhole = kind.unit === 'count' || (kind.unit === 'bytes' && (unit === 1 || !isRelative));
+  const span = Math.max(
+    high - low,
+    high / 100,
+    isWhole ? STEPS * unit : isRelative && high > 0 ? 0 : STEPS / 10,
+  );
+  const axis = scaleLinear([low / unit, (low + span) / unit], [0, 1]).nice(STEPS);
+  const ticks = axis.ticks(STEPS).map((tick) => tick * unit);
+  const [start = 0, end = 0] = axis.domain().map((value) => value * unit);
+  const isLimitSeen = !isRelative && limit !== null && limit > high && limit <= LIMIT_IN_SIGHT * high;
+  const top = isLimitSeen ? Math.max(end, 1.12 * limit) : end;
+  const isCrowded = (end - start) / (ticks.length - 1) < TICKS_APART * (top - start);
+  return { low: start, high: top, ticks: isCrowded ? [start, end] : ticks };
 }
 
 function known(values: Values): number[] {
   return values.filter((value) => value !== null);
-}
-
-function niceStep(least: number, isWhole: boolean): number {
-  const power = 10 ** Math.floor(Math.log10(least));
-  const step = ((NICE.find((nice) => (nice / 10) * power >= least * 0.999) ?? 100) / 10) * power;
-  return isWhole ? Math.max(1, Math.ceil(step)) : step;
 }
 
 function unitOf(bytes: number): number {

@@ -1,4 +1,5 @@
 import { Link } from '@tanstack/react-router';
+import { scaleLinear } from 'd3-scale';
 import { type ReactNode, useMemo } from 'react';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -42,11 +43,11 @@ export function TimeAxis({ window, marks, atMs }: TimeAxisProps) {
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 430, height: 18 });
   const labels = useMemo(() => {
     const span = width - SCALE_PX;
+    const x = scaleLinear([window.fromMs, window.toMs], [SCALE_PX, width]);
     const placed: Label[] = [];
     const place = (key: string, text: string, ms: number, share: number, show: Label['show']): void => {
       const long = pen(text, FONT);
-      const x = SCALE_PX + ((ms - window.fromMs) / (window.toMs - window.fromMs)) * span;
-      const left = Math.min(width - long, Math.max(0, x - share * long));
+      const left = Math.min(width - long, Math.max(0, x(ms) - share * long));
       const isFree = placed.every(
         (each) => left > each.left + each.width + SPACE_PX || left + long + SPACE_PX < each.left,
       );

@@ -1,7 +1,7 @@
+import { scaleTime } from 'd3-scale';
 import type { TimeWindow } from './time-window.ts';
 
 const MINUTE_MS = 60_000;
-const STEPS_MIN = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1_440, 2_880, 10_080, 20_160];
 const DAY_MIN = 1_440;
 
 export interface Tick {
@@ -9,17 +9,16 @@ export interface Tick {
   readonly text: string;
 }
 
-/** Returns up to `most` axis ticks at round local times. Windows longer than two days get dates as labels. */
-export function timeTicks({ fromMs, toMs }: TimeWindow, most: number): readonly Tick[] {
+/** Returns about `count` axis ticks at round local times. Windows longer than two days get dates as labels. */
+export function timeTicks({ fromMs, toMs }: TimeWindow, count: number): readonly Tick[] {
   const minutes = (toMs - fromMs) / MINUTE_MS;
-  const step = (STEPS_MIN.find((each) => minutes / each <= most) ?? 20_160) * MINUTE_MS;
   const isLong = minutes > 2 * DAY_MIN;
-  const ticks: Tick[] = [];
-  // Align the ticks to local time. Use the UTC offset at `fromMs`; today's may differ due to daylight saving time.
-  const shiftMs = new Date(fromMs).getTimezoneOffset() * MINUTE_MS;
-  for (let atMs = Math.ceil((fromMs - shiftMs) / step) * step + shiftMs; atMs < toMs; atMs += step)
-    ticks.push({ atMs, text: isLong ? dayText(atMs) : clockText(atMs) });
-  return ticks;
+  // Ask for at most one tick per day or minute, so that no two have the same label.
+  return scaleTime([fromMs, toMs], [0, 1])
+    .ticks(Math.min(count, isLong ? minutes / DAY_MIN : minutes))
+    .map(Number)
+    .filter((atMs) => atMs < toMs)
+    .map((atMs) => ({ atMs, text: isLong ? dayText(atMs) : clockText(atMs) }));
 }
 
 /** Hours and minutes: `02:13`. */

@@ -2,7 +2,7 @@ import type { FailoverSummary, MemberSeries, SeriesPage } from '@vivarium/contra
 import { describe, expect, it } from 'vitest';
 import { answersOf } from '../../../src/pages/metrics/answers.ts';
 import { chartsOf } from '../../../src/pages/metrics/charts.ts';
-import { curveOf, partsOf, runsOf } from '../../../src/pages/metrics/curve.ts';
+import { pathsOf, runsOf } from '../../../src/pages/metrics/curve.ts';
 import { marksOf } from '../../../src/pages/metrics/marks.ts';
 import { scaleOf } from '../../../src/pages/metrics/scale.ts';
 import { rangeOf, rangesWithData, windowOf } from '../../../src/pages/metrics/time-window.ts';
@@ -144,14 +144,17 @@ describe('charts', () => {
   });
 
   it('break a line where a member did not answer, but not where nothing happened', () => {
-    const answered = [0, 0, 0, null, 0, 0];
-    expect(partsOf({ values: [1, null, 2, null, 3, 4], answered })).toEqual([
-      [0, 2],
-      [4, 5],
-    ]);
-    const line = { id: 1, name: '', values: [5, null, 5, 5], answered: [0, null, 0, 0] };
-    const area = { left: 0, right: 40, top: 0, bottom: 10 };
-    expect(curveOf(line, { low: 0, high: 10, ticks: [] }, area)).toBe('M5.0 5.0h.1M25.0 5.0L35.0 5.0');
+    const paths = (values: (number | null)[], answered: (number | null)[]) =>
+      pathsOf(
+        { values, answered },
+        { low: 0, high: 10, ticks: [] },
+        { left: 0, right: 10 * values.length, top: 0, bottom: 10 },
+      );
+    expect(paths([1, null, 2, null, 3, 4], [0, 0, 0, null, 0, 0])).toEqual({
+      curve: 'M5,9L25,8M45,7L55,6',
+      ground: 'M5,9L25,8L25,10L5,10ZM45,7L55,6L55,10L45,10Z',
+    });
+    expect(paths([5, null, 5, 5], [0, null, 0, 0]).curve).toBe('M5,5ZM25,5L35,5');
     expect(runsOf([2, 3, 4, 8])).toEqual([
       [2, 5],
       [8, 9],
@@ -169,10 +172,16 @@ describe('charts', () => {
     };
     expect(scale('outstanding', 0)?.ticks).toEqual([0, 1, 2]);
     expect(scale('outstanding', 19)?.ticks).toEqual([0, 10, 20]);
-    expect(scale('znodes', 46_000)).toMatchObject({ low: 43_500, high: 46_500 });
+    expect(scale('znodes', 46_000)).toMatchObject({ low: 42_000, high: 46_000 });
     // The y-axis includes a metric's limit only if the values are near it. A distant limit would flatten the curve.
     expect(scale('openFiles', 1_000, 4_000)?.high).toBeGreaterThan(4_000);
     expect(scale('openFiles', 100, 20_000)?.high).toBeLessThan(300);
+  });
+
+  it('have ticks that are round in the unit of a size', () => {
+    const shown = page(member(1, { largestZnodeBytes: same(37 * 1_024) }));
+    const chart = chartsOf(shown, 'limits', false).find(({ kind }) => kind.name === 'largestZnodeBytes');
+    expect(chart && scaleOf(chart).ticks).toEqual([0, 20 * 1_024, 40 * 1_024]);
   });
 });
 
