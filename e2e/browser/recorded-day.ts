@@ -8,9 +8,10 @@ const MEMBERS = ['zk-1', 'zk-2', 'zk-3', 'zk-4'];
 
 /**
  * Times of a simulated incident, in hours before the end of the recorded day. The disk of zk-2 becomes slow, then zk-2
- * stops and zk-3 becomes the leader, then zk-2 returns.
+ * stops and zk-3 becomes the leader, then zk-2 returns. The last two are far enough apart for both labels to
+ * fit on the time axis, wherever the steps of the chart begin.
  */
-export const INCIDENT = { slowFrom: 11, stops: 7.5, returns: 6.8 } as const;
+export const INCIDENT = { slowFrom: 11, stops: 7.5, returns: 6.4 } as const;
 
 /**
  * Writes a day of synthetic metrics for the embedded ensemble before it starts: one sample a minute, and one every
