@@ -10,7 +10,7 @@ export const auditQuery = Type.Object(
     who: Type.Optional(Type.String({ maxLength: 100 })),
     /** Only records about this znode path or a path below it. */
     path: Type.Optional(znodePath),
-    /** Only records of the ensemble connection with this name. */
+    /** Only records whose `ensemble` or `connection` is this text. */
     connection: Type.Optional(Type.String({ maxLength: 1_000 })),
     /** An operation: create, setData, delete, setACL, kill, unlock, … */
     op: Type.Optional(Type.String({ maxLength: 40 })),
@@ -44,7 +44,10 @@ export const auditRecord = Type.Object(
     op: Type.String(),
     who: Type.String(),
     from: Type.String(),
+    /** The ensemble's title and tag at that time, or its connect string. */
     connection: Type.String(),
+    /** Name of the ensemble. Absent in records about the server itself, and in those of earlier releases. */
+    ensemble: Type.Optional(Type.String()),
     path: orNull(Type.String()),
     /** Server ids of the affected members. */
     members: Type.Array(Type.Integer()),

@@ -15,6 +15,7 @@ import type { EnsembleState } from '../storage/state/ensemble-state.ts';
 import type { TreeSight } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
+import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openOverview, openReaders, openSessions } from './read-services.ts';
 import type { Shared } from './shared.ts';
@@ -43,9 +44,11 @@ export type Services = Awaited<ReturnType<typeof assemble>>;
 
 /** Creates all services of one ensemble's dashboard, and adds those that must be closed to `stack`. */
 export async function assemble(options: AssembleOptions, shared: Shared, stack: CloseStack) {
-  const { port, wallMs, audit, aliases } = shared;
+  const { port, wallMs, aliases } = shared;
   const { dataDir, state, watched, log, name = state.name, title = watched.label, tag = null } = options;
   const connection = watched.label;
+  // A team's rights refer to the name in its file, also after other servers got separate state under a generated name.
+  const audit = await ensembleAudit(shared, shared.team === null ? state.name : name, connection, tag);
   const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
   const rules = () => rulesNow(shared.team, name, tag);
   const hub = stack.use(new Hub(wallMs));
@@ -86,6 +89,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     ...jobs,
     name,
     connection,
+    audit,
     may,
     rules,
     log,

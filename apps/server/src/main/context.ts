@@ -17,8 +17,9 @@ export interface EnsembleContext {
   readonly dataDir: string;
   /** Name, chroot and storage folders of this ensemble. */
   readonly state: EnsembleState;
-  /** The name of the connection in audit records. */
+  /** The ensemble's label, for display. It can change, and other ensembles can have the same one. */
   readonly connection: string;
+  /** The audit log, bound to this ensemble. */
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
   readonly may: MayHere;

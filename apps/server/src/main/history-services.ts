@@ -42,7 +42,7 @@ export async function openHistory(
   const alerts = stack.use(await openAlerts({ ...settings, status, writer, series, audit, dataDir, wallMs }));
   const events = { hub, status, transactions, sessions: source.sessions, members: notices, alerts };
   const activity = await openActivity(
-    { ...events, dir: state.dir, writer, auditLogs, applications, aliases, audit, connection, wallMs, log },
+    { ...events, dir: state.dir, writer, auditLogs, applications, aliases, audit, wallMs, log },
     stack,
   );
   // Report unfinished elections and outages while the activity log can still record them.

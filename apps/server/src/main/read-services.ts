@@ -87,7 +87,7 @@ export function openSessions(
  * to call when a page starts to show them.
  */
 export async function openOverview(
-  { stack, hub, source, state, audit, connection, wallMs }: EnsembleContext,
+  { stack, hub, source, state, audit, wallMs }: EnsembleContext,
   { applications, recipes }: Readers,
   {
     sessions,
@@ -103,11 +103,7 @@ export async function openOverview(
     facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root));
   const noted = () => recipes.latestBelow('/').filter(isNoted);
   const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted }));
-  stack.defer(
-    audit.listen((action) => {
-      if (action.connection === connection) notices.add(actionNotice(action, source.status.viewModel.nameOf));
-    }),
-  );
+  stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
   return () => {
     outline.refresh();
     attention.refresh();

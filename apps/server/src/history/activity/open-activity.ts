@@ -39,13 +39,12 @@ export interface ActivityDeps extends EventSources {
   readonly applications: ApplicationRegistry;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
-  readonly connection: string;
   readonly wallMs: () => number;
   readonly log: (text: string) => void;
 }
 
 export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promise<Activity> {
-  const { dir, status, transactions, aliases, applications, audit, connection, wallMs, log: print } = deps;
+  const { dir, status, transactions, aliases, applications, audit, wallMs, log: print } = deps;
   const onFault = (cause: string): void => print(`activity: ${cause}`);
   const log = stack.use(await EventLog.open(dir, wallMs));
   const isOwn = (session: bigint): boolean => deps.writer.clients.hasOpened(session);
@@ -59,7 +58,7 @@ export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promi
     log,
     clients,
     aliases,
-    actions: new PersonActions(audit.path, connection, wallMs),
+    actions: new PersonActions(audit, wallMs),
     nameOf: status.viewModel.nameOf,
     newest() {
       const bar = status.viewModel.txnBuckets(1)[0];

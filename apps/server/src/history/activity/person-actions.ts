@@ -1,6 +1,7 @@
 import { CANARY_PATH } from '@vivarium/observe';
 import { type JsonObject, parseObject } from '../../base/json.ts';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';
 
 /** Maximum number of actions kept in memory. */
@@ -29,17 +30,15 @@ export interface PersonAction {
 
 /** Reads users' actions from the end of the audit log. Each read fetches only the records added since the last. */
 export class PersonActions {
-  readonly #path: string;
-  readonly #connection: string;
+  readonly #audit: AuditLog;
   readonly #wallMs: () => number;
   #actions: PersonAction[] = [];
   readonly #failed = new Set<number>();
   #lastSeq = 0;
   #reading: Promise<void> = Promise.resolve();
 
-  constructor(path: string, connection: string, wallMs: () => number) {
-    this.#path = path;
-    this.#connection = connection;
+  constructor(audit: AuditLog, wallMs: () => number) {
+    this.#audit = audit;
     this.#wallMs = wallMs;
   }
 
@@ -56,7 +55,7 @@ export class PersonActions {
     const found: PersonAction[] = [];
     const oldestMs = this.#wallMs() - AGE_MAX_MS;
     let newest = this.#lastSeq;
-    search: for (const file of (await auditFiles(this.#path)).toReversed()) {
+    search: for (const file of (await auditFiles(this.#audit.path)).toReversed()) {
       for await (const { bytes } of readBack(file)) {
         for (const text of bytes.toString('utf8').split('\n').reverse()) {
           const line = parsed(text);
@@ -65,8 +64,7 @@ export class PersonActions {
             break search;
           newest = Math.max(newest, line.seq);
           if (line.kind === 'outcome') this.#outcome(line);
-          else if (line.connection === this.#connection && line.path !== CANARY_PATH)
-            found.push(actionOf(line));
+          else if (this.#audit.owns(line) && line.path !== CANARY_PATH) found.push(actionOf(line));
         }
       }
     }

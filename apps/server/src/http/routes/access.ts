@@ -34,8 +34,14 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
           : (people.all.find(({ id }) => id === query.who) ?? unknown(query.who));
       const others = isAdmin ? people.all.map(({ id, name }) => ({ id, name })) : [];
       if (asked === undefined) return { ...NO_LINES, people: others };
+      const mayView = (name: string): boolean =>
+        reader === undefined || isAllowed(now, reader, 'view', name, undefined);
       // Search only the newest part of the audit log, so that the request stays fast.
-      const { records } = await searchAudit(audit.path, { who: asked.id, partial: 'true' }, () => false);
+      const { records } = await searchAudit(
+        audit.path,
+        { who: asked.id, partial: 'true', shows: (line) => audit.ensemblesOf(line).every(mayView) },
+        () => false,
+      );
       const { right, on, at } = query;
       const ensemble = on ?? now.ensembles[0]?.name;
       const known = {

@@ -1,9 +1,10 @@
 import type { AuditQuery } from '@vivarium/contract';
+import { isAllowed } from '../../auth/access/lines.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
+import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -12,7 +13,6 @@ interface AuditRouteDeps {
   readonly undo: UndoStore;
   readonly may: MayHere;
   readonly team: TeamSettings | null;
-  readonly connection: string;
 }
 
 export const auditRoutes = (deps: AuditRouteDeps): Routes =>
@@ -36,12 +36,26 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
  * @throws NO_RIGHT
  */
 function limitsOf(
-  { may, team, connection }: AuditRouteDeps,
+  { may, team, audit }: AuditRouteDeps,
   principal: Principal,
   { who }: AuditQuery,
-): Pick<AuditQuery, 'who' | 'connection'> {
-  const here = team === null ? {} : { connection };
-  if (may(principal, 'audit')) return here;
-  if (who !== undefined && who !== principal.who) throw refuse('NO_RIGHT', { about: 'audit' });
-  return { ...here, who: principal.who };
+): AuditSearch {
+  const readsAll = may(principal, 'audit');
+  if (!readsAll && who !== undefined && who !== principal.who) throw refuse('NO_RIGHT', { about: 'audit' });
+  const own = readsAll ? {} : { who: principal.who };
+  const { ensemble: name } = audit;
+  if (team === null || name === null) return own;
+  const { person } = principal;
+  return {
+    ...own,
+    of: { name, labels: audit.labels.labelsOf(name) },
+    shows(line) {
+      const names = audit.ensemblesOf(line);
+      const right = line.who === principal.who ? 'view' : 'audit';
+      // A record that may be of another ensemble needs the right there too.
+      const mayRead = (each: string): boolean =>
+        each === name || person === undefined || isAllowed(team.current(), person, right, each, undefined);
+      return names.includes(name) && names.every(mayRead);
+    },
+  };
 }

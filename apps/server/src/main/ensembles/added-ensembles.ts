@@ -4,7 +4,7 @@ import { formatEndpoint, parseConnectString } from '@vivarium/client';
 import type { AddEnsembleBody, AddEnsembleResult, ReachResult } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
-import type { ConnectedEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { type ConnectedEnsemble, labelOf } from '../../source/connection/connected-ensemble.ts';
 import { checkServer } from '../../source/connection/server-check.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { openConnected } from '../open-connected.ts';
@@ -135,7 +135,7 @@ export class AddedEnsembles {
     const { server, dataDir, print, log } = this.#options;
     const external: ConnectedEnsemble = {
       clients,
-      label: tag === null ? title : `${title} · ${tag}`,
+      label: labelOf(title, tag),
       title,
       tag,
       name,

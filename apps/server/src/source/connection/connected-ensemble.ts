@@ -104,7 +104,7 @@ export async function declaredEnsemble(
   };
   return {
     clients,
-    label: [title ?? ensemble.name, tag].filter((part) => part !== null).join(' · '),
+    label: labelOf(title ?? ensemble.name, tag),
     title: title ?? ensemble.name,
     tag,
     name: options.name ?? ensemble.name.toLowerCase(),
@@ -116,6 +116,11 @@ export async function declaredEnsemble(
     protectedPrefixes: below(clients.chroot, [...(options.protectedPrefixes ?? []), ...writes.protect]),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
   };
+}
+
+/** Returns the text that stands for an ensemble on the page, such as `Payments · PROD`. */
+export function labelOf(title: string, tag: string | null): string {
+  return tag === null ? title : `${title} · ${tag}`;
 }
 
 /**

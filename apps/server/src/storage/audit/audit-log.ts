@@ -1,9 +1,12 @@
 import { createHash } from 'node:crypto';
+import { dirname, join } from 'node:path';
 import type { JobKind } from '@vivarium/contract';
+import type { JsonObject } from '../../base/json.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
 import { type Chained, chained, FIRST_HASH } from './chain-check.ts';
+import { KnownLabels } from './known-labels.ts';
 
 export { firstBrokenLine } from './chain-check.ts';
 
@@ -26,7 +29,10 @@ export interface WriteEntry extends Origin {
 interface Origin {
   readonly who: string;
   readonly from: string;
+  /** The ensemble's label at that time, for display. */
   readonly connection: string;
+  /** Name of the ensemble. `AuditLog` adds it. */
+  readonly ensemble?: string;
   readonly reason?: string;
   readonly ticket?: string;
   readonly job?: string;
@@ -73,11 +79,110 @@ export function sha256(bytes: Uint8Array | string): string {
 }
 
 /**
+ * The audit log, which all ensembles of a data folder share. `of()` returns the same log as one ensemble uses it: its
+ * records get the ensemble's name, and its listeners get only that ensemble's actions.
+ */
+export class AuditLog {
+  /** Name of the ensemble; null for actions on the server itself, such as a sign-in. */
+  readonly ensemble: string | null;
+  readonly labels: KnownLabels;
+  readonly #writer: AuditWriter;
+
+  private constructor(writer: AuditWriter, labels: KnownLabels, ensemble: string | null) {
+    this.#writer = writer;
+    this.labels = labels;
+    this.ensemble = ensemble;
+  }
+
+  static async open(path: string, wallMs: () => number): Promise<AuditLog> {
+    const labels = await KnownLabels.open(join(dirname(path), 'labels.jsonl'));
+    return new AuditLog(await AuditWriter.open(path, wallMs), labels, null);
+  }
+
+  /** Path of the base file, `audit.jsonl`. The monthly files are in the same folder. */
+  get path(): string {
+    return this.#writer.path;
+  }
+
+  of(ensemble: string): AuditLog {
+    return new AuditLog(this.#writer, this.labels, ensemble);
+  }
+
+  /** Returns the name of a record's ensemble. A record without a name may be of any ensemble that had its label. */
+  ensemblesOf({ ensemble, connection }: JsonObject): readonly string[] {
+    return typeof ensemble === 'string' ? [ensemble] : this.labels.ensemblesOf(String(connection));
+  }
+
+  /** Whether a record is known to be of this ensemble. */
+  owns(record: JsonObject): boolean {
+    const names = this.ensemblesOf(record);
+    return names.length === 1 && names[0] === this.ensemble;
+  }
+
+  /** Calls the listener after each action that succeeded. Returns a function that unsubscribes. */
+  listen(listener: (action: AuditedAction) => void): () => void {
+    return this.#writer.listen((action) => {
+      if (this.ensemble === null || action.ensemble === this.ensemble) listener(action);
+    });
+  }
+
+  /**
+   * Records writes that are about to be sent. Once all records are on disk, resolves with the sequence number of the
+   * first; the others are numbered consecutively. If it rejects, none of the writes may be sent.
+   *
+   * @throws DATA_FOLDER_MISSING, DATA_FOLDER_READ_ONLY, DISK_FULL, AUDIT_FAILED; later calls try again
+   */
+  begin(entries: readonly WriteEntry[]): Promise<number> {
+    return this.#append(entries.map((entry) => ({ kind: 'write' as const, ...entry })));
+  }
+
+  /** Like `begin`, for actions on members and sessions. */
+  beginControl(entry: ControlEntry): Promise<number> {
+    return this.#append([{ kind: 'control', ...entry }]);
+  }
+
+  /** Like `begin`, for the security-related actions that `GuardEntry` lists. */
+  beginGuard(entry: GuardEntry): Promise<number> {
+    return this.#append([{ kind: 'guard', ...entry }]);
+  }
+
+  /** Like `begin`, for a job. Jobs that only read are recorded too, because they may export much data. */
+  beginJob(entry: JobEntry): Promise<number> {
+    return this.#append([{ kind: 'job', ...entry }]);
+  }
+
+  /** Records the outcomes of actions: `ok` or an error code. */
+  end(outcomes: readonly (readonly [of: number, outcome: string])[]): Promise<void> {
+    return this.#writer.end(outcomes);
+  }
+
+  /** Checks that records can be written, without writing one. @throws the errors of `begin` */
+  check(): Promise<void> {
+    return this.#writer.check();
+  }
+
+  /** Whether an action of this process has begun and not ended yet. */
+  isRunning(seq: number): boolean {
+    return this.#writer.isRunning(seq);
+  }
+
+  /** Closes the log for all ensembles. */
+  close(): Promise<void> {
+    return this.#writer.close();
+  }
+
+  #append(actions: readonly AuditedAction[]): Promise<number> {
+    const { ensemble } = this;
+    return this.#writer.append(ensemble === null ? actions : actions.map((each) => ({ ...each, ensemble })));
+  }
+}
+
+/**
  * Writes the audit log as JSON lines. Each line contains its own SHA-256 and that of the previous line, so changing or
  * removing a line breaks the hash chain. Each month has its own file, and the chain continues across files. A record is
  * on disk before the write that it describes is sent to ZooKeeper.
  */
-export class AuditLog {
+class AuditWriter {
   /** Path of the base file, `audit.jsonl`. The monthly files are in the same folder. */
   readonly path: string;
   readonly #wallMs: () => number;
@@ -105,11 +210,11 @@ export class AuditLog {
   }
 
   /** Opens the log and reads only its newest record. A missing file is created when the first record is written. */
-  static async open(path: string, wallMs: () => number): Promise<AuditLog> {
+  static async open(path: string, wallMs: () => number): Promise<AuditWriter> {
     const files = await auditFiles(path);
     const newest = files.at(-1);
     const month = newest === undefined ? null : monthOf(path, newest);
-    return new AuditLog(path, month, await chainEnd(files), wallMs);
+    return new AuditWriter(path, month, await chainEnd(files), wallMs);
   }
 
   /** Calls the listener after each action that succeeded. Returns a function that unsubscribes. */
@@ -118,34 +223,9 @@ export class AuditLog {
     return () => void this.#listeners.delete(listener);
   }
 
-  /**
-   * Records writes that are about to be sent. Once all records are on disk, resolves with the sequence number of the
-   * first; the others are numbered consecutively. If it rejects, none of the writes may be sent.
-   *
-   * @throws DATA_FOLDER_MISSING, DATA_FOLDER_READ_ONLY, DISK_FULL, AUDIT_FAILED; later calls try again
-   */
-  begin(entries: readonly WriteEntry[]): Promise<number> {
-    return this.#append(entries.map((entry) => ({ kind: 'write' as const, ...entry })));
-  }
-
-  /** Checks that records can be written, without writing one. @throws the errors of `begin` */
+  /** Checks that records can be written, without writing one. */
   check(): Promise<void> {
     return this.#inTurn(async () => (await this.#ready()).append(''));
-  }
-
-  /** Like `begin`, for actions on members and sessions. */
-  beginControl(entry: ControlEntry): Promise<number> {
-    return this.#append([{ kind: 'control', ...entry }]);
-  }
-
-  /** Like `begin`, for the security-related actions that `GuardEntry` lists. */
-  beginGuard(entry: GuardEntry): Promise<number> {
-    return this.#append([{ kind: 'guard', ...entry }]);
-  }
-
-  /** Like `begin`, for a job. Jobs that only read are recorded too, because they may export much data. */
-  beginJob(entry: JobEntry): Promise<number> {
-    return this.#append([{ kind: 'job', ...entry }]);
   }
 
   /**
@@ -174,7 +254,7 @@ export class AuditLog {
     await this.#file?.close();
   }
 
-  #append(entries: readonly AuditedAction[]): Promise<number> {
+  append(entries: readonly AuditedAction[]): Promise<number> {
     return this.#inTurn(async () => {
       const file = await this.#ready();
       const first = this.#seq + 1;

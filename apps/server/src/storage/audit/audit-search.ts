@@ -19,6 +19,14 @@ const PART_BYTES = 33_554_432;
 
 type Line = JsonObject;
 
+/** A query, and the limits that the server adds to it. */
+export interface AuditSearch extends AuditQuery {
+  /** Only records with this ensemble's name or with one of its labels. */
+  readonly of?: { readonly name: string; readonly labels: readonly string[] };
+  /** Whether the reader may see a record. Default: all. */
+  readonly shows?: (line: Line) => boolean;
+}
+
 interface Found extends Place {
   readonly line: Line;
 }
@@ -29,7 +37,7 @@ interface Found extends Place {
  */
 export async function searchAudit(
   base: string,
-  query: AuditQuery,
+  query: AuditSearch,
   canUndo: (id: string) => boolean,
   partBytes = query.partial === 'true' ? PART_BYTES : Number.POSITIVE_INFINITY,
 ): Promise<AuditPage> {
@@ -44,7 +52,7 @@ export async function searchAudit(
     for await (const { from, bytes } of readBack(files[file] as string, end)) {
       const lines = bytes.toString('utf8').split('\n').reverse();
       for (const text of lines) {
-        if (!marks.every((mark) => text.includes(mark))) continue;
+        if (!marks.every((anyOf) => anyOf.some((mark) => text.includes(mark)))) continue;
         const line = parseObject(text);
         if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
         if (line.seq < before && fits(line)) found.push({ seq: line.seq, file, from, line });
@@ -105,20 +113,29 @@ function oldestIn(lines: readonly string[]): Line | undefined {
 }
 
 interface Filter {
-  /** Strings that every matching line contains. Lines that lack one can be skipped without parsing. */
-  readonly marks: readonly string[];
+  /** A matching line contains one string of each list. Other lines can be skipped without parsing. */
+  readonly marks: readonly (readonly string[])[];
   readonly fits: (line: Line) => boolean;
 }
 
-function filterOf({ who, connection, path: typed, op, kind, from, to }: AuditQuery): Filter {
+const markOf = (key: string, value: unknown): string => `"${key}":${JSON.stringify(value)}`;
+
+function filterOf({ who, connection, path: typed, op, kind, from, to, of, shows }: AuditSearch): Filter {
   const path = typed?.replace(/(?<=.)\/+$/, '');
   const fromMs = from === undefined ? Number.NEGATIVE_INFINITY : Date.parse(from);
   const toMs = to === undefined ? Number.POSITIVE_INFINITY : Date.parse(to);
-  const exact = Object.entries({ who, connection, op, kind }).filter(([, value]) => value !== undefined);
-  const marks = exact.map(([key, value]) => `"${key}":${JSON.stringify(value)}`);
-  if (path !== undefined) marks.push(`"path":${JSON.stringify(path).slice(0, -1)}`);
+  const exact = Object.entries({ who, op, kind }).filter(([, value]) => value !== undefined);
+  const marks = exact.map(([key, value]) => [markOf(key, value)]);
+  if (path !== undefined) marks.push([markOf('path', path).slice(0, -1)]);
+  if (connection !== undefined)
+    marks.push([markOf('ensemble', connection), markOf('connection', connection)]);
+  if (of !== undefined)
+    marks.push([markOf('ensemble', of.name), ...of.labels.map((label) => markOf('connection', label))]);
   const fits = (line: Line): boolean => {
     if (exact.some(([key, value]) => line[key] !== value)) return false;
+    if (connection !== undefined && line.ensemble !== connection && line.connection !== connection)
+      return false;
+    if (shows?.(line) === false) return false;
     if (path !== undefined && (typeof line.path !== 'string' || !isWithin(line.path, path))) return false;
     const atMs = Date.parse(String(line.at));
     return !(atMs < fromMs || atMs > toMs);
@@ -142,6 +159,7 @@ function recordOf(
     who: String(line.who),
     from: String(line.from),
     connection: String(line.connection),
+    ...(typeof line.ensemble === 'string' ? { ensemble: line.ensemble } : {}),
     path: textOf(line.path) ?? textOf(line.about),
     members: Array.isArray(line.members) ? line.members.filter((each) => Number.isInteger(each)) : [],
     expectsVersion: typeof line.expectsVersion === 'number' ? line.expectsVersion : null,

@@ -8,6 +8,7 @@ import { ActivityReader } from '../../../src/history/activity/activity-reader.ts
 import { ClientRegistry } from '../../../src/history/activity/client-registry.ts';
 import { EventLog } from '../../../src/history/activity/event-log.ts';
 import { PersonActions } from '../../../src/history/activity/person-actions.ts';
+import { AuditLog } from '../../../src/storage/audit/audit-log.ts';
 import { SessionAliases } from '../../../src/storage/session-aliases.ts';
 
 const DAY_MS = 86_400_000;
@@ -48,7 +49,10 @@ async function opened({ hasTap = true, brokers = [] as readonly bigint[] } = {})
     log,
     clients,
     aliases,
-    actions: new PersonActions(join(directory, 'audit.jsonl'), 'here', wallMs),
+    actions: new PersonActions(
+      (await AuditLog.open(join(directory, 'audit.jsonl'), wallMs)).of('here'),
+      wallMs,
+    ),
     nameOf: (member) => `zk-${member}`,
     newest: () => (hasTap ? null : { atMs: 95_000, zxid: 365 }),
     replica: () => (hasTap ? ({ maySee } as ReplicaReader) : null),
@@ -138,7 +142,7 @@ describe('the activity of a time range', () => {
       log.add({ kind: 'notice', facts: { what: 'memberDown', name, cause: null, reason: null } }, atMs);
     const back = (name: string, atMs: number, awayMs: number) =>
       log.add({ kind: 'notice', facts: { what: 'memberBack', name, awayMs } }, atMs);
-    const action = { kind: 'control', op: 'restart', members: [3], who: 'ada', from: '', connection: 'here' };
+    const action = { kind: 'control', op: 'restart', members: [3], who: 'ada', from: '', ensemble: 'here' };
     const line = JSON.stringify({ ...action, seq: 1, at: new Date(300_000).toISOString() });
     await appendFile(join(directory, 'audit.jsonl'), `${line}\n`);
     down('zk-1', 10_000);
@@ -158,7 +162,7 @@ describe('the activity of a time range', () => {
   it('says who made a write in Vivarium, and not for the same write of others', async () => {
     const { write, listed } = await opened();
     const line = { seq: 1, at: new Date(5_000).toISOString(), kind: 'write', op: 'setData', path: '/a' };
-    const text = JSON.stringify({ ...line, who: 'ada', from: '', connection: 'here' });
+    const text = JSON.stringify({ ...line, who: 'ada', from: '', ensemble: 'here' });
     await appendFile(join(directory, 'audit.jsonl'), `${text}\n`);
     write(4_000, 1n, 'create', '/a');
     write(5_010, OWN, 'setData', '/a');
