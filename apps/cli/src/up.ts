@@ -211,7 +211,7 @@ function guardOf(options: Parsed): Pick<DashboardOptions, 'safeMode' | 'protecte
   const safeMode = SAFE_MODES.find((mode) => mode === chosen);
   if (chosen !== undefined && safeMode === undefined)
     throw new UsageError(`--safe-mode ${chosen}: must be open, review or locked`);
-  const prefixes = protect?.split(',') ?? [];
+  const prefixes = protect?.flatMap((each) => each.split(',')) ?? [];
   if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix)))
     throw new UsageError(
       `--protect ${protect}: must be paths that begin with / and do not end with it, separated by commas`,
@@ -252,7 +252,7 @@ const OPTIONS = {
   'admin-port': { type: 'string' },
   'zookeeper-audit': { type: 'string', multiple: true },
   'safe-mode': { type: 'string' },
-  protect: { type: 'string' },
+  protect: { type: 'string', multiple: true },
   alerts: { type: 'string' },
 } as const;
 

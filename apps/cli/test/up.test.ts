@@ -19,8 +19,8 @@ it.each([
   [['--port', '0'], { port: 0, demo: true }],
   [['--client-port', '3181', '--open'], { clientPort: 3181, demo: true }],
   [
-    ['--safe-mode', 'locked', '--protect', '/a,/b c'],
-    { safeMode: 'locked', protectedPrefixes: ['/a', '/b c'], demo: true },
+    ['--safe-mode', 'locked', '--protect', '/a,/b c', '--protect', '/d'],
+    { safeMode: 'locked', protectedPrefixes: ['/a', '/b c', '/d'], demo: true },
   ],
   [['--host', '127.0.0.1'], { demo: true }],
   [['--host', '0.0.0.0', '--published-on-loopback'], { isPublishedOnLoopback: true, demo: true }],

@@ -1,9 +1,16 @@
 import { mapping, type ValueOf } from './field.ts';
-import { choice, texts, znodePaths } from './field-types.ts';
+import { choice, texts } from './field-types.ts';
+import { allowedPaths } from './guard-paths.ts';
 
 /** One rule of the section `access:`, with its line in the file for messages that cite it. */
 export type DeclaredAccess = ValueOf<typeof accessRule>;
 export type Role = DeclaredAccess['role'];
+
+export interface RuleExtras {
+  readonly line: number;
+  /** Set if `below` is written without a path. */
+  readonly writesNowhere?: true;
+}
 
 const ROLES = ['viewer', 'editor', 'operator', 'admin'] as const;
 const SUBJECT = /^(?:user|group|local|token):\S/;
@@ -18,6 +25,13 @@ export const accessRule = mapping('A role for people on ensembles.', {
   on: texts('Where.', "Name of an ensemble, tag:PROD, or '*'.").required(
     ({ at, unknownKey }) => unknownKey ?? at.wrong("is missing: names of ensembles, tag:PROD, or '*'"),
   ),
-  /** Empty for everywhere. */
-  below: znodePaths('Paths at and below which the role may write.'),
-}).map((keys, { line }) => ({ ...keys, line }) as const);
+  /** Empty for everywhere, unless `writesNowhere` is set. */
+  below: allowedPaths('Paths at and below which the role may write.'),
+}).map((keys, at): typeof keys & RuleExtras => {
+  const { line } = at;
+  if (!at.key('below').isEmpty || keys.role === 'viewer') return { ...keys, line };
+  at.key('below').warn(
+    'names no path, so this rule allows no writes: write paths, or remove below to allow all',
+  );
+  return { ...keys, line, writesNowhere: true };
+});

@@ -47,7 +47,7 @@ const rule = mapping('A rule.', {
   limit: count('Its limit.'),
   /** Empty for all ensembles. */
   on: texts('Ensembles.', 'Name or tag:.').map((names): readonly string[] =>
-    names.filter((name) => name !== '*'),
+    names.includes('*') ? [] : names,
   ),
 }).check(({ when, limit }, at) =>
   limit === null || at.file.rules.get(when)

@@ -10,8 +10,8 @@ import {
   secret,
   text,
   texts,
-  znodePaths,
 } from './field-types.ts';
+import { guardedPaths } from './guard-paths.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 /** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
@@ -22,6 +22,7 @@ export type DeclaredTls = ValueOf<typeof tlsFiles>;
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/;
 /** The stricter rule for the names in a vivarium.yaml, which are also the names of folders. */
 export const FOLDER_NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
+const ALMOST_PROD = /^(?:prd|pord|production|prod(?:uction)?[^a-z\s].*)$/i;
 
 const schemeOf = (login: YamlValue): string | undefined => login.key('scheme').text()?.toLowerCase();
 
@@ -91,7 +92,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
   }),
   writes: mapping('Safeguards for writes.', {
     mode: choice('The least strict mode that the page may select.', ['open', 'review', 'locked']),
-    protect: znodePaths('Paths whose writes must be confirmed.'),
+    protect: guardedPaths('Paths whose writes must be confirmed.', 'protected'),
     reason: choice('Whether each write needs a reason.', ['required', 'optional'])
       .map((reason) => reason === 'required')
       .default(false)
@@ -101,8 +102,12 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
       'subtree',
     ]).default('none'),
   }),
-  mask: znodePaths('Paths whose values are hidden.'),
-}).map(({ chroot, ...keys }, at) => ({ ...keys, connect: withChroot(keys.connect, chroot, at) }) as const);
+  mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
+}).map(({ chroot, ...keys }, at) => {
+  if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))
+    at.key('tag').warn(`only PROD locks writes, ${keys.tag} does not: write PROD, or set writes.mode`);
+  return { ...keys, connect: withChroot(keys.connect, chroot, at) } as const;
+});
 
 function tlsAt(at: YamlValue): DeclaredTls | null {
   if (at.kind === 'mapping') return tlsFiles.read(at.with({ path: 'tls' }));

@@ -82,9 +82,3 @@ export function texts(description: string, item: string, rule?: Rule<string>): F
     at.items().map((each) => each.with({ path: at.path }).text() as string),
   ).check((all, at) => all.map((each) => rule?.(each, at)).find(Boolean) ?? null);
 }
-
-export function znodePaths(description: string): Field<readonly string[]> {
-  return texts(description, 'A path.', (path) =>
-    /^\/(?:.*[^/])?$/s.test(path) ? null : `${path} is not a path: it must begin with / and not end with it`,
-  );
-}

@@ -4,6 +4,7 @@ export { ConfigError } from './config-error.ts';
 export { destinationAddress } from './destination-address.ts';
 export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
 export { connectionOf, type EnsembleConnection } from './ensemble-connection.ts';
+export { widenedPath } from './guard-paths.ts';
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';

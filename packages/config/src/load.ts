@@ -24,8 +24,9 @@ export async function loadEnsemble(
   path: string,
   wanted: string | null,
   parseConnect: Parsers['parseConnect'],
+  warn?: Parsers['warn'],
 ): Promise<DeclaredEnsemble> {
-  const root = await rootOf(path, { parseConnect, rules: new Map() });
+  const root = await rootOf(path, { parseConnect, rules: new Map(), warn });
   const isWhole = root.kind === 'mapping' && root.keys().includes('ensembles');
   const entries = (isWhole ? withOnly(SKIPPED_SECTIONS, root).key('ensembles') : root)
     .items()

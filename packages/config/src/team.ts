@@ -6,6 +6,7 @@ import { Field, list, mapping, type Schema, type ValueOf } from './field.ts';
 import { isLoopback } from './loopback.ts';
 import { isWildcard, server } from './server.ts';
 import { signIn } from './sign-in.ts';
+import { warnAboutTeam } from './team-warnings.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 /** The validated content of vivarium.yaml, which configures a dashboard shared by a team. Paths are absolute. */
@@ -36,11 +37,14 @@ const content = mapping('One server for a team.', sections).map(
   ({ version: _, ...keys }) => ({ ...keys }) as const,
 );
 export const team: Field<DeclaredTeam> = content
-  .check(({ access, ensembles }, at) => checkTargets(access, ensembles, at.key('access')))
+  .map((keys, at) => ({ ...keys, access: withTargets(keys.access, keys.ensembles, at.key('access')) }))
   .check(checkProtection)
-  .check(({ alerts, ensembles }, at) =>
-    checkTargets(alerts?.rules ?? [], ensembles, at.key('alerts').key('rules')),
-  );
+  .map((keys, at) => {
+    // Alert rules match in any letter case, so they stay as they are written.
+    withTargets(keys.alerts?.rules ?? [], keys.ensembles, at.key('alerts').key('rules'));
+    warnAboutTeam(keys, at);
+    return keys;
+  });
 
 /** JSON Schema of a vivarium.yaml, for editors. */
 export const TEAM_SCHEMA: Schema = {
@@ -61,21 +65,29 @@ function checkNames(ensembles: readonly DeclaredEnsemble[], at: YamlValue): Conf
   return null;
 }
 
-/** Checks that access or alert rules refer only to names and tags of the ensembles. */
-function checkTargets(
-  rules: readonly { readonly on: readonly string[] }[],
+/**
+ * Returns access or alert rules with their names and tags spelled as the ensembles spell them. An exact match excludes
+ * other spellings, so that a rule for `tag:prod` gives no rights on a second ensemble with the tag PROD.
+ *
+ * @throws ConfigError if no ensemble matches one
+ */
+function withTargets<Rule extends { readonly on: readonly string[] }>(
+  rules: readonly Rule[],
   ensembles: readonly DeclaredEnsemble[],
   at: YamlValue,
-): ConfigError | null {
+): readonly Rule[] {
   const tags = new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [`tag:${tag}`])));
   const names = [...ensembles.map(({ name }) => name), ...tags];
-  for (const [index, { on }] of rules.entries()) {
-    const unknown = on.find((name) => name !== '*' && !names.includes(name));
-    const key = at.items()[index]!.key('on');
-    if (unknown !== undefined)
-      return key.wrong(`no ensemble matches ${unknown}: there are ${names.join(', ')}, or '*'`);
-  }
-  return null;
+  return rules.map((rule, index) => {
+    const on = rule.on.flatMap((written) => {
+      if (written === '*' || names.includes(written)) return [written];
+      const similar = names.filter((name) => name.toLowerCase() === written.toLowerCase());
+      if (similar.length > 0) return similar;
+      const key = at.items()[index]!.key('on');
+      throw key.wrong(`no ensemble matches ${written}: there are ${names.join(', ')}, or '*'`);
+    });
+    return { ...rule, on };
+  });
 }
 
 /** Checks that a server that other machines can reach has sign-in, access rules and TLS. */

@@ -10,6 +10,8 @@ export interface Parsers {
   readonly parseConnect: (text: string) => { readonly chroot: string };
   /** Maps the name of each supported alert rule to whether the rule takes a `limit`. */
   readonly rules: ReadonlyMap<string, boolean>;
+  /** Receives each probable mistake that does not stop the start, with its line, column and fix. */
+  readonly warn?: ((warning: string) => void) | undefined;
 }
 
 interface YamlFile extends Parsers {
@@ -50,6 +52,12 @@ export class YamlValue {
     const { node } = this;
     if (this.isMissing || node === null) return 'none';
     return isScalar(node) ? 'scalar' : isSeq(node) ? 'list' : isMap(node) ? 'mapping' : 'alias';
+  }
+
+  /** Whether the key is written, but without a value or with an empty list. */
+  get isEmpty(): boolean {
+    const { node } = this;
+    return isSeq(node) ? node.items.length === 0 : isScalar(node) && node.value === null;
   }
 
   get line(): number {
@@ -105,6 +113,11 @@ export class YamlValue {
   wrong(message: string): ConfigError {
     const text = this.path === '' ? message : `${this.path}: ${message}`;
     return errorAt(this.file, this.node?.range?.[0] ?? 0, text);
+  }
+
+  /** Reports a probable mistake in a file that is still accepted. */
+  warn(message: string): void {
+    this.file.warn?.(this.wrong(message).message);
   }
 
   private pairs(): YAMLMap<Node, Node>['items'] {

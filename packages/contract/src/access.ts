@@ -34,7 +34,7 @@ export const accessStep = Type.Union([
   ),
   /** The lowest role that grants the requested right. */
   Type.Object({ kind: Type.Literal('role'), isMet: Type.Boolean(), role }, closed),
-  /** The paths to which the user's access rule limits writes. */
+  /** The paths to which the user's access rule limits writes; empty if it allows none. */
   Type.Object({ kind: Type.Literal('path'), isMet: Type.Boolean(), below: Type.Array(znodePath) }, closed),
 ]);
 export type AccessStep = Static<typeof accessStep>;
@@ -111,6 +111,8 @@ export const accessPage = Type.Object(
           to: Type.Array(Type.String()),
           on: Type.Array(Type.String()),
           below: Type.Array(znodePath),
+          /** Present if the rule has `below` without a path. */
+          writesNowhere: Type.Optional(Type.Literal(true)),
           line: Type.Integer(),
         },
         closed,

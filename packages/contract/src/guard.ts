@@ -54,8 +54,10 @@ export const accessHere = Type.Object(
     /** Null if the user has no role on this ensemble. */
     role: orNull(role),
     rights: Type.Array(right),
-    /** The user may write only at and below these paths. An empty list means no such restriction. */
+    /** The user may write only at and below these paths. With the right `edit`, an empty list means everywhere. */
     below: Type.Array(znodePath),
+    /** Present if the role may write, but its rules name no path of this ensemble. `rights` then lacks `edit`. */
+    writesNowhere: Type.Optional(Type.Literal(true)),
   },
   closed,
 );

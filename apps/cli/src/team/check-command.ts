@@ -5,10 +5,13 @@ import { UsageError } from '../usage-error.ts';
 export async function checkCommand(args: readonly string[]): Promise<number> {
   const [file, ...more] = args;
   if (file === undefined || more.length > 0) throw new UsageError('write "vivarium check vivarium.yaml"');
-  const { team, missing } = await checkTeam(file);
+  const { team, missing, warnings = [] } = await checkTeam(file);
   const names = team.ensembles.map(({ name }) => name).join(', ');
+  const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
+  const verdict = warnings.length === 0 ? 'has no mistakes' : `can be served, with ${count}`;
   const lines = [
-    `${file} has no mistakes. Ensembles: ${names}. Access lines: ${team.access.length}.`,
+    ...warnings.map((warning) => `Warning: ${warning}`),
+    `${file} ${verdict}. Ensembles: ${names}. Access lines: ${team.access.length}.`,
     ...missing.map((reason) => `Missing on this machine: ${reason}`),
   ];
   process.stdout.write(`${lines.join('\n')}\n`);

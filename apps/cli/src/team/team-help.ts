@@ -19,7 +19,8 @@ export const CHECK_HELP = `Usage: vivarium check FILE
 
 Reads FILE as "vivarium serve" does, without connecting to anything. Prints a mistake with its line, its column and
 how to fix it. Also names secrets and certificates that this machine does not have, which do not count as mistakes.
-Exit code: 0 without mistakes, 1 otherwise.
+A warning names a probable mistake with which the server still starts.
+Exit code: 0 without mistakes, also with warnings; 1 otherwise.
 `;
 
 /** Printed by `vivarium access --help`. */

@@ -1,11 +1,11 @@
 import type { AccessHere, GuardView, Role } from '@vivarium/contract';
 import { isOn, linesOf, writeLimits } from '../auth/access/lines.ts';
-import { highest } from '../auth/access/roles.ts';
+import { grants, highest } from '../auth/access/roles.ts';
 import { wholePath } from '../auth/access/rules.ts';
+import { seenFrom } from '../base/chroot.ts';
 import { type MayHere, type Person, type Principal, RIGHTS } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
-import { seenFrom } from '../writes/guard/safe-mode.ts';
 
 export interface GuardViewDeps {
   /** Name of the ensemble. */
@@ -32,5 +32,6 @@ function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, pe
   const role: Role | null = highest(lines.map((line) => line.role));
   const root = wholePath(declared, '/');
   const below = writeLimits(lines).flatMap((top) => seenFrom(root, top));
-  return { role, rights, below: [...new Set(below)] };
+  const writesNowhere = role !== null && grants(role, 'edit') && !rights.includes('edit');
+  return { role, rights, below: [...new Set(below)], ...(writesNowhere ? { writesNowhere } : {}) };
 }

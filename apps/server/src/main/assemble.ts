@@ -71,7 +71,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const jobs = await openJobs(context, guard, history);
   const { applications } = readers;
   const summary = stack.use(
-    new EnsembleSummary({ name, title, tag, viewModel, applications, series, alerts, wallMs }),
+    new EnsembleSummary({ name, title, tag: rules().tag, viewModel, applications, series, alerts, wallMs }),
   );
   const { clients } = writer;
   const pageState = (): PageState => ({

@@ -1,10 +1,11 @@
 import { join, resolve } from 'node:path';
 import { claimPort } from '@vivarium/client';
-import { type DeclaredAlerts, loadAlerts } from '@vivarium/config';
+import { loadAlerts, widenedPath } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { CloseStack } from '../base/close-stack.ts';
 import { KNOWN_RULES } from '../health/alerts/alert-evaluator.ts';
+import { unusedRules } from '../health/alerts/rules-for.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/watched-ensembles.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
@@ -36,9 +37,17 @@ export interface Dashboard {
  * the members start slowly, a URL is printed earlier too, because the page shows their progress.
  * @throws StartError and other errors with a message for the operator; TypeError for an unreadable `connect`
  */
-export async function startDashboard(options: DashboardOptions = {}): Promise<Dashboard> {
+export async function startDashboard(given: DashboardOptions = {}): Promise<Dashboard> {
+  const print = given.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
+  const warn = (warning: string): void => print(`Warning: ${warning}`);
+  const protectedPrefixes = (given.protectedPrefixes ?? []).flatMap((path) =>
+    widenedPath(path, (mistake, meant) =>
+      warn(`--protect: ${mistake}: write ${meant.join(',')}. Until then, all of that is protected`),
+    ),
+  );
+  const options = { ...given, print, protectedPrefixes };
   const dataDir = resolve(options.dataDir ?? DEFAULT_DATA_DIR);
-  const external = await connectedEnsemble(options);
+  const external = await connectedEnsemble(options, warn);
   const { alertsFile } = options;
   const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };
   return CloseStack.open((stack) => start(stack, dataDir, external, { ...options, ...alerts }));
@@ -48,9 +57,9 @@ async function start(
   stack: CloseStack,
   dataDir: string,
   external: ConnectedEnsemble | null,
-  options: DashboardOptions & { readonly alerts?: DeclaredAlerts },
+  options: DashboardOptions & Pick<PageOptions, 'alerts' | 'print'>,
 ): Promise<Dashboard> {
-  const print = options.print ?? ((line: string) => void process.stdout.write(`${line}\n`));
+  const { print } = options;
   const lock = await openDataFolder(dataDir, stack);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log } = stack.use(openServerLog(dataDir));
@@ -66,6 +75,9 @@ async function start(
   const server = stack.use(await DashboardServer.open({ dataDir, log, print, canAdd: true }));
   if (ensemble !== null) await openEmbedded(server, ensemble, { ...options, dataDir, log, print });
   if (external !== null) await openConnected(server, external, { ...options, dataDir, log, print });
+  for (const { name } of server.ensembles)
+    for (const line of unusedRules(options.alerts ?? null, name, external?.tag ?? null))
+      print(`Warning: ${line}`);
   await listen(server, options, taken);
   server.added?.start();
   await lock.serves(`http://127.0.0.1:${server.port}`);

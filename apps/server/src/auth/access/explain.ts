@@ -8,7 +8,7 @@ import type {
   Right,
 } from '@vivarium/contract';
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
-import { isAllowed, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';
+import { isAllowed, isLimited, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';
 import type { KnownPerson } from './people.ts';
 import { grants, highest, roleFor } from './roles.ts';
 
@@ -27,7 +27,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   const here = named.filter((line) => isOn(line, team, ensemble));
   const able = here.filter(({ role }) => grants(role, right));
   const line =
-    able.find((each) => reaches(each, team, ensemble, path)) ??
+    able.find((each) => reaches(each, team, right, ensemble, path)) ??
     able[0] ??
     here.find(({ role }) => role === highest(here.map((each) => each.role)));
   const names = namesOf(person);
@@ -37,8 +37,9 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
   steps.push({ kind: 'line', isMet: line !== undefined, role: line?.role ?? null, line: line?.line ?? null });
   if (line === undefined) return steps;
   steps.push({ kind: 'role', isMet: able.length > 0, role: roleFor(right) });
-  if (able.length > 0 && line.below.length > 0 && path !== undefined && isWrite(right))
-    steps.push({ kind: 'path', isMet: reaches(line, team, ensemble, path), below: [...line.below] });
+  const isMet = reaches(line, team, right, ensemble, path);
+  if (able.length > 0 && isLimited(line) && isWrite(right) && (path !== undefined || !isMet))
+    steps.push({ kind: 'path', isMet, below: [...line.below] });
   return steps;
 }
 

@@ -1,6 +1,7 @@
 import type { DeclaredAccess, DeclaredTeam } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
+import { seenFrom } from '../../base/chroot.ts';
 import type { May, Person } from '../../base/principal.ts';
 import { mayBySession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
@@ -30,26 +31,33 @@ export function isOn({ on }: DeclaredAccess, { ensembles }: DeclaredTeam, ensemb
   return on.includes(declared.name) || (declared.tag !== null && on.includes(`tag:${declared.tag}`));
 }
 
-/** Returns the paths to which these rules limit writes; empty if one rule allows writes everywhere. */
+/** Whether an access rule has `below`. */
+export function isLimited({ below, writesNowhere }: DeclaredAccess): boolean {
+  return below.length > 0 || writesNowhere === true;
+}
+
+/** Returns the paths to which these rules limit writes; empty if one rule allows writes everywhere, or none allows any. */
 export function writeLimits(lines: readonly DeclaredAccess[]): string[] {
   const writing = lines.filter(({ role }) => grants(role, 'edit'));
-  if (writing.some(({ below }) => below.length === 0)) return [];
-  return [...new Set(writing.flatMap(({ below }) => below))];
+  return writing.every(isLimited) ? [...new Set(writing.flatMap(({ below }) => below))] : [];
 }
 
 /**
- * Whether an access rule allows writes at and below `path`. For anything but a write, `path` is undefined and the
- * result is true.
+ * Whether the `below` of an access rule allows writes at and below `path`. Without a path, `edit` needs any path in the
+ * ensemble, and other rights need none.
  */
 export function reaches(
-  { below }: DeclaredAccess,
+  line: DeclaredAccess,
   { ensembles }: DeclaredTeam,
+  right: Right,
   ensemble: string | null,
   path: string | undefined,
 ): boolean {
-  if (path === undefined || below.length === 0) return true;
+  if (!isLimited(line) || (path === undefined && right !== 'edit')) return true;
   const declared = ensembles.find(({ name }) => name === ensemble);
-  return declared !== undefined && below.some((top) => isWithin(wholePath(declared, path), top));
+  if (declared === undefined) return path === undefined && line.below.length > 0;
+  const tops = line.below.flatMap((top) => seenFrom(wholePath(declared, '/'), top));
+  return tops.some((top) => path === undefined || isWithin(path, top));
 }
 
 /**
@@ -76,6 +84,7 @@ export function isAllowed(
   path: string | undefined,
 ): boolean {
   return linesOf(team, person).some(
-    (line) => grants(line.role, right) && isOn(line, team, ensemble) && reaches(line, team, ensemble, path),
+    (line) =>
+      grants(line.role, right) && isOn(line, team, ensemble) && reaches(line, team, right, ensemble, path),
   );
 }

@@ -26,8 +26,14 @@ export interface EnsembleRules {
   readonly hidesBelow: (path: string) => boolean;
 }
 
+/** Returns `GUARDED_TAG` for that tag in any letter case, and other tags unchanged. */
+function usualTag(tag: string | null): string | null {
+  return tag?.trim().toUpperCase() === GUARDED_TAG ? GUARDED_TAG : tag;
+}
+
 /** Returns the rules for single-user mode (`vivarium up`), where the user may do everything. */
-export function rulesOfOne(tag: string | null): EnsembleRules {
+export function rulesOfOne(written: string | null): EnsembleRules {
+  const tag = usualTag(written);
   return {
     tag,
     least: null,
@@ -41,7 +47,8 @@ export function rulesOfOne(tag: string | null): EnsembleRules {
 
 /** Returns the rules that the configuration file sets for an ensemble. */
 export function rulesOf(declared: DeclaredEnsemble): EnsembleRules {
-  const { tag, writes, mask } = declared;
+  const { writes, mask } = declared;
+  const tag = usualTag(declared.tag);
   const hides = (path: string): boolean =>
     mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top));
   return {
@@ -65,6 +72,6 @@ export function rulesNow(team: TeamSettings | null, name: string, tag: string | 
 /** Prepends the ensemble's chroot to a path, because paths in the configuration file include it. */
 export function wholePath({ connect }: DeclaredEnsemble, path: string): string {
   const slash = connect.indexOf('/');
-  const chroot = slash === -1 ? '' : connect.slice(slash).replace(/\/+$/, '');
+  const chroot = slash === -1 ? '' : connect.slice(slash).trim().replace(/\/+$/, '');
   return path === '/' && chroot !== '' ? chroot : chroot + path;
 }

@@ -1,4 +1,4 @@
-import type { DeclaredAlerts } from '@vivarium/config';
+import type { DeclaredAlerts, DeclaredRule } from '@vivarium/config';
 import { type ActiveRule, DEFAULT_RULES } from './alert-evaluator.ts';
 
 /**
@@ -8,13 +8,27 @@ import { type ActiveRule, DEFAULT_RULES } from './alert-evaluator.ts';
 export function rulesFor(declared: DeclaredAlerts | null, names: readonly string[]): readonly ActiveRule[] {
   const rules = declared?.rules ?? null;
   if (rules === null) return DEFAULT_RULES;
-  const own = new Set(names.map((name) => name.toLowerCase()));
   return DEFAULT_RULES.flatMap((usual) => {
-    const found = rules.find(
-      ({ when, on }) =>
-        when === usual.rule && (on.length === 0 || on.some((name) => own.has(name.toLowerCase()))),
-    );
+    const found = rules.find((rule) => rule.when === usual.rule && isOn(rule, names));
     if (found === undefined) return [];
     return [{ ...usual, forMs: found.forMs ?? usual.forMs, limit: found.limit ?? usual.limit }];
   });
+}
+
+/** Describes the declared rules that do not apply to the only ensemble that their file is read for. */
+export function unusedRules(declared: DeclaredAlerts | null, name: string, tag: string | null): string[] {
+  const names = [name, ...(tag === null ? [] : [`tag:${tag}`])];
+  return (declared?.rules ?? []).flatMap((rule, at) =>
+    isOn(rule, names)
+      ? []
+      : [
+          `alerts.rules[${at}].on: ${rule.when} is off here, because it is for ${rule.on.join(', ')}: add ${name}`,
+        ],
+  );
+}
+
+function isOn({ on }: DeclaredRule, names: readonly string[]): boolean {
+  return (
+    on.length === 0 || on.some((each) => names.some((name) => name.toLowerCase() === each.toLowerCase()))
+  );
 }

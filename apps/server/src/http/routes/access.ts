@@ -52,12 +52,11 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       return {
         who: whoIs(now, asked),
         rows: rowsOf(now, asked),
-        lines: linesOf(now, asked).map(({ role, to, on: ensembles, below, line }) => ({
-          role,
+        lines: linesOf(now, asked).map(({ to, on: ensembles, below, ...rest }) => ({
+          ...rest,
           to: [...to],
           on: [...ensembles],
           below: [...below],
-          line,
         })),
         answer:
           right === undefined || ensemble === undefined

@@ -10,11 +10,14 @@ export interface CheckedTeam {
    * would not start here.
    */
   readonly missing: readonly string[];
+  /** Probable mistakes with which the server still starts, each with its line, column and fix. */
+  readonly warnings?: readonly string[];
 }
 
 /** Reads a configuration file and what it refers to. @throws ConfigError for a mistake in the file */
 export async function checkTeam(path: string): Promise<CheckedTeam> {
-  const team = await readTeamFile(path);
+  const warnings: string[] = [];
+  const team = await readTeamFile(path, (warning) => warnings.push(warning));
   const { tls } = team.server;
   const attempts: (() => unknown)[] = team.ensembles.map((each) => () => declaredEnsemble(each));
   if (tls !== null) attempts.push(() => new Certificate(tls));
@@ -26,5 +29,5 @@ export async function checkTeam(path: string): Promise<CheckedTeam> {
       missing.push((error as Error).message);
     }
   }
-  return { team, missing };
+  return { team, missing, warnings };
 }

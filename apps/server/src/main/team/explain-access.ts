@@ -86,6 +86,8 @@ function textOf(step: AccessStep, ensemble: string): string {
     case 'role':
       return `needs the role ${step.role}`;
     case 'path':
-      return `writes are limited to ${step.below.join(', ')}`;
+      return step.below.length === 0
+        ? 'below names no path'
+        : `writes are limited to ${step.below.join(', ')}`;
   }
 }

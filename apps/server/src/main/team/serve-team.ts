@@ -27,10 +27,11 @@ export interface TeamServer {
  * @throws ConfigError, StartError and other errors with a message for the operator
  */
 export async function serveTeam({ file, write, print }: TeamOptions): Promise<TeamServer> {
-  const settings = await TeamFile.open(file);
+  const logEvent = jsonLines(write);
+  const settings = await TeamFile.open(file, (text) => logEvent('config-warning', { text }));
   return CloseStack.open(async (stack) => {
     const lock = await openDataFolder(settings.current().server.dataDir, stack);
-    const team = await RunningTeam.start(settings, { logEvent: jsonLines(write), print }, stack);
+    const team = await RunningTeam.start(settings, { logEvent, print }, stack);
     await lock.serves(settings.current().server.publicUrl.href);
     return { port: team.port, reload: () => team.reload(), close: () => stack.close() };
   });

@@ -10,13 +10,19 @@ const LOOK_MS = 10_000;
 /** Debounce delay, ms, so that a file that an editor is still writing is not loaded. */
 const SETTLE_MS = 200;
 
-/** Reads a vivarium.yaml. @throws ConfigError with file, line, column and how to fix it */
-export const readTeamFile = (path: string): Promise<DeclaredTeam> =>
-  loadTeam(path, { parseConnect: parseConnectString, rules: KNOWN_RULES });
+/**
+ * Reads a vivarium.yaml.
+ *
+ * @param warn receives each probable mistake that does not stop the start
+ * @throws ConfigError with file, line, column and how to fix it
+ */
+export const readTeamFile = (path: string, warn?: (warning: string) => void): Promise<DeclaredTeam> =>
+  loadTeam(path, { parseConnect: parseConnectString, rules: KNOWN_RULES, warn });
 
 /** The configuration file of a team, and its last valid content. */
 export class TeamFile implements TeamSettings {
   readonly #path: string;
+  readonly #warn: (warning: string) => void;
   readonly #listeners: ((team: DeclaredTeam) => void)[] = [];
   #team: DeclaredTeam;
   /** The file content that was read last, whether valid or not. */
@@ -24,16 +30,17 @@ export class TeamFile implements TeamSettings {
   #fault: string | null = null;
   #looking: ReturnType<typeof setInterval> | undefined;
 
-  private constructor(path: string, team: DeclaredTeam, seen: string) {
+  private constructor(path: string, team: DeclaredTeam, seen: string, warn: (warning: string) => void) {
     this.#path = path;
+    this.#warn = warn;
     this.#team = team;
     this.#seen = seen;
   }
 
-  /** @throws ConfigError */
-  static async open(path: string): Promise<TeamFile> {
+  /** Calls `warn` for each probable mistake, also at every reload. @throws ConfigError */
+  static async open(path: string, warn: (warning: string) => void): Promise<TeamFile> {
     const seen = await contentOf(path);
-    return new TeamFile(path, await readTeamFile(path), seen);
+    return new TeamFile(path, await readTeamFile(path, warn), seen, warn);
   }
 
   readonly current = (): DeclaredTeam => this.#team;
@@ -69,7 +76,7 @@ export class TeamFile implements TeamSettings {
   async reload(check: (team: DeclaredTeam) => Promise<void>): Promise<{ readonly needsRestart: boolean }> {
     this.#seen = await contentOf(this.#path);
     try {
-      const read = await readTeamFile(this.#path);
+      const read = await readTeamFile(this.#path, this.#warn);
       await check(read);
       const { server } = this.#team;
       this.#team = { ...read, server };

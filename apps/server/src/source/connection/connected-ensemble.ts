@@ -1,7 +1,7 @@
-import { parseConnectString, withoutChroot } from '@vivarium/client';
+import { parseConnectString } from '@vivarium/client';
 import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { seenFrom } from '../../base/chroot.ts';
 import { EnsembleClients } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
@@ -59,11 +59,14 @@ export interface ConnectedEnsemble {
  *
  * @throws TypeError for an invalid connect string, ConfigError for an invalid file
  */
-export async function connectedEnsemble(options: ConnectedOptions): Promise<ConnectedEnsemble | null> {
+export async function connectedEnsemble(
+  options: ConnectedOptions,
+  warn?: (warning: string) => void,
+): Promise<ConnectedEnsemble | null> {
   const { connect, connectConfig, name, probe = false, tap = false, safeMode } = options;
   if (connectConfig !== undefined) {
     const { file, ensemble } = connectConfig;
-    return declaredEnsemble(await loadEnsemble(file, ensemble, parseConnectString), options);
+    return declaredEnsemble(await loadEnsemble(file, ensemble, parseConnectString, warn), options);
   }
   if (connect === undefined) return null;
   const clients = new EnsembleClients({ connectString: connect, options: {} });
@@ -124,10 +127,9 @@ export function labelOf(title: string, tag: string | null): string {
 }
 
 /**
- * Returns the paths to protect. The dashboard uses paths relative to the chroot. A configured path that starts with the
- * chroot could be meant as relative or as absolute, so it is returned both as written and with the chroot removed.
+ * Returns the paths to protect. The dashboard uses paths relative to the chroot. A configured path could be meant
+ * as relative or as absolute, so it is returned both as written and as seen from the chroot.
  */
 function below(chroot: string, paths: readonly string[]): string[] {
-  const own = paths.filter((path) => chroot !== '' && isWithin(path, chroot) && path !== chroot);
-  return [...paths, ...own.map((path) => withoutChroot(chroot, path))];
+  return [...new Set([...paths, ...paths.flatMap((path) => seenFrom(chroot || '/', path))])];
 }

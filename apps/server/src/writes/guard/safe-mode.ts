@@ -1,6 +1,7 @@
 import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
+import { seenFrom } from '../../base/chroot.ts';
 import { refuse } from '../../base/faults.ts';
 import { type GuardChoice, GuardFile, strictest } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
@@ -191,16 +192,6 @@ export class SafeMode {
     this.#options.onChange(this.view);
     return this.#file.write(this.#choice);
   }
-}
-
-/**
- * Converts the protected path `prefix` to a path relative to the chroot `root`. Returns a list with that one path, or
- * an empty list if the protected subtree lies entirely outside the chroot.
- */
-export function seenFrom(root: string, prefix: string): string[] {
-  if (root === '/') return [prefix];
-  if (isWithin(root, prefix)) return ['/'];
-  return isWithin(prefix, root) ? [prefix.slice(root.length)] : [];
 }
 
 function normal(prefixes: readonly string[]): string[] {

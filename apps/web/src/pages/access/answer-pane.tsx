@@ -141,6 +141,7 @@ function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) 
       case 'role':
         return [t('step.role', { role: tt(`role.${step.role}`) }), null];
       case 'path':
+        if (step.below.length === 0) return [t('nowhere'), null];
         return [t('step.path', { below: step.below.map(visible).join(', ') }), null];
     }
   })();

@@ -56,6 +56,7 @@ export const en = {
   'col.unlock': 'Unlock writes',
   'col.reveal': 'Reveal values',
   below: ({ paths }) => `below ${paths}`,
+  nowhere: 'No writes: “below” names no path',
   through: ({ names }) => `granted to ${names}`,
   ensembles: ({ n }) => `${n} ensembles`,
   none: 'none',

@@ -42,17 +42,17 @@ export function Lines({ lines }: Pick<AccessPage, 'lines'>) {
     <Pane title={t('lines')} caption={t('lines.caption')}>
       {lines.length === 0 ? <p className={css.note}>{t('noLines')}</p> : null}
       <ol className={css.lines}>
-        {lines.map(({ line, role, to, on, below }) => (
+        {lines.map(({ line, role, to, on, below, writesNowhere }) => (
           <li key={line} className="mono">
             <span>{line}</span>
             <span>
               <strong>{role}</strong> {t('to')} {to.join(', ')}
               <br />
               {t('on')} {on.join(', ')}
-              {below.length === 0 ? null : (
+              {below.length === 0 && !writesNowhere ? null : (
                 <>
                   <br />
-                  {t('below', { paths: below.map(visible).join(', ') })}
+                  {writesNowhere ? t('nowhere') : t('below', { paths: below.map(visible).join(', ') })}
                 </>
               )}
             </span>

@@ -55,6 +55,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'col.unlock': '解锁写入',
   'col.reveal': '显示隐藏值',
   below: ({ paths }) => `仅限 ${paths}`,
+  nowhere: '不能写入：below 中没有任何路径',
   through: ({ names }) => `授予 ${names}`,
   ensembles: ({ n }) => `${n} 个集群`,
   none: '无',

@@ -1,0 +1,11 @@
+import { isWithin } from '@vivarium/jute';
+
+/**
+ * Converts the top of a subtree to a path relative to the chroot `root`. Returns a list with that one path, or an empty
+ * list if the subtree lies entirely outside the chroot.
+ */
+export function seenFrom(root: string, top: string): string[] {
+  if (root === '/') return [top];
+  if (isWithin(root, top)) return ['/'];
+  return isWithin(top, root) ? [top.slice(root.length)] : [];
+}

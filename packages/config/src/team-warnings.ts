@@ -1,0 +1,70 @@
+// Probable mistakes that only the whole file shows. They do not stop the start.
+import type { DeclaredAccess } from './access.ts';
+import { destinationAddress } from './destination-address.ts';
+import type { DeclaredEnsemble } from './ensemble.ts';
+import type { DeclaredTeam } from './team.ts';
+import type { YamlValue } from './yaml-value.ts';
+
+export function warnAboutTeam(team: DeclaredTeam, at: YamlValue): void {
+  const rules = at.key('access').items();
+  for (const [index, rule] of team.access.entries()) {
+    warnAboutTags(rule, team.ensembles, rules[index]!.key('on'));
+    warnAboutChroots(rule, team.ensembles, rules[index]!.key('below'));
+  }
+  warnAboutLogin(team, at.key('access'));
+  warnAboutDestinations(team, at.key('alerts').key('to'));
+}
+
+const isOn = ({ on }: DeclaredAccess, { name, tag }: DeclaredEnsemble): boolean =>
+  on.includes('*') || on.includes(name) || (tag !== null && on.includes(`tag:${tag}`));
+
+/** Warns about ensembles that a rule omits only because of the letter case of their tag. */
+function warnAboutTags(rule: DeclaredAccess, ensembles: readonly DeclaredEnsemble[], at: YamlValue): void {
+  for (const { name, tag } of ensembles.filter((each) => each.tag !== null && !isOn(rule, each))) {
+    const similar = rule.on.find((each) => each.toLowerCase() === `tag:${tag}`.toLowerCase());
+    if (similar !== undefined)
+      at.warn(
+        `${similar} does not include ${name}, whose tag is ${tag}: write all tags in the same letter case`,
+      );
+  }
+}
+
+/** Warns about a path outside a chroot, unless it is for another ensemble and this one has a path of its own. */
+function warnAboutChroots(rule: DeclaredAccess, ensembles: readonly DeclaredEnsemble[], at: YamlValue): void {
+  const targets = ensembles
+    .filter((each) => isOn(rule, each))
+    .map(({ name, connect }) => ({ name, chroot: at.file.parseConnect(connect).chroot }));
+  const overlap = (path: string, chroot: string): boolean =>
+    path === '/' || `${path}/`.startsWith(`${chroot}/`) || chroot.startsWith(`${path}/`);
+  for (const [index, item] of at.items().entries()) {
+    const path = rule.below[index]!;
+    const isUsed = targets.some(({ chroot }) => overlap(path, chroot));
+    for (const { name, chroot } of targets) {
+      if (isUsed && rule.below.some((each) => overlap(each, chroot))) continue;
+      item.warn(
+        `${path} is outside the chroot of ${name}, so it allows no writes there: write ${chroot}${path}`,
+      );
+    }
+  }
+}
+
+function warnAboutLogin({ signIn, access }: DeclaredTeam, at: YamlValue): void {
+  if (signIn.local || signIn.oidc !== null || signIn.proxy !== null) return;
+  // Tokens need no login.
+  if (access.some(({ to }) => to.some((name) => !name.startsWith('token:'))))
+    at.warn(
+      'nobody can sign in, and whoever opens the printed address may do everything: add "login: { local: true }"',
+    );
+}
+
+function warnAboutDestinations({ alerts }: DeclaredTeam, at: YamlValue): void {
+  for (const [index, destination] of (alerts?.to ?? []).entries()) {
+    try {
+      destinationAddress(destination);
+    } catch (error) {
+      const cause = (error as Error).message.slice(`${destination.place}: `.length);
+      const key = at.items()[index]!.key(destination.kind);
+      key.warn(`${cause}, so no alert is sent there: name a file or variable that holds the address`);
+    }
+  }
+}

@@ -1,0 +1,137 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { type DeclaredTeam, loadTeam } from '../src/index.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'warnings-'));
+const file = join(folder, 'vivarium.yaml');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const LOGIN = 'login: { local: true }\n';
+
+/** Loads a file whose fifth line begins with `rest`, directly after the keys of the ensemble prod. */
+async function load(rest: string): Promise<DeclaredTeam & { readonly warnings: string[] }> {
+  writeFileSync(file, `version: 1\nensembles:\n- name: prod\n  connect: zk1\n${rest}\n`);
+  const warnings: string[] = [];
+  const team = await loadTeam(file, {
+    parseConnect: (text) => ({ chroot: /\/.*/.exec(text)?.[0] ?? '' }),
+    rules: new Map([['no-leader', false]]),
+    warn: (warning) => warnings.push(warning.replace(`${file}:`, '')),
+  });
+  return { ...team, warnings };
+}
+
+const rule = (on: string, more = ''): string =>
+  `access:\n- role: editor\n  to: local:a\n  on: ${on}\n${more}\n${LOGIN}`;
+
+describe.each([
+  ['[/x/*]', ['/x']],
+  ['/x/**', ['/x']],
+  ['/x/*/password', ['/x']],
+  ['/x/secret*', ['/x']],
+  ['/x/{a,b}', ['/x']],
+  ['/*', ['/']],
+  ['/a, /b', ['/a', '/b']],
+  ['/a,/b', ['/a', '/b']],
+  ['/a/, b', ['/a', '/b']],
+  ['/a; /b/*', ['/a', '/b']],
+  ['[/a /b]', ['/a', '/b']],
+  ['/a\n      - /b', ['/a', '/b']],
+  ['/a,', ['/a']],
+  ['"/a/ "', ['/a']],
+  ['/a//b', ['/a/b']],
+  ['/a/./c/../b', ['/a/b']],
+])('the mistyped path %j', (written, meant) => {
+  const fix = [expect.stringContaining(`: write [${meant.join(', ')}]. Until then`)];
+
+  it('hides and protects all that it may mean', async () => {
+    const masked = await load(`  mask: ${written}`);
+    expect([masked.ensembles[0]?.mask.slice(0, -1), masked.warnings]).toEqual([meant, fix]);
+    const guarded = await load(`  writes:\n    protect: ${written}`);
+    expect([guarded.ensembles[0]?.writes.protect.slice(0, -1), guarded.warnings]).toEqual([meant, fix]);
+  });
+
+  it('allows only what it says', async () => {
+    const { access, warnings } = await load(rule('prod', `  below: ${written}`));
+    expect([access[0]?.below.length, warnings]).toEqual([1, fix]);
+    expect(meant).not.toContain(access[0]?.below[0]);
+  });
+});
+
+it('keeps names with spaces, commas and brackets, without a warning', async () => {
+  const mask = ['/', '/a b', '/a,b', '/[::1]:80', '/t/{shard}', '/a.b/.c'];
+  expect(await load(`  mask: ${JSON.stringify(mask)}`)).toMatchObject({
+    ensembles: [{ mask }],
+    warnings: [],
+  });
+});
+
+it.each([
+  [
+    '  mask: [/a, /x/*]',
+    '5:14: ensembles[0].mask[1]: "/x/*" is not a pattern, and a path includes all below it: write [/x]. Until then, all of that is hidden',
+  ],
+  ['  mask:', '5:8: ensembles[0].mask: has no value, so nothing is hidden: write paths, as [/a, /b]'],
+  [
+    '  tag: Production',
+    '5:8: ensembles[0].tag: only PROD locks writes, Production does not: write PROD, or set writes.mode',
+  ],
+  [
+    `  chroot: /app\n${rule('prod', '  below: [/app/a, /b]')}`,
+    '10:19: access[0].below[1]: /b is outside the chroot of prod, so it allows no writes there: write /app/b',
+  ],
+  [
+    `- { name: staging, connect: zk2/app }\n${rule("'*'", '  below: /b')}`,
+    '10:10: access[0].below: /b is outside the chroot of staging, so it allows no writes there: write /app/b',
+  ],
+  [
+    `  tag: PROD\n- { name: b, connect: zk2, tag: prod }\n${rule('tag:prod')}`,
+    '10:7: access[0].on: tag:prod does not include prod, whose tag is PROD: write all tags in the same letter case',
+  ],
+  [
+    'access: { role: viewer, to: group:all, on: prod }',
+    '5:9: access: nobody can sign in, and whoever opens the printed address may do everything: add "login: { local: true }"',
+  ],
+  [
+    'alerts: { to: [{ slack: { file: nope } }] }',
+    `5:25: alerts.to[0].slack: ${join(folder, 'nope')} cannot be read: ENOENT, so no alert is sent there: name a file or variable that holds the address`,
+  ],
+])('warns with line, column and fix about %j', async (rest, warning) => {
+  expect((await load(rest)).warnings).toEqual([warning]);
+});
+
+it.each([
+  '  mask: []',
+  '  tag: prod',
+  '  tag: PROD-EU\n  writes: { mode: review }',
+  'access: { role: viewer, to: token:ci, on: prod }',
+  `  chroot: /app/a\n${rule('prod', '  below: [/, /app, /app/a, /app/a/b]')}`,
+  `- { name: staging, connect: zk2/app }\n${rule("'*'", '  below: [/b, /app/b]')}`,
+])('does not warn about %j', async (rest) => {
+  expect((await load(rest)).warnings).toEqual([]);
+});
+
+it.each(['[]', '', '~'])('allows no writes for "below: %s"', async (value) => {
+  expect(await load(rule('prod', `  below: ${value}`))).toMatchObject({
+    access: [{ writesNowhere: true }],
+    warnings: [
+      expect.stringMatching(/^9:\d+: access\[0\].below: names no path, so this rule allows no writes/),
+    ],
+  });
+});
+
+it('finds a tag in any letter case', async () => {
+  const alerts = 'alerts: { rules: { when: no-leader, on: tag:Prod } }';
+  const { access, warnings } = await load(`  tag: PROD\n${rule('tag:prod')}${alerts}`);
+  expect([access[0]?.on, warnings]).toEqual([['tag:PROD'], []]);
+});
+
+it('applies an alert rule to all ensembles if * is one of its names', async () => {
+  const { alerts } = await load("alerts: { rules: { when: no-leader, on: ['*', prod] } }");
+  expect(alerts?.rules?.[0]?.on).toEqual([]);
+});
+
+it('refuses a slash at the end of a path', async () => {
+  await expect(load('  mask: /a/')).rejects.toThrow('5:9: ensembles[0].mask: /a/ is not a path');
+});
