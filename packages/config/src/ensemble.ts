@@ -101,7 +101,14 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
       'none',
       'subtree',
     ]).default('none'),
-  }),
+    approver: choice('person: an API token cannot approve.', ['anyone', 'person']),
+  })
+    .check(({ approval, approver }, at) =>
+      approver === 'person' && approval === 'none'
+        ? at.key('approver').wrong('nothing needs approval: add approval: subtree')
+        : null,
+    )
+    .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
 }).map(({ chroot, ...keys }, at) => {
   if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))

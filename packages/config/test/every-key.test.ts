@@ -35,7 +35,7 @@ ensembles:
   auth: [{ scheme: digest, secret: { env: B } }, { scheme: SASL, username: bob, secret: { env: C } }]
   tls: { ca: ca, caPassword: { env: D }, cert: own, key: key, password: { env: E }, serverName: zk, checkName: no }
   watch: { poll: 500ms, probe: on, tap: false, maxReadsPerSecond: 100, zookeeperAudit: audit.log }
-  writes: { mode: locked, protect: /config, reason: required, approval: subtree }
+  writes: { mode: locked, protect: /config, reason: required, approval: subtree, approver: person }
   mask: [/secrets]
 access: [{ role: editor, to: group:sre, on: tag:PROD, below: /payments }]
 alerts:

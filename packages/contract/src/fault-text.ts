@@ -226,6 +226,10 @@ export const FAULT_TEXTS = {
     meaning: 'You started this, so somebody else has to approve it.',
     next: 'Ask somebody who may write here. In an emergency an admin can use "Skip approval…".',
   },
+  PERSON_NEEDED: {
+    meaning: 'An API token cannot approve jobs of this ensemble.',
+    next: 'Ask somebody who may write here to sign in and approve it on the Jobs page.',
+  },
   SUBTREE_BY_JOB: {
     meaning: 'Writing to a whole subtree of this ensemble needs approval, which the shell cannot request.',
     next: 'Use the Tree page, where the job waits until somebody approves it.',

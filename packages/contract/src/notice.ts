@@ -46,7 +46,16 @@ export const noticeFacts = Type.Union([
   Type.Object({ what: Type.Literal('left'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
   /** A write or a job that was started in Vivarium. */
-  Type.Object({ what: Type.Literal('written'), op: Type.String(), path: znodePath }, closed),
+  Type.Object(
+    {
+      what: Type.Literal('written'),
+      op: Type.String(),
+      path: znodePath,
+      /** For an undo that only creates or only deletes `path` and znodes below it: which of the two. */
+      effect: Type.Optional(Type.Union([Type.Literal('create'), Type.Literal('delete')])),
+    },
+    closed,
+  ),
   /** A user's action on members, sessions, the demo or the write-protection settings. `about` names its target. */
   Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, closed),
 ]);

@@ -19,11 +19,10 @@ export type Visitor = 'browser' | 'program';
 
 /** A session that is about to begin. */
 export interface NewSession {
+  /** The session ends when `isWelcome` of its principal returns false. */
   readonly principal: Principal;
   readonly how: SignInWay;
   readonly visitor: Visitor;
-  /** Checks on each use that the account or sign-in provider is still valid. If it returns false, the session ends. */
-  readonly isWelcome?: () => boolean;
   /** OpenID ID token, sent back at sign-out so that the provider ends its own session too. */
   readonly idToken?: string;
 }
@@ -90,7 +89,7 @@ export class PageSessions {
     const found = this.#byId.get(id);
     if (found === undefined) return null;
     const nowMs = this.#nowMs();
-    if (this.untilMs(found) <= nowMs || found.isWelcome?.() === false) {
+    if (this.untilMs(found) <= nowMs || found.principal.isWelcome?.() === false) {
       this.#byId.delete(id);
       return null;
     }

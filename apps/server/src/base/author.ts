@@ -5,10 +5,7 @@ import type { Principal } from './principal.ts';
 export interface Author extends Principal {
   readonly from: string;
   readonly guard?: WriteGuard | undefined;
-  /**
-   * Id of the job that writes on this author's behalf. The job keeps the rights it was started with, even after the
-   * author has signed out.
-   */
+  /** Id of the job that writes on this author's behalf. The job continues after the author has signed out. */
   readonly job?: string;
   /** If this write is part of an undo, the id of the job or write that is being undone. */
   readonly undoes?: string;

@@ -66,6 +66,7 @@ const STATUS = new Map<string, number>([
   ['SUBTREE_BY_JOB', 403],
   ['IDENTITY_SHARED', 403],
   ['OWN_PLAN', 403],
+  ['PERSON_NEEDED', 403],
   ['PROTECTED', 428],
   ['LOCKS_EVERYBODY', 428],
   ['LOCKS_DASHBOARD', 428],

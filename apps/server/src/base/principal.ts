@@ -9,6 +9,8 @@ export interface Principal {
   readonly rights: readonly Right[];
   /** The signed-in person; missing if the session was opened with the one-time URL printed in the terminal. */
   readonly person?: Person;
+  /** Whether the account, provider or API token that identified the person is still valid. A job can outlive it. */
+  readonly isWelcome?: () => boolean;
 }
 
 /** Somebody who signed in, or a program with an API token. */
@@ -23,6 +25,11 @@ export interface Person {
 /** Returns the person's id, which is stable across sessions, or the session alias if nobody signed in. */
 export function idOf({ person, who }: Pick<Principal, 'person' | 'who'>): string {
   return person?.id ?? who;
+}
+
+/** Whether a program with an API token is asking. */
+export function isToken({ person }: Principal): boolean {
+  return person?.id.startsWith('token:') === true;
 }
 
 /**

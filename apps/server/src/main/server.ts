@@ -56,8 +56,12 @@ export class DashboardServer {
     this.added = canAdd ? stack.use(new AddedEnsembles({ server: this, dataDir, print, log })) : null;
     // When the configuration changes, push the write guard's state to open pages, so that they update immediately.
     shared.team?.onChange(() => {
-      for (const { deps } of this.ensembles)
+      for (const { deps } of this.ensembles) {
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
+        // Somebody who has just got a role may be asked to approve a job that their page has not received.
+        for (const job of deps.jobs.list())
+          if (job.endedAtMs === null) deps.hub.publish({ kind: 'job', job });
+      }
     });
   }
 

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import type { GuardView, JobKind } from '@vivarium/contract';
-import { recordReveal } from '../auth/access/record-reveal.ts';
+import type { GuardView } from '@vivarium/contract';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { Approvals } from '../writes/guard/approvals.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
+import { JobChecks } from '../writes/guard/job-checks.ts';
 import { SafeMode } from '../writes/guard/safe-mode.ts';
 import { UndoStore } from '../writes/guard/undo-store.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
@@ -20,9 +20,6 @@ import { Quotas } from '../writes/znodes/quotas.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
 import type { EnsembleContext } from './context.ts';
 import type { History } from './history-services.ts';
-
-/** Kinds of jobs that show or copy znode data. */
-const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
 
 export interface WriteOptions {
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
@@ -96,10 +93,12 @@ export async function openJobs(
     may,
     audit,
     connection,
+    undo,
     digestOf: (job, path) => digestOfTree(job, reading, path),
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
   });
+  const checks = new JobChecks({ rules, may, audit, connection, writes, approvals });
   const jobs = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
     works: (runner) =>
@@ -118,13 +117,7 @@ export async function openJobs(
         aliasOf: (session) => aliases.of(session),
         watchesOn: (paths) => source.sessions.watchesOn(paths),
       }),
-    async permit(job) {
-      const { kind, path, author } = job.spec;
-      // Audit a job that will show or copy masked data.
-      if (READING_KINDS.includes(kind) && rules().hidesBelow(path) && may(author, 'reveal'))
-        await recordReveal(context, path, author);
-      await approvals.wait(job);
-    },
+    checks,
     missing: (id) => missing('jobs', id, 'NOT_FOUND'),
     audit,
     connection,
@@ -133,5 +126,5 @@ export async function openJobs(
     onChange: (job) => hub.publish({ kind: 'job', job }),
     log,
   });
-  return { jobs: stack.use(jobs), approvals, uploads };
+  return { jobs: stack.use(jobs), approvals, checks, uploads };
 }

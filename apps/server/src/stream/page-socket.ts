@@ -3,6 +3,7 @@ import {
   type FaultCode,
   type FollowedRecipe,
   HEARTBEAT_MS,
+  type JobView,
   PAGE_MESSAGE_RIGHTS,
   type PageMessage,
   pageMessage,
@@ -43,6 +44,8 @@ export interface PageSocketOptions {
   readonly hide: () => ((field: string, value: unknown) => unknown) | null;
   /** Returns a change without the parts that this page may not see. */
   readonly shown: (change: Change) => Change;
+  /** Whether the user may see this job. */
+  readonly seesJob: (job: JobView) => boolean;
   /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
   readonly onPlant: () => void;
   /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
@@ -146,6 +149,7 @@ export class PageSocket implements Subscriber {
   }
 
   #concerns(change: Change): boolean {
+    if (change.kind === 'job') return this.#options.seesJob(change.job);
     if (change.kind === 'plant') return this.#seesPlant;
     if (OF_OVERVIEW.has(change.kind)) return this.#seesOutline;
     if (change.kind === 'recipe') {
@@ -214,7 +218,7 @@ export class PageSocket implements Subscriber {
     }
     // Send all missed znode changes: the server does not know which znodes the page showed before it reconnected.
     this.#seq = hub.seq;
-    this.#sendBatch(missed);
+    this.#sendBatch(missed.filter((change) => change.kind !== 'job' || this.#concerns(change)));
   }
 
   #reset(): void {
@@ -222,6 +226,7 @@ export class PageSocket implements Subscriber {
     const message = hub.reset(state());
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
+    message.jobs = message.jobs.filter(this.#options.seesJob);
     this.#seq = message.seq;
     this.#throttle.sent(message.nowMs);
     this.#send(message);

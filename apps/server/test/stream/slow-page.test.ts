@@ -54,6 +54,7 @@ class Page {
       noSession: 'NO_SESSION',
       isWelcome: () => true,
       may: () => true,
+      seesJob: () => true,
       hide: () => null,
       shown: (change) => change,
       onPlant: () => undefined,

@@ -69,6 +69,7 @@ export function mayByLines(team: TeamSettings, people?: People): May {
   return (principal, right, ensemble, path) => {
     const { person } = principal;
     if (person === undefined) return mayBySession(principal, right, ensemble);
+    if (principal.isWelcome?.() === false) return false;
     people?.note(person);
     if (ensemble === null && right === 'view') return true;
     return isAllowed(team.current(), person, right, ensemble, path);

@@ -20,6 +20,8 @@ export interface EnsembleRules {
   readonly isReasonRequired: boolean;
   /** Whether writes to whole subtrees need approval by a second person. */
   readonly needsApproval: boolean;
+  /** Whether an API token is refused as the second person. */
+  readonly isApproverPerson: boolean;
   /** Whether the value of the znode at `path` is hidden from users. */
   readonly hides: (path: string) => boolean;
   /** Whether the subtree at `path` can contain a znode whose value is hidden from users. */
@@ -40,6 +42,7 @@ export function rulesOfOne(written: string | null): EnsembleRules {
     isPersonal: tag === GUARDED_TAG,
     isReasonRequired: false,
     needsApproval: false,
+    isApproverPerson: false,
     hides: () => false,
     hidesBelow: () => false,
   };
@@ -57,6 +60,7 @@ export function rulesOf(declared: DeclaredEnsemble): EnsembleRules {
     isPersonal: true,
     isReasonRequired: writes.isReasonRequired,
     needsApproval: writes.approval === 'subtree',
+    isApproverPerson: writes.approver === 'person',
     hides,
     hidesBelow: (path) =>
       hides(path) || mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path))),

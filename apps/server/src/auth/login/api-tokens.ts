@@ -63,7 +63,10 @@ export class ApiTokens {
 
   /** Returns the entry of a token; null if it is unknown or has expired. */
   find(token: string): ApiToken | null {
-    const wanted = digest(token);
+    return this.#withDigest(digest(token));
+  }
+
+  #withDigest(wanted: string): ApiToken | null {
     const found = this.list().find((each) => each.digest === wanted);
     return found === undefined || Date.parse(found.until) <= this.#nowMs() ? null : found;
   }
@@ -73,6 +76,7 @@ export class ApiTokens {
     const found = this.find(token);
     if (found === null) return null;
     const id = `token:${found.name}`;
-    return { who: id, rights: [], person: { id, name: found.name, groups: [] } };
+    const isWelcome = (): boolean => this.#withDigest(found.digest) !== null;
+    return { who: id, rights: [], person: { id, name: found.name, groups: [] }, isWelcome };
   };
 }

@@ -108,7 +108,7 @@ function kindOf({ what }: NoticeFacts): ActivityKind {
  * single write, because the list already shows its transaction.
  */
 function factsOf(
-  { kind, op, path, about, members, job }: PersonAction,
+  { kind, op, path, about, members, job, effect }: PersonAction,
   nameOf: (member: number) => string,
   isTapped: boolean,
 ): NoticeFacts | null {
@@ -116,7 +116,8 @@ function factsOf(
     case 'write':
       return isTapped || job !== null || path === null ? null : { what: 'written', op, path };
     case 'job':
-      return READING.has(op) || path === null ? null : { what: 'written', op, path };
+      if (READING.has(op) || path === null) return null;
+      return { what: 'written', op, path, ...(effect === undefined ? {} : { effect }) };
     default:
       return { what: 'controlled', op, about: about ?? members.map(nameOf).join(', ') };
   }

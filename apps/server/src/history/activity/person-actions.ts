@@ -26,6 +26,8 @@ export interface PersonAction {
   readonly about: string | null;
   readonly members: readonly number[];
   readonly job: string | null;
+  /** For an undo that only creates or only deletes `path` and znodes below it: which of the two. */
+  readonly effect?: 'create' | 'delete';
 }
 
 /** Reads users' actions from the end of the audit log. Each read fetches only the records added since the last. */
@@ -54,6 +56,8 @@ export class PersonActions {
   async #read(): Promise<void> {
     const found: PersonAction[] = [];
     const oldestMs = this.#wallMs() - AGE_MAX_MS;
+    /** Paths of sequential znodes, by the sequence number of their create. */
+    const made = new Map<unknown, string>();
     let newest = this.#lastSeq;
     search: for (const file of (await auditFiles(this.#audit.path)).toReversed()) {
       for await (const { bytes } of readBack(file)) {
@@ -63,13 +67,17 @@ export class PersonActions {
           if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || found.length >= KEPT_MAX)
             break search;
           newest = Math.max(newest, line.seq);
+          if (line.kind === 'outcome' && typeof line.path === 'string') made.set(line.of, line.path);
           if (line.kind === 'outcome') this.#outcome(line);
           else if (this.#audit.owns(line) && line.path !== CANARY_PATH) found.push(actionOf(line));
         }
       }
     }
     this.#lastSeq = newest;
-    this.#actions = [...this.#actions, ...found.reverse()].slice(-KEPT_MAX);
+    this.#actions = [...this.#actions, ...found.reverse()].slice(-KEPT_MAX).map((action) => {
+      const path = made.get(action.seq);
+      return path === undefined ? action : { ...action, path };
+    });
   }
 
   #outcome({ of, outcome }: Line): void {
@@ -96,5 +104,6 @@ function actionOf(line: Line): PersonAction {
     about: typeof line.about === 'string' ? line.about : null,
     members: Array.isArray(line.members) ? line.members.filter((each) => Number.isInteger(each)) : [],
     job: typeof line.job === 'string' ? line.job : null,
+    ...(line.effect === 'create' || line.effect === 'delete' ? { effect: line.effect } : {}),
   };
 }

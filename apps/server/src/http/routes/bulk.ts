@@ -1,20 +1,17 @@
 import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { isWithin, nameOf } from '@vivarium/jute';
-import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
-import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import { withHashes } from '../../writes/guard/lock-out.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
-import { authorOf, guardOf } from './author-of.ts';
+import { guardOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-interface BulkRouteDeps extends MaskDeps {
+interface BulkRouteDeps {
   readonly jobs: JobRunner;
-  readonly writes: GuardedWrites;
   readonly reader: ZnodeReader;
   readonly identity: Identity;
 }
@@ -27,30 +24,30 @@ export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
       const planned = deps.jobs.view(plan);
       if (planned.kind !== 'deletePlan' || planned.state !== 'done') throw refuse('PLAN_NOT_READY');
       if (planned.digest !== digest) throw refuse('SUBTREE_CHANGED');
-      deps.writes.permit(planned.path, authorOf(request, guard));
-      const counted = new Map(planned.counts);
-      const name = nameOf(planned.path);
-      if ((planned.total ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
-        throw refuse('WRONG_NAME', { about: name });
-      if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
-      return startJob(deps, request, 'delete', planned.path, { guard });
+      const verify = (): void => {
+        const counted = new Map(planned.counts);
+        const name = nameOf(planned.path);
+        if ((planned.total ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
+          throw refuse('WRONG_NAME', { about: name });
+        if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
+      };
+      return startJob(deps, request, 'delete', planned.path, { guard, verify });
     },
     'POST /api/bulk/copy': async (request) => {
       const { kind, path, target, guard } = request.body;
       if (isWithin(target, path)) throw refuse('TARGET_INSIDE');
-      const author = authorOf(request, guard);
-      deps.writes.permit(target, author);
-      if (kind === 'move') deps.writes.permit(path, author);
-      permitCopy(deps, path, author);
-      if ((await deps.reader.stat(target)) !== null) throw refuse('NODEEXISTS');
-      return startJob(deps, request, kind, path, { target, guard });
+      const verify = async (): Promise<void> => {
+        if ((await deps.reader.stat(target)) !== null) throw refuse('NODEEXISTS');
+      };
+      return startJob(deps, request, kind, path, { target, guard, verify });
     },
     'POST /api/bulk/acl': async (request) => {
       const { path, guard } = request.body;
       const body = { ...request.body, acl: withHashes(request.body.acl) };
-      deps.writes.permit(path, authorOf(request, guard));
-      await confirmedLockOut(deps, { acl: body.acl, guard: guardOf(request, body.guard) });
-      return startJob(deps, request, 'acl', path, { body, guard });
+      const verify = async (): Promise<void> => {
+        await confirmedLockOut(deps, { acl: body.acl, guard: guardOf(request, guard) });
+      };
+      return startJob(deps, request, 'acl', path, { body, guard, verify });
     },
     'POST /api/bulk/search': (request) =>
       startJob(deps, request, 'search', request.body.under, { query: request.body.query }),

@@ -1,11 +1,14 @@
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ROUTES } from '@vivarium/contract';
+import { type JobView, ROUTES } from '@vivarium/contract';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { Approvals } from '../../writes/guard/approvals.ts';
+import type { UndoStore } from '../../writes/guard/undo-store.ts';
+import { mayManageJob, maySeeJob } from '../../writes/jobs/job-access.ts';
+import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { EXPORT_FILE } from '../../writes/jobs/works/export-tree.ts';
 import { authorOf } from './author-of.ts';
@@ -14,12 +17,15 @@ import { implement, type Routes } from './implement.ts';
 interface JobRouteDeps extends MaskDeps {
   readonly jobs: JobRunner;
   readonly approvals: Approvals;
+  readonly undo: UndoStore;
 }
 
 export const jobRoutes = (deps: JobRouteDeps): Routes =>
   implement('jobs', {
-    'GET /api/jobs': () => ({ jobs: deps.jobs.list() }),
-    'GET /api/jobs/one': ({ query }) => ({ job: deps.jobs.view(query.id) }),
+    'GET /api/jobs': ({ principal }) => ({
+      jobs: deps.jobs.list().filter((job) => maySeeJob(deps, principal, job)),
+    }),
+    'GET /api/jobs/one': ({ principal, query }) => ({ job: visibleJob(deps, principal, query.id) }),
     'GET /api/jobs/items': ({ principal, query: { id, from = '0' } }) => {
       permitResults(deps, principal, id);
       return deps.jobs.items(id, Number(from));
@@ -38,8 +44,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         .send(createReadStream(path, { end: Math.max(0, size - 1) }));
     },
     'POST /api/jobs/cancel': ({ principal, body: { id } }) => {
-      const isOwn = deps.jobs.view(id).who === principal.who;
-      if (!isOwn && !deps.may(principal, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
+      managedJob(deps, principal, id);
       return { job: deps.jobs.cancel(id) };
     },
     'POST /api/jobs/approve': async (request) => {
@@ -49,9 +54,25 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
     'POST /api/jobs/resume': async (request) => {
       const { id, guard } = request.body;
-      return { job: await deps.jobs.resume(id, authorOf(request, guard)) };
+      const { kind, query, canResume } = managedJob(deps, request.principal, id);
+      const scope = kind === 'undo' && canResume ? undoScope(await deps.undo.read(query ?? '')) : undefined;
+      return { job: await deps.jobs.resume(id, authorOf(request, guard), scope) };
     },
   });
+
+/** Returns a job that the user may see. @throws NOT_FOUND, NO_RIGHT */
+function visibleJob(deps: JobRouteDeps, principal: Principal, id: string): JobView {
+  const job = deps.jobs.view(id);
+  if (!maySeeJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
+  return job;
+}
+
+/** Returns a job that the user may cancel and resume. @throws NOT_FOUND, NO_RIGHT */
+function managedJob(deps: JobRouteDeps, principal: Principal, id: string): JobView {
+  const job = deps.jobs.view(id);
+  if (!mayManageJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'edit' });
+  return job;
+}
 
 /**
  * Checks that the user may read a job's results. If another user started the job and its subtree has masked values, the
@@ -59,6 +80,6 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
  * @throws NO_RIGHT
  */
 function permitResults(deps: JobRouteDeps, principal: Principal, id: string): void {
-  const { who, path } = deps.jobs.view(id);
+  const { who, path } = visibleJob(deps, principal, id);
   if (who !== principal.who) permitCopy(deps, path, principal);
 }

@@ -2,19 +2,16 @@ import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import type { Past } from '../../history/past/open-past.ts';
-import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 import { startJob } from './start-job.ts';
 
 interface PastRouteDeps {
   readonly past: Past;
   readonly jobs: JobRunner;
-  readonly writes: GuardedWrites;
 }
 
-export const pastRoutes = ({ past, jobs, writes }: PastRouteDeps): Routes =>
+export const pastRoutes = ({ past, jobs }: PastRouteDeps): Routes =>
   implement('past', {
     'GET /api/past/moment': ({ query }) => past.moment(query.at),
     'GET /api/past/members': ({ query }) => past.members(query.at),
@@ -26,12 +23,13 @@ export const pastRoutes = ({ past, jobs, writes }: PastRouteDeps): Routes =>
       past.restorePlan(query.at, query.path, query.below === 'true'),
     'POST /api/past/restore': async (request) => {
       const { path, at, below, digest, typedName, guard } = request.body;
-      writes.permit(path, authorOf(request, guard));
-      const plan = await past.restorePlan(at, path, below);
-      if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
-      const name = nameOf(path);
-      if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)
-        throw refuse('WRONG_NAME', { about: name });
-      return startJob({ jobs }, request, 'restore', path, { query: at, guard });
+      const verify = async (): Promise<void> => {
+        const plan = await past.restorePlan(at, path, below);
+        if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
+        const name = nameOf(path);
+        if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)
+          throw refuse('WRONG_NAME', { about: name });
+      };
+      return startJob({ jobs }, request, 'restore', path, { query: at, guard, verify });
     },
   });

@@ -6,11 +6,12 @@ import type { Hub, PageState } from '../../stream/hub.ts';
 import { PageSocket } from '../../stream/page-socket.ts';
 import { SocketCount } from '../../stream/socket-count.ts';
 import { hideIds } from '../../tree/hide-ids.ts';
+import { type JobAccessDeps, maySeeJob } from '../../writes/jobs/job-access.ts';
 import { noSession } from '../session/no-session.ts';
 import { type ShownToDeps, shownTo } from '../shown-to.ts';
 import { implement, type Routes } from './implement.ts';
 
-interface StreamRouteDeps extends ShownToDeps {
+interface StreamRouteDeps extends ShownToDeps, JobAccessDeps {
   readonly hub: Hub;
   readonly pageState: () => PageState;
   readonly secrets: Secrets;
@@ -37,6 +38,7 @@ export function streamRoutes(deps: StreamRouteDeps): Routes {
         person: principal.person?.name,
         hide: () => (deps.may(principal, 'operate') ? null : hide),
         shown: shownTo(deps, principal),
+        seesJob: (job) => maySeeJob(deps, principal, job),
         may: (right) => deps.may(principal, right),
         onPlant: () => deps.plant.refresh(),
         onOutline: () => deps.onOverviewOpened(),

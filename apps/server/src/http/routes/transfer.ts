@@ -1,16 +1,13 @@
 import { refuse } from '../../base/faults.ts';
-import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Uploads } from '../../writes/jobs/uploads.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
-import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 import { startJob } from './start-job.ts';
 
 interface TransferRouteDeps {
   readonly jobs: JobRunner;
   readonly uploads: Uploads;
-  readonly writes: GuardedWrites;
 }
 
 export const transferRoutes = (deps: TransferRouteDeps): Routes =>
@@ -25,8 +22,8 @@ export const transferRoutes = (deps: TransferRouteDeps): Routes =>
     'POST /api/transfer/import': async (request) => {
       const planned = deps.jobs.view(request.body.plan);
       if (planned.kind !== 'importPlan' || planned.state !== 'done') throw refuse('PLAN_NOT_READY');
-      const { target, path } = planned;
-      deps.writes.permit(target ?? path, authorOf(request, request.body.guard));
-      return startJob(deps, request, 'import', path, { target, guard: request.body.guard });
+      // The plan's `path` is the root inside the file, which says nothing about the tree.
+      const target = planned.target ?? planned.path;
+      return startJob(deps, request, 'import', target, { target, guard: request.body.guard });
     },
   });

@@ -1,7 +1,8 @@
 import { refuse } from '../../base/faults.ts';
-import type { MayHere } from '../../base/principal.ts';
-import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
+import type { JobChecks } from '../../writes/guard/job-checks.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
+import type { JobSpec } from '../../writes/jobs/job.ts';
+import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
@@ -12,11 +13,10 @@ const STEPS_SHOWN = 100;
 
 interface UndoRouteDeps {
   readonly undo: UndoStore;
-  readonly writes: GuardedWrites;
+  readonly checks: JobChecks;
   readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
-  readonly may: MayHere;
 }
 
 export const undoRoutes = (deps: UndoRouteDeps): Routes =>
@@ -34,27 +34,16 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { body } = request;
       const { id, guard } = body;
       const author = { ...authorOf(request, guard), undoes: id };
-      const [step, ...others] = await deps.undo.read(id);
+      const steps = await deps.undo.read(id);
+      const [step] = steps;
       if (step === undefined) throw refuse('NOT_UNDOABLE');
-      deps.writes.permit(step.path, author);
-      if (others.some(({ path }) => !deps.may(author, 'edit', path)))
-        throw refuse('NO_RIGHT', { about: 'edit' });
-      if (others.length === 0) {
-        const undo =
-          step.op === 'setQuota'
-            ? await deps.quotas.undo(step, author)
-            : await deps.writer.undo(step, author);
-        await deps.undo.forget(id);
-        return { job: null, ...(undo === undefined ? {} : { undo }) };
-      }
-      const job = await deps.jobs.start({
-        kind: 'undo',
-        path: step.path,
-        target: null,
-        query: id,
-        body,
-        author,
-      });
-      return { job: job.id };
+      const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
+      if (steps.length > 1) return { job: (await deps.jobs.start(spec)).id };
+      // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
+      deps.checks.permit(spec);
+      const undo =
+        step.op === 'setQuota' ? await deps.quotas.undo(step, author) : await deps.writer.undo(step, author);
+      await deps.undo.forget(id);
+      return { job: null, ...(undo === undefined ? {} : { undo }) };
     },
   });

@@ -15,11 +15,11 @@ export async function enterAccount(
   to: string,
 ): Promise<FastifyReply> {
   const person: Person = { id: `local:${name}`, name, groups: [] };
+  const isWelcome = () => accounts.find(name)?.since === since && deps.team?.current().signIn.local === true;
   const entry = deps.secrets.open({
-    principal: { who: person.id, rights: [], person },
+    principal: { who: person.id, rights: [], person, isWelcome },
     how: 'password',
     visitor: 'browser',
-    isWelcome: () => accounts.find(name)?.since === since && deps.team?.current().signIn.local === true,
   });
   await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'password', outcome: 'ok' });
   return enter(deps, reply, entry, to);

@@ -74,11 +74,11 @@ export const oidcRoutes =
           const search = request.url.slice(request.url.indexOf('?'));
           const { claims, idToken } = await provider.finish(publicUrl(`sign-in/callback${search}`), attempt);
           const person = personOf(claims, declared.groupsClaim);
+          const isWelcome = () => provider.declared?.issuer.href === declared.issuer.href;
           const entry = deps.secrets.open({
-            principal: { who: person.id, rights: [], person },
+            principal: { who: person.id, rights: [], person, isWelcome },
             how: 'oidc',
             visitor: 'browser',
-            isWelcome: () => provider.declared?.issuer.href === declared.issuer.href,
             ...(idToken === null ? {} : { idToken }),
           });
           await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'oidc', outcome: 'ok' });

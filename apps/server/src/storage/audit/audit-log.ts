@@ -65,6 +65,8 @@ export interface JobEntry extends Origin {
   readonly job: string;
   /** Destination of a copy job, or the text that a search job looks for. */
   readonly about: string | null;
+  /** For an undo that only creates or only deletes `path` and znodes below it: which of the two. */
+  readonly effect?: 'create' | 'delete';
 }
 
 /** An action taken in the dashboard, as its audit record describes it. */
@@ -73,6 +75,12 @@ export type AuditedAction =
   | (ControlEntry & { readonly kind: 'control' })
   | (GuardEntry & { readonly kind: 'guard' })
   | (JobEntry & { readonly kind: 'job' });
+
+/** Stands for the counter of a sequential znode in the record of its create. The outcome has the real path. */
+export const UNKNOWN_COUNTER = '##########';
+
+/** The outcome of the action with the sequence number `of`. `path` is the sequential znode that the action made. */
+export type AuditOutcome = readonly [of: number, outcome: string, path?: string | undefined];
 
 export function sha256(bytes: Uint8Array | string): string {
   return createHash('sha256').update(bytes).digest('hex');
@@ -152,7 +160,7 @@ export class AuditLog {
   }
 
   /** Records the outcomes of actions: `ok` or an error code. */
-  end(outcomes: readonly (readonly [of: number, outcome: string])[]): Promise<void> {
+  end(outcomes: readonly AuditOutcome[]): Promise<void> {
     return this.#writer.end(outcomes);
   }
 
@@ -231,14 +239,17 @@ class AuditWriter {
   /**
    * Records the outcomes of actions: `ok` or an error code. If a crash loses these records, the outcomes are unknown.
    */
-  end(outcomes: readonly (readonly [of: number, outcome: string])[]): Promise<void> {
-    for (const [of, outcome] of outcomes) {
-      const action = this.#begun.get(of);
+  end(outcomes: readonly AuditOutcome[]): Promise<void> {
+    for (const [of, outcome, path] of outcomes) {
+      const begun = this.#begun.get(of);
+      const action = begun?.kind === 'write' && path !== undefined ? { ...begun, path } : begun;
       this.#begun.delete(of);
       if (action !== undefined && outcome === 'ok') for (const listener of this.#listeners) listener(action);
     }
     return this.#inTurn(async () => {
-      const lines = this.#chain(outcomes.map(([of, outcome]) => ({ kind: 'outcome', of, outcome })));
+      const lines = this.#chain(
+        outcomes.map(([of, outcome, path]) => ({ kind: 'outcome', of, outcome, path })),
+      );
       await this.#file?.note(lines.text);
       this.#move(lines);
     });

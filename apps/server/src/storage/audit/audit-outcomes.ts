@@ -9,12 +9,18 @@ export interface Place {
   readonly from: number;
 }
 
+/** How an action ended. `path` is the sequential znode that it made; null for all other actions. */
+export interface Ending {
+  readonly outcome: string;
+  readonly path: string | null;
+}
+
 /**
  * Matches two kinds of audit record: the first one after a server start (`opens`), and one that holds an action's
  * outcome. Text from users cannot match, because its quotes are escaped.
  */
 const MARKS =
-  /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")/g;
+  /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")(?:,"path":("(?:[^"\\]|\\.)*"))?/g;
 
 /**
  * Finds the outcomes of audited actions. An outcome is a separate line of the audit log, usually a few lines after the
@@ -26,8 +32,8 @@ const MARKS =
 export async function findOutcomes(
   files: readonly string[],
   places: readonly Place[],
-): Promise<Map<number, string>> {
-  const found = new Map<number, string>();
+): Promise<Map<number, Ending>> {
+  const found = new Map<number, Ending>();
   const wanted = new Set(places.map(({ seq }) => seq));
   for (const place of places) {
     if (!wanted.has(place.seq)) continue;
@@ -47,13 +53,14 @@ async function follow(
   files: readonly string[],
   place: Place,
   wanted: Set<number>,
-  found: Map<number, string>,
+  found: Map<number, Ending>,
 ): Promise<number> {
   for (let file = place.file; file < files.length; file += 1) {
     for await (const { bytes } of readOn(files[file] as string, file === place.file ? place.from : 0)) {
-      for (const [, opening, of, outcome] of bytes.toString('utf8').matchAll(MARKS)) {
+      for (const [, opening, of, outcome = '', path = 'null'] of bytes.toString('utf8').matchAll(MARKS)) {
         if (opening !== undefined && Number(opening) > place.seq) return Number(opening);
-        if (wanted.delete(Number(of))) found.set(Number(of), JSON.parse(outcome as string) as string);
+        if (wanted.delete(Number(of)))
+          found.set(Number(of), { outcome: JSON.parse(outcome), path: JSON.parse(path) });
       }
       if (!wanted.has(place.seq)) return place.seq;
     }

@@ -10,7 +10,8 @@ import { isWithin } from '@vivarium/jute';
 import { type JsonObject, parseObject } from '../../base/json.ts';
 import { readBack, readOn } from '../files/whole-lines.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
-import { findOutcomes, type Place } from './audit-outcomes.ts';
+import { UNKNOWN_COUNTER } from './audit-log.ts';
+import { type Ending, findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck } from './chain-check.ts';
 
@@ -43,8 +44,12 @@ export async function searchAudit(
 ): Promise<AuditPage> {
   const files = await auditFiles(base);
   const before = query.before === undefined ? Number.POSITIVE_INFINITY : Number(query.before);
-  const { marks, fits } = filterOf(query);
+  const { marks, fits, isWanted } = filterOf(query);
   const found: Found[] = [];
+  const pageTo = async (last?: Line): Promise<AuditPage> => {
+    const page = await pageOf(files, found, canUndo, last);
+    return { ...page, records: page.records.filter(({ path }) => isWanted(path)) };
+  };
   const start = await startOf(files, before);
   let left = partBytes;
   for (let file = start.file; file >= 0 && !isOver(base, files, file, query.from); file -= 1) {
@@ -56,14 +61,14 @@ export async function searchAudit(
         const line = parseObject(text);
         if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
         if (line.seq < before && fits(line)) found.push({ seq: line.seq, file, from, line });
-        if (found.length > AUDIT_PAGE) return pageOf(files, found, canUndo, found[AUDIT_PAGE - 1]?.line);
+        if (found.length > AUDIT_PAGE) return pageTo(found[AUDIT_PAGE - 1]?.line);
       }
       left -= bytes.length;
       const oldest = left > 0 ? undefined : oldestIn(lines);
-      if (oldest !== undefined) return pageOf(files, found, canUndo, oldest);
+      if (oldest !== undefined) return pageTo(oldest);
     }
   }
-  return pageOf(files, found, canUndo);
+  return pageTo();
 }
 
 /** Checks the hash chain from the first line to the last, over all files. */
@@ -116,6 +121,8 @@ interface Filter {
   /** A matching line contains one string of each list. Other lines can be skipped without parsing. */
   readonly marks: readonly (readonly string[])[];
   readonly fits: (line: Line) => boolean;
+  /** Whether a record's path matches. The path of a sequential znode is known only with the record's outcome. */
+  readonly isWanted: (path: unknown) => boolean;
 }
 
 const markOf = (key: string, value: unknown): string => `"${key}":${JSON.stringify(value)}`;
@@ -126,26 +133,30 @@ function filterOf({ who, connection, path: typed, op, kind, from, to, of, shows 
   const toMs = to === undefined ? Number.POSITIVE_INFINITY : Date.parse(to);
   const exact = Object.entries({ who, op, kind }).filter(([, value]) => value !== undefined);
   const marks = exact.map(([key, value]) => [markOf(key, value)]);
-  if (path !== undefined) marks.push([markOf('path', path).slice(0, -1)]);
+  const prefix = path?.replace(/\d{10}$/, '');
+  if (prefix !== undefined) marks.push([markOf('path', prefix).slice(0, -1)]);
   if (connection !== undefined)
     marks.push([markOf('ensemble', connection), markOf('connection', connection)]);
   if (of !== undefined)
     marks.push([markOf('ensemble', of.name), ...of.labels.map((label) => markOf('connection', label))]);
+  const unnamed = prefix === path ? null : `${prefix}${UNKNOWN_COUNTER}`;
+  const isWanted = (each: unknown): boolean =>
+    path === undefined || (typeof each === 'string' && isWithin(each, path));
   const fits = (line: Line): boolean => {
     if (exact.some(([key, value]) => line[key] !== value)) return false;
     if (connection !== undefined && line.ensemble !== connection && line.connection !== connection)
       return false;
     if (shows?.(line) === false) return false;
-    if (path !== undefined && (typeof line.path !== 'string' || !isWithin(line.path, path))) return false;
+    if (!isWanted(line.path) && (unnamed === null || line.path !== unnamed)) return false;
     const atMs = Date.parse(String(line.at));
     return !(atMs < fromMs || atMs > toMs);
   };
-  return { marks, fits };
+  return { marks, fits, isWanted };
 }
 
 function recordOf(
   line: Line,
-  outcomes: ReadonlyMap<number, string>,
+  outcomes: ReadonlyMap<number, Ending>,
   canUndo: (id: string) => boolean,
 ): AuditRecord {
   const seq = line.seq as number;
@@ -160,7 +171,7 @@ function recordOf(
     from: String(line.from),
     connection: String(line.connection),
     ...(typeof line.ensemble === 'string' ? { ensemble: line.ensemble } : {}),
-    path: textOf(line.path) ?? textOf(line.about),
+    path: outcomes.get(seq)?.path ?? textOf(line.path) ?? textOf(line.about),
     members: Array.isArray(line.members) ? line.members.filter((each) => Number.isInteger(each)) : [],
     expectsVersion: typeof line.expectsVersion === 'number' ? line.expectsVersion : null,
     oldSha256: textOf(line.oldSha256),
@@ -169,7 +180,7 @@ function recordOf(
     ticket: textOf(line.ticket),
     job,
     undoes: textOf(line.undoes),
-    outcome: outcomes.get(seq) ?? null,
+    outcome: outcomes.get(seq)?.outcome ?? null,
     undo: (line.kind === 'write' || line.kind === 'job') && canUndo(id) ? id : null,
   };
 }

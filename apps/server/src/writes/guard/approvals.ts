@@ -1,20 +1,20 @@
 import { createHash } from 'node:crypto';
-import { APPROVAL_MS, type JobKind } from '@vivarium/contract';
+import { APPROVAL_MS } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { faultOf, refuse } from '../../base/faults.ts';
-import { idOf, type MayHere } from '../../base/principal.ts';
+import { idOf, isToken, type MayHere } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
-
-/** Job kinds that write to whole subtrees. Undo needs no approval, because it restores the previous state. */
-const SUBTREE_KINDS: readonly JobKind[] = ['delete', 'copy', 'move', 'acl', 'import', 'restore'];
+import { writtenPaths } from '../jobs/job-paths.ts';
+import type { UndoStore } from './undo-store.ts';
 
 export interface ApprovalsOptions {
   readonly rules: () => EnsembleRules;
   readonly may: MayHere;
   readonly audit: AuditLog;
   readonly connection: string;
+  readonly undo: UndoStore;
   /** Returns a digest of the znodes that the job affects. Used to detect changes while the job waits for approval. */
   readonly digestOf: (job: Job, path: string) => Promise<string>;
   /** Sends an alert when an admin skips the approval by a second person. */
@@ -42,7 +42,7 @@ export class Approvals {
    * waited
    */
   async wait(job: Job): Promise<void> {
-    if (!this.#options.rules().needsApproval || !SUBTREE_KINDS.includes(job.spec.kind)) return;
+    if (!this.#options.rules().needsApproval || writtenPaths(job.spec).length === 0) return;
     const before = await this.#digest(job);
     let late: ReturnType<typeof setTimeout> | undefined;
     const decision = new Promise<void>((resolve, reject) => {
@@ -61,17 +61,17 @@ export class Approvals {
   /**
    * Approves another person's job. An admin may also approve their own job, by giving a reason in `alone`.
    *
-   * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, NO_RIGHT
+   * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, PERSON_NEEDED, NO_RIGHT
    */
   async approve(id: string, author: Author, alone: string | null): Promise<void> {
-    const { may, onAlone } = this.#options;
+    const { may, rules, onAlone } = this.#options;
     const waiting = this.#waiting.get(id);
     if (waiting === undefined) throw refuse('NOT_FOUND');
     const { job, decide } = waiting;
-    const { path, target } = job.spec;
     if (alone !== null && !may(author, 'admin')) throw refuse('NO_RIGHT', { about: 'admin' });
     if (alone === null && idOf(author) === idOf(job.spec.author)) throw refuse('OWN_PLAN');
-    for (const each of target === null ? [path] : [path, target])
+    if (rules().isApproverPerson && isToken(author)) throw refuse('PERSON_NEEDED');
+    for (const each of writtenPaths(job.spec))
       if (!may(author, 'edit', each)) throw refuse('NO_RIGHT', { about: 'edit' });
     await this.#record(job, author, alone);
     if (alone !== null) onAlone(job, author, alone);
@@ -87,10 +87,16 @@ export class Approvals {
   }
 
   async #digest(job: Job): Promise<string> {
-    const { path, target } = job.spec;
+    const { undo, digestOf } = this.#options;
+    const { kind, path, query } = job.spec;
     const digest = createHash('sha256');
-    for (const each of target === null ? [path] : [path, target])
-      digest.update(await this.#options.digestOf(job, each));
+    if (kind === 'undo') {
+      // A step applies only to the version of the znode that it names, so the steps fix what the undo can write.
+      for (const step of await undo.read(query ?? '')) digest.update(JSON.stringify(step));
+    } else {
+      const source = kind === 'copy' ? [path] : [];
+      for (const each of [...source, ...writtenPaths(job.spec)]) digest.update(await digestOf(job, each));
+    }
     return digest.digest('hex');
   }
 }

@@ -3,7 +3,7 @@ import type { Right } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
-import type { AuditLog, WriteEntry } from '../../storage/audit/audit-log.ts';
+import type { AuditLog, AuditOutcome, WriteEntry } from '../../storage/audit/audit-log.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { SafeMode } from './safe-mode.ts';
 
@@ -24,6 +24,8 @@ export interface PlannedWrite<T> {
   /** Called with the audit record's sequence number before the write is sent. Its errors are ignored. */
   readonly before?: (seq: number) => Promise<void>;
   readonly write: () => Promise<T>;
+  /** For a sequential create, whose `intent.path` ends in `UNKNOWN_COUNTER`: returns the path that it made. */
+  readonly madePath?: (value: T) => string | undefined;
 }
 
 /** Result of a write, and the sequence number of its audit record. */
@@ -94,8 +96,15 @@ export class GuardedWrites {
     const first = await this.#audit.begin(planned.map(({ intent }) => ({ ...intent, ...about })));
     await Promise.all(planned.map(({ before }, at) => before?.(first + at).catch(() => undefined)));
     const written = await Promise.all(planned.map(({ write }, at) => settle(write, first + at, check)));
+    const outcomes = written.map(
+      (each, at): AuditOutcome => [
+        each.seq,
+        outcomeOf(each),
+        each.ok ? planned[at]?.madePath?.(each.value) : undefined,
+      ],
+    );
     // Ignore a failure to record the outcomes, because the writes have already been sent.
-    await this.#audit.end(written.map((each) => [each.seq, outcomeOf(each)])).catch(() => undefined);
+    await this.#audit.end(outcomes).catch(() => undefined);
     return written;
   }
 }

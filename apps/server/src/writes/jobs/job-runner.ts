@@ -9,10 +9,13 @@ import {
   type JobView,
   type UndoOffer,
 } from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
+import type { JobChecks } from '../guard/job-checks.ts';
 import { Job, type JobSpec, RESUMABLE } from './job.ts';
+import type { UndoScope } from './job-paths.ts';
 import { readItems, readStoredJob, type StoredJob, writeStoredJob } from './stored-job.ts';
 
 const RUNNING_MAX = 8;
@@ -39,8 +42,7 @@ export interface JobRunnerOptions {
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
   /** Creates the implementation of each kind. They get the runner, because they read its stored jobs. */
   readonly works: (jobs: JobRunner) => Works;
-  /** Resolves once a job may start. Default: at once. */
-  readonly permit?: (job: Job) => Promise<void>;
+  readonly checks: JobChecks;
   readonly wallMs: () => number;
   readonly onChange: (view: JobView) => void;
   readonly log: (text: string) => void;
@@ -106,10 +108,15 @@ export class JobRunner {
     return found;
   }
 
+  /** Returns what a job was started with; null if the job or its description is not stored. */
+  spec(id: string): JobSpec | null {
+    return this.#jobs.get(id)?.spec ?? this.#past.get(id)?.spec ?? null;
+  }
+
   /** Returns the body of the request that started a job. @throws NOT_FOUND */
   body(id: string): unknown {
-    const spec = this.#jobs.get(id)?.spec ?? this.#past.get(id)?.spec;
-    if (spec === undefined || spec === null) throw refuse('NOT_FOUND');
+    const spec = this.spec(id);
+    if (spec === null) throw refuse('NOT_FOUND');
     return spec.body;
   }
 
@@ -118,8 +125,13 @@ export class JobRunner {
     return join(this.#options.dir, id);
   }
 
-  /** @throws TOO_MANY_JOBS */
-  async start(spec: JobSpec): Promise<JobView> {
+  /**
+   * @param verify checks the request further, once its author is known to have the rights
+   * @throws TOO_MANY_JOBS, and the errors of `JobChecks.permit` and of `verify`
+   */
+  async start(spec: JobSpec, verify?: () => Promise<void> | void): Promise<JobView> {
+    this.#options.checks.permit(spec);
+    await verify?.();
     return this.#begin(newId(this.#options.wallMs()), spec);
   }
 
@@ -132,12 +144,19 @@ export class JobRunner {
     return view;
   }
 
-  /** Starts a cancelled, failed or interrupted job again. @throws NOT_FOUND, JOB_ENDED, TOO_MANY_JOBS */
-  async resume(id: string, author: JobSpec['author']): Promise<JobView> {
-    const view = this.view(id);
-    const spec = this.#jobs.get(id)?.spec ?? this.#past.get(id)?.spec;
-    if (!view.canResume || spec === undefined || spec === null) throw refuse('JOB_ENDED');
-    return this.#begin(id, { ...spec, author: { ...author, guard: author.guard ?? spec.author.guard } });
+  /**
+   * Starts a cancelled, failed or interrupted job again, as a job of `author`.
+   *
+   * @param scope for an undo, where its remaining steps write
+   * @throws NOT_FOUND, JOB_ENDED, TOO_MANY_JOBS, and the errors of `JobChecks.permit`
+   */
+  async resume(id: string, author: Author, scope?: UndoScope): Promise<JobView> {
+    const before = this.spec(id);
+    if (!this.view(id).canResume || before === null) throw refuse('JOB_ENDED');
+    const guard = author.guard ?? confirmedBefore(before.author, author);
+    const spec = { ...before, ...scope, author: { ...author, guard } };
+    this.#options.checks.permit(spec);
+    return this.#begin(id, spec);
   }
 
   /** Returns a page of a job's results. @throws NOT_FOUND */
@@ -188,7 +207,7 @@ export class JobRunner {
       await kept.catch((error: unknown) => {
         throw diskFault(error) ?? error;
       });
-      await this.#options.permit?.(job);
+      await this.#options.checks.admit(job);
       await work(job);
       job.end(null);
     } catch (error) {
@@ -211,12 +230,12 @@ export class JobRunner {
   /** Stores the audit record before the job reads or writes anything. */
   async #record({ id, spec }: Job): Promise<number> {
     const { audit, connection } = this.#options;
-    const { kind: op, path, target, query, author } = spec;
+    const { kind: op, path, target, query, author, effect } = spec;
     const { who, from, guard = {} } = author;
     const { reason, ticket } = guard;
     const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
     const entry = { who, from, connection, ...why, op, path, job: id, about: target ?? query };
-    return audit.beginJob(entry);
+    return audit.beginJob({ ...entry, ...(effect === undefined ? {} : { effect }) });
   }
 
   /** Stores jobs one at a time, because two calls at once could write the same file. The files report errors. */
@@ -253,6 +272,16 @@ export class JobRunner {
     if (job.isOver || this.#options.wallMs() - keptAtMs < KEEP_MS) return;
     this.#keep(job).catch(() => undefined);
   }
+}
+
+/**
+ * Returns the confirmations that still count if a request to resume has none. They count only for the person who gave
+ * them, and a reason is never taken over.
+ */
+function confirmedBefore(before: Author, now: Author): Author['guard'] {
+  if (before.person?.id !== now.person?.id) return undefined;
+  const { reason: _reason, ticket: _ticket, ...confirmations } = before.guard ?? {};
+  return confirmations;
 }
 
 /** Returns an id that sorts by time and cannot be guessed. */

@@ -10,7 +10,7 @@ import type { Tools } from './works/tools.ts';
 export const WRITES_AT_ONCE = 64;
 
 /** A write of a job. If its reply is lost, `checkOutcome` checks whether the write was applied. */
-export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before'> {
+export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 'madePath'> {
   readonly write: (client: ZooKeeper) => Promise<T>;
   /**
    * Returns the operation that undoes this write, with the details that are known before the write is sent. Returns

@@ -24,6 +24,10 @@ export interface JobSpec {
   /** Body of the HTTP request that started the job. */
   readonly body: unknown;
   readonly author: Author;
+  /** For an undo: the subtrees that it writes to, which lie at or below `path`. */
+  readonly roots?: readonly string[] | undefined;
+  /** For an undo that only creates or only deletes `path` and znodes below it: which of the two. */
+  readonly effect?: 'create' | 'delete' | undefined;
 }
 
 /** Job kinds that can be resumed: they either continue where they stopped, or are read-only and start over. */

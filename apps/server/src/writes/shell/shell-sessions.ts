@@ -12,14 +12,15 @@ import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { refuse } from '../../base/faults.ts';
 import { idOf, type MayHere } from '../../base/principal.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
-import { type AuditLog, sha256, type WriteEntry } from '../../storage/audit/audit-log.ts';
+import { type AuditLog, sha256, UNKNOWN_COUNTER, type WriteEntry } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { hideIdInLine } from '../../tree/hide-ids.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
 import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
+import { createdPath, failureOf } from './write-outcome.ts';
 
 /** Maximum number of open shells; each has its own ZooKeeper client. */
 const SESSIONS_MAX = 16;
@@ -46,6 +47,8 @@ export class ShellSessions {
   /** Shell sessions by id, ordered by last use. */
   readonly #sessions = new Map<string, ShellSession>();
   readonly #idle = new Map<string, NodeJS.Timeout>();
+  /** The sender of each shell's latest request. Its owner may have signed in again since the shell was opened. */
+  readonly #authors = new WeakMap<ShellSession, Author>();
 
   constructor(options: ShellSessionsOptions) {
     this.#options = options;
@@ -120,13 +123,14 @@ export class ShellSessions {
     let answer: Answer | null = null;
     const write = async (): Promise<Answer> => {
       answer = await shell.run(line, plan);
-      // If the command failed, throw its error code, so that the audit log records the code as the outcome.
-      if (answer.code !== null) throw new FaultError({ code: answer.code, meaning: '', next: '' });
-      if (answer.cut === 'time') throw refuse('UNKNOWN_OUTCOME');
+      // Throw if the command failed, so that the audit log records the failure as the outcome.
+      const failure = failureOf(answer);
+      if (failure !== null) throw failure;
       return answer;
     };
+    const naming = isSequential(plan) ? { madePath: createdPath } : {};
     try {
-      return (await writes.run({ intent, right, write }, author)).value;
+      return (await writes.run({ intent, right, write, ...naming }, author)).value;
     } catch (error) {
       if (answer !== null) return answer;
       throw error;
@@ -144,6 +148,7 @@ export class ShellSessions {
       this.#idle.get(id)?.refresh();
       this.#sessions.delete(id);
       this.#sessions.set(id, known);
+      this.#authors.set(known, author);
       return [id, known];
     }
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
@@ -152,8 +157,9 @@ export class ShellSessions {
     // The shell calls this before each write, because a command can run for two minutes and the user's right to edit
     // may be revoked meanwhile.
     const permit = (): void => {
-      if (!may(author, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
-      writes.safeMode.accept(author);
+      const latest = this.#authors.get(shell) ?? author;
+      if (!may(latest, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
+      writes.safeMode.accept(latest);
     };
     const shell = new ShellSession(owner, clients, knownZone(timeZone), limits, permit);
     this.#sessions.set(fresh, shell);
@@ -192,19 +198,22 @@ const OPS: Readonly<Record<string, WriteEntry['op']>> = {
 };
 
 /** Describes a shell command for the audit log: ZooKeeper operation, path, and a hash of the written data. */
-function intentOf({ command, words, options }: Plan) {
+function intentOf(plan: Plan) {
+  const { command, words, options } = plan;
   const isOfEnsemble = command === 'reconfig' || command === 'handover';
   const path = isOfEnsemble ? '/zookeeper/config' : (words[1] ?? '/');
   const version = options.get('v');
   const written = command === 'reconfig' ? [...options.values()].join(' ') : words[2];
   return {
     op: OPS[command] ?? 'multi',
-    path,
+    path: isSequential(plan) ? path + UNKNOWN_COUNTER : path,
     expectsVersion: version === undefined || !/^-?\d{1,10}$/.test(version) ? null : Number(version),
     oldSha256: null,
     newSha256: written === undefined ? null : sha256(written),
   };
 }
+
+const isSequential = ({ command, options }: Plan): boolean => command === 'create' && options.has('s');
 
 const reachesBelow = ({ command, options }: Plan): boolean =>
   command === 'deleteall' || (command === 'setAcl' && options.has('R'));

@@ -11,7 +11,7 @@ import type {
 import { hex64, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import { sha256 } from '../../storage/audit/audit-log.ts';
+import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
@@ -55,19 +55,21 @@ export class ZnodeWriter {
     const options = createOptions(body.kind, body.ttlMs ?? null, body.acl);
     const client = this.#options.client();
     if (body.parents === true) await this.#makeParents(body.path, body.acl, author);
+    const isSequential = body.kind.includes('sequential');
     const planned = {
       intent: {
         op: 'create',
-        path: body.path,
+        path: isSequential ? body.path + UNKNOWN_COUNTER : body.path,
         expectsVersion: null,
         oldSha256: null,
         newSha256: sha256(data),
       },
       write: () => client.create(body.path, data, options),
+      madePath: ({ path }: { readonly path: string }) => (isSequential ? path : undefined),
     } as const;
     // Prepare the undo in advance, in case the reply is lost. Skip sequential nodes, whose name is not known yet, and
     // ephemeral nodes, which are deleted with our session.
-    const isPlain = !body.kind.includes('sequential') && body.kind !== 'ephemeral';
+    const isPlain = !isSequential && body.kind !== 'ephemeral';
     const back = isPlain ? unheardCreate(body.path, data, client.lastZxid) : null;
     const { writes, undo } = this.#options;
     const { value: made, seq } = await undoableWrite(writes, undo, planned, back, author);

@@ -100,6 +100,8 @@ export const en = {
   'job.acl': 'Permissions of \0 and below changed',
   'job.import': 'Imported into \0',
   'job.undo': 'Changes to \0 undone',
+  'job.undo.create': '\0 created again by an undo',
+  'job.undo.delete': '\0 deleted by an undo',
   'event.kill': '\0 stopped',
   'event.restart': '\0 started',
   'event.pause': '\0 paused',

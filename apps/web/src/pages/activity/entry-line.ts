@@ -136,7 +136,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
         at,
       );
     case 'written': {
-      const key = `${job === null ? 'event' : 'job'}.${facts.op}`;
+      const op = facts.effect === undefined ? facts.op : `${facts.op}.${facts.effect}`;
+      const key = `${job === null ? 'event' : 'job'}.${op}`;
       const text = isKey(key) ? at(key) : at('event.other', { op: facts.op });
       const detail = writes === null ? '' : at('event.writes', { n: writes });
       return { text, name: visible(facts.path), look: 'path', detail, ...done };

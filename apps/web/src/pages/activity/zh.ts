@@ -99,6 +99,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'job.acl': '修改了 \0 及其下级的权限',
   'job.import': '导入到 \0',
   'job.undo': '撤销了对 \0 的修改',
+  'job.undo.create': '通过撤销重新创建了 \0',
+  'job.undo.delete': '通过撤销删除了 \0',
   'event.kill': '停止了 \0',
   'event.restart': '启动了 \0',
   'event.pause': '暂停了 \0',

@@ -139,6 +139,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '这是你自己发起的，须由他人批准。',
     next: '请找有写入权限的人。紧急情况下，管理员可以使用“跳过审批…”。',
   },
+  PERSON_NEEDED: {
+    meaning: '此集群的任务不能用 API 令牌批准。',
+    next: '请有写入权限的人登录后，在“任务”页批准。',
+  },
   SUBTREE_BY_JOB: {
     meaning: '写入此集群的整个子树须由另一人批准，而命令行无法征求批准。',
     next: '请使用“节点树”页：任务会在那里等待他人批准。',

@@ -17,7 +17,7 @@ export const en = {
   'kind.export': ({ path }) => `Export ${path}`,
   'kind.importPlan': ({ path, target, query }) =>
     `Compare the ${`${query} export`.trim()} of ${path} with ${target}`,
-  'kind.import': ({ path, target }) => `Import ${path} from a file into ${target}`,
+  'kind.import': ({ target }) => `Import a file into ${target}`,
   'kind.search': ({ path, query }) => `Search for “${query}” under ${path}`,
   'kind.sizes': ({ path }) => `Measure sizes under ${path}`,
   'kind.restore': ({ path, query }) => `Restore ${path} as it was after zxid ${query}`,

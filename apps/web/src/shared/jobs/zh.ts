@@ -17,7 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'kind.export': ({ path }) => `导出 ${path}`,
   'kind.importPlan': ({ path, target, query }) =>
     `将 ${path} 的${query ? ` ${query} ` : ''}导出文件与 ${target} 比较`,
-  'kind.import': ({ path, target }) => `将文件中的 ${path} 导入到 ${target}`,
+  'kind.import': ({ target }) => `将文件导入到 ${target}`,
   'kind.search': ({ path, query }) => `在 ${path} 下搜索“${query}”`,
   'kind.sizes': ({ path }) => `统计 ${path} 下的大小`,
   'kind.restore': ({ path, query }) => `将 ${path} 恢复为 zxid ${query} 之后的状态`,

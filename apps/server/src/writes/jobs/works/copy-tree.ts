@@ -76,6 +76,8 @@ async function copyAll(
 ): Promise<void> {
   const { path: from } = job.spec;
   const { target } = job.spec.body as CopyTreeBody;
+  // The author may lose the right `reveal`, or a mask may be added, while the job runs.
+  if (nodes.some(({ path }) => tools.hides(job.author, path))) throw refuse('NO_RIGHT', { about: 'reveal' });
   const copies: NewNode[] = [];
   for (const node of nodes) {
     const { data, acl, path, stat } = node;

@@ -1,0 +1,61 @@
+import type { JobKind } from '@vivarium/contract';
+import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
+import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { refuse } from '../../base/faults.ts';
+import type { Job, JobSpec } from '../jobs/job.ts';
+import { writtenPaths } from '../jobs/job-paths.ts';
+import type { Approvals } from './approvals.ts';
+import type { GuardedWrites } from './guarded-writes.ts';
+
+/** Kinds of jobs that show or copy znode data. */
+const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
+
+export interface JobChecksOptions extends MaskDeps {
+  readonly writes: GuardedWrites;
+  readonly approvals: Approvals;
+}
+
+/** Decides whether a job may run. `JobRunner` asks at each start, at each resume, and again after an approval. */
+export class JobChecks {
+  readonly #options: JobChecksOptions;
+
+  constructor(options: JobChecksOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Checks a job against the rights that its author has at this moment, the masks and the safe mode.
+   *
+   * @throws the errors of `GuardedWrites.permit`
+   */
+  permit(spec: JobSpec): void {
+    const { may, writes } = this.#options;
+    const { kind, path, author } = spec;
+    const written = writtenPaths(spec);
+    if (!written.every((each) => may(author, 'edit', each))) throw refuse('NO_RIGHT', { about: 'edit' });
+    // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.
+    for (const each of kind === 'undo' ? written.slice(0, 1) : written) writes.permit(each, author);
+    if (kind === 'copy' || kind === 'move') permitCopy(this.#options, path, author);
+  }
+
+  /**
+   * Resolves once a job that has started may do its work. Rights and masks may change while it waits for approval, so
+   * all checks are repeated afterwards.
+   *
+   * @throws the errors of `permit` and of `Approvals.wait`; AUDIT_FAILED
+   */
+  async admit(job: Job): Promise<void> {
+    const isRecorded = await this.#recordReveal(job.spec);
+    await this.#options.approvals.wait(job);
+    this.permit(job.spec);
+    if (!isRecorded) await this.#recordReveal(job.spec);
+  }
+
+  /** Audits a job that will show or copy masked data. Returns whether it will. */
+  async #recordReveal({ kind, path, author }: JobSpec): Promise<boolean> {
+    const { rules, may } = this.#options;
+    if (!READING_KINDS.includes(kind) || !rules().hidesBelow(path) || !may(author, 'reveal')) return false;
+    await recordReveal(this.#options, path, author);
+    return true;
+  }
+}

@@ -1,0 +1,45 @@
+import type { JobKind } from '@vivarium/contract';
+import { isWithin, parentOf } from '@vivarium/jute';
+import type { Inverse } from '../guard/inverse.ts';
+import type { JobSpec } from './job.ts';
+
+const READING: readonly JobKind[] = ['deletePlan', 'export', 'importPlan', 'search', 'sizes'];
+
+/** The part of a job's description that says where it works. */
+export type JobScope = Pick<JobSpec, 'kind' | 'path' | 'target' | 'roots'>;
+export type UndoScope = Pick<JobSpec, 'path' | 'roots' | 'effect'>;
+
+/** Returns the roots of the subtrees that a job writes to; empty for a job that only reads. */
+export function writtenPaths({ kind, path, target, roots }: JobScope): readonly string[] {
+  if (READING.includes(kind)) return [];
+  if (target === null) return roots ?? [path];
+  return kind === 'move' ? [target, path] : [target];
+}
+
+/** Returns where the steps of an undo write, and what they do there. The first root contains the first step. */
+export function undoScope(steps: readonly Inverse[]): UndoScope {
+  const paths = steps.map((step) => step.path);
+  const path = commonAncestor(paths);
+  if (paths.includes(path)) {
+    const effect = (['create', 'delete'] as const).find((op) => steps.every((step) => step.op === op));
+    return { path, roots: [path], effect };
+  }
+  // A move writes to two subtrees, and needs no right on their common ancestor. No job writes to more than two.
+  const branches = new Map<string, string[]>();
+  for (const each of paths) {
+    const end = each.indexOf('/', path.length + 1);
+    const branch = end === -1 ? each : each.slice(0, end);
+    const known = branches.get(branch);
+    if (known === undefined) branches.set(branch, [each]);
+    else known.push(each);
+  }
+  const roots = branches.size === 2 ? [...branches.values()].map(commonAncestor) : [path];
+  return { path, roots, effect: undefined };
+}
+
+/** Returns the deepest path at or below which all `paths` lie. */
+function commonAncestor(paths: readonly string[]): string {
+  let top = paths[0] ?? '/';
+  for (const path of paths) while (top !== '/' && !isWithin(path, top)) top = parentOf(top);
+  return top;
+}
