@@ -6,22 +6,35 @@ import { postOnce } from './post-once.ts';
 
 /** Delay before each delivery attempt, ms. The message is dropped if the last attempt fails. */
 const ATTEMPTS_AFTER_MS = [0, 10_000, 60_000, 300_000, 1_800_000];
+/** Longest pause that a destination can demand with `Retry-After`, ms. */
+const PAUSE_MAX_MS = 1_800_000;
 /** Maximum queue length. When the queue is full, the oldest waiting message is dropped. */
 const WAITING_MAX = 50;
 
 /** A message in the delivery queue. */
-interface Letter {
+interface Message {
   readonly body: () => unknown;
   readonly report: (result: Omit<AlertDelivery, 'to'>) => void;
+  readonly subject: string;
+  /** Number of scheduled attempts that have failed, and the time of the next one by `performance.now()`. */
+  failures: number;
+  dueMs: number;
+  /** Whether to make an extra attempt before `dueMs`, which does not count if it fails. */
+  isEarly: boolean;
 }
 
-/** Sends messages to one destination in order, so that the end of an alert never arrives before its start. */
+/**
+ * Sends messages to one destination. Those with the same subject keep their order, so that the end of an alert never
+ * arrives before its start. A message that waits for its next attempt does not hold back other subjects.
+ */
 export class Channel {
   readonly kind: DeclaredDestination['kind'];
   readonly #destination: DeclaredDestination;
   readonly #attemptsAfterMs: readonly number[];
   readonly #stop = new AbortController();
-  readonly #letters: Letter[] = [];
+  readonly #queue: Message[] = [];
+  #wake = new AbortController();
+  #pausedUntilMs = 0;
   #sending: Promise<void> | null = null;
   #fault: DeliveryReason | null = null;
 
@@ -48,23 +61,26 @@ export class Channel {
     return this.#fault;
   }
 
-  /** Whether no message is queued or being sent. */
-  get isIdle(): boolean {
-    return this.#letters.length === 0;
-  }
-
   /** Queues a message. `body` is called before each delivery attempt, and `report` after each attempt. */
-  post(body: Letter['body'], report: Letter['report']): void {
-    if (this.#letters.length >= WAITING_MAX)
-      this.#letters.splice(1, 1)[0]?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
-    this.#letters.push({ body, report });
+  post(body: Message['body'], report: Message['report'], subject: string): void {
+    if (this.#queue.length >= WAITING_MAX)
+      this.#queue.shift()?.report({ state: 'failed', ...deliveryOutcome({ code: 'queueFull' }) });
+    this.#hurry((each) => each.subject === subject);
+    this.#queue.push({ body, report, subject, failures: 0, dueMs: this.#dueAfter(0), isEarly: false });
     this.#sending ??= this.#sendAll();
   }
 
   /** Makes one delivery attempt, bypassing the queue. Returns the reason for a failure; null on success. */
   async try(body: unknown): Promise<DeliveryReason | null> {
     try {
-      this.#fault = await postOnce(destinationAddress(this.#destination), body, this.#stop.signal);
+      const { fault, pauseMs = 0 } = await postOnce(
+        destinationAddress(this.#destination),
+        body,
+        this.#stop.signal,
+      );
+      this.#fault = fault;
+      this.#pausedUntilMs = performance.now() + Math.min(pauseMs, PAUSE_MAX_MS);
+      if (fault === null) this.#hurry(() => true);
     } catch (error) {
       this.#fault = { code: 'badAddress', place: this.#destination.place, error: (error as Error).message };
     }
@@ -74,30 +90,58 @@ export class Channel {
   /** Stops sending the queued messages. */
   async close(): Promise<void> {
     this.#stop.abort();
+    this.#wake.abort();
     await this.#sending;
   }
 
+  /** Ends the wait of the chosen messages that have failed before. */
+  #hurry(isChosen: (message: Message) => boolean): void {
+    for (const message of this.#queue) message.isEarly ||= message.failures > 0 && isChosen(message);
+    this.#wake.abort();
+  }
+
+  #dueAfter(failures: number): number {
+    return performance.now() + (this.#attemptsAfterMs[failures] ?? 0);
+  }
+
   async #sendAll(): Promise<void> {
-    // A message stays at the head of the queue while it is being sent.
-    for (let [letter] = this.#letters; letter !== undefined; [letter] = this.#letters) {
-      await this.#send(letter);
-      this.#letters.shift();
-      if (this.#stop.signal.aborted) return;
+    while (this.#queue.length > 0 && !this.#stop.signal.aborted) {
+      const timeOf = ({ isEarly, dueMs }: Message): number =>
+        Math.max(this.#pausedUntilMs, isEarly ? 0 : dueMs);
+      const next = this.#queue
+        .filter((message) => this.#queue.find(({ subject }) => subject === message.subject) === message)
+        .reduce((first, each) => (timeOf(each) < timeOf(first) ? each : first));
+      const waitMs = timeOf(next) - performance.now();
+      this.#wake = new AbortController();
+      if (waitMs <= 0) await this.#send(next);
+      else await delay(waitMs, null, { signal: this.#wake.signal, ref: false }).catch(() => undefined);
     }
     this.#sending = null;
   }
 
-  async #send({ body, report }: Letter): Promise<void> {
-    const { signal } = this.#stop;
-    for (const [at, afterMs] of this.#attemptsAfterMs.entries()) {
-      await delay(afterMs, null, { signal, ref: false }).catch(() => undefined);
-      if (signal.aborted) return;
-      const reason = await this.try(body());
-      // On shutdown leave the message pending, so that it is sent again after a restart.
-      if (signal.aborted) return;
-      const isLast = at === this.#attemptsAfterMs.length - 1;
-      report({ state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting', ...deliveryOutcome(reason) });
-      if (reason === null) return;
+  async #send(message: Message): Promise<void> {
+    const isScheduled = message.dueMs <= performance.now();
+    const reason = await this.try(message.body());
+    // On shutdown leave the message pending, so that it is sent again after a restart.
+    if (this.#stop.signal.aborted) return;
+    message.isEarly = false;
+    if (isScheduled) {
+      message.failures += 1;
+      message.dueMs = this.#dueAfter(message.failures);
     }
+    const isLast = reason === null || isFinal(reason) || message.failures === this.#attemptsAfterMs.length;
+    const at = this.#queue.indexOf(message);
+    // A full queue has dropped the message meanwhile, and has reported it as failed.
+    if (at === -1 && reason !== null) return;
+    if (at !== -1 && isLast) this.#queue.splice(at, 1);
+    message.report({
+      state: reason === null ? 'sent' : isLast ? 'failed' : 'waiting',
+      ...deliveryOutcome(reason),
+    });
   }
+}
+
+/** Whether the destination has refused the message itself: any 4xx status but Request Timeout and Too Many Requests. */
+function isFinal(reason: DeliveryReason): boolean {
+  return reason.code === 'rejected' && reason.status < 500 && ![408, 429].includes(reason.status);
 }

@@ -158,6 +158,7 @@ class AlertService implements Alerts {
         channel.post(
           () => messageFor(channel.kind, alert, this.#sender, this.#deps.wallMs()),
           (result) => this.#note(id, { to, ...result }),
+          `${alert.rule} ${alert.about}`,
         );
     }
   }
@@ -179,7 +180,7 @@ class AlertService implements Alerts {
     const { firing } = this.#evaluator;
     if (firing.length === 0) return;
     for (const channel of this.#channels)
-      if (channel.kind === 'alertmanager' && channel.isIdle)
+      if (channel.kind === 'alertmanager')
         void channel.try(firing.flatMap((alert) => messageFor(channel.kind, alert, this.#sender, nowMs)));
   }
 

@@ -3,14 +3,14 @@ import type { DeliveryReason } from '@vivarium/contract';
 const DELIVERY_TIMEOUT_MS = 5_000;
 
 /**
- * Posts JSON to a configured URL. Redirects are not followed, because they could lead to another server. Returns null
- * on success, else a reason that omits the URL, which may be secret.
+ * Posts JSON to a configured URL. Redirects are not followed, because they could lead to another server. `fault` is null
+ * on success, else a reason that omits the URL, which may be secret. `pauseMs` is the pause that `Retry-After` asks for.
  */
 export async function postOnce(
   address: URL,
   body: unknown,
   stopped: AbortSignal,
-): Promise<DeliveryReason | null> {
+): Promise<{ readonly fault: DeliveryReason | null; readonly pauseMs?: number }> {
   const { username, password } = address;
   const bare = new URL(address);
   bare.username = '';
@@ -28,14 +28,23 @@ export async function postOnce(
       signal: AbortSignal.any([stopped, AbortSignal.timeout(DELIVERY_TIMEOUT_MS)]),
     });
     await response.body?.cancel();
-    if (response.ok) return null;
+    if (response.ok) return { fault: null };
     const { status } = response;
-    return { code: status >= 300 && status < 400 ? 'redirected' : 'rejected', status };
+    const fault = { code: status >= 300 && status < 400 ? 'redirected' : 'rejected', status } as const;
+    return { fault, pauseMs: pauseOf(response.headers.get('retry-after') ?? '') };
   } catch (error) {
-    if (stopped.aborted) return { code: 'stopped' };
-    const { name, cause } = error as Error & { readonly cause?: Error & { readonly code?: string } };
-    if (name === 'TimeoutError') return { code: 'timedOut', seconds: DELIVERY_TIMEOUT_MS / 1_000 };
-    const text = cause?.code ?? cause?.message;
-    return text === undefined ? { code: 'noConnection' } : { code: 'quoted', text };
+    return { fault: stopped.aborted ? { code: 'stopped' } : reasonOf(error) };
   }
+}
+
+/** Reads `Retry-After`, which is a number of seconds or a date. Returns ms; 0 if it is missing or invalid. */
+function pauseOf(header: string): number {
+  return (/^\d+$/.test(header) ? Number(header) * 1_000 : Date.parse(header) - Date.now()) || 0;
+}
+
+function reasonOf(error: unknown): DeliveryReason {
+  const { name, cause } = error as Error & { readonly cause?: Error & { readonly code?: string } };
+  if (name === 'TimeoutError') return { code: 'timedOut', seconds: DELIVERY_TIMEOUT_MS / 1_000 };
+  const text = cause?.code ?? cause?.message;
+  return text === undefined ? { code: 'noConnection' } : { code: 'quoted', text };
 }

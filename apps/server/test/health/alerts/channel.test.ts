@@ -6,6 +6,7 @@ import { messageFor, testMessageFor } from '../../../src/health/alerts/message-f
 import { Receiver } from './receiver.ts';
 
 const SENDER = { ensemble: 'prod', title: 'Payments <1> · PROD', pageUrl: 'http://127.0.0.1:8080' };
+const HOUR_MS = 3_600_000;
 const SINCE = Date.UTC(2026, 11, 23, 3, 4, 5);
 const PAGE = `http://127.0.0.1:8080/c/prod/metrics?from=${SINCE - 1_800_000}&to=${SINCE + 600_000}&cursor=${SINCE}`;
 const SILENT = {
@@ -33,13 +34,18 @@ function channelTo(url: string, kind: DestinationKind = 'webhook', attempts = [0
 }
 
 /** Posts a message and resolves with its final state. */
-function post(channel: Channel, body: unknown): Promise<Pick<AlertDelivery, 'state' | 'cause'>> {
+function post(
+  channel: Channel,
+  body: unknown,
+  subject = 'no-leader',
+): Promise<Pick<AlertDelivery, 'state' | 'cause'>> {
   return new Promise((resolve) =>
     channel.post(
       () => body,
       (result) => {
         if (result.state !== 'waiting') resolve(result);
       },
+      subject,
     ),
   );
 }
@@ -66,6 +72,61 @@ describe('a destination', () => {
     expect(await post(channel, 'one')).toEqual({ state: 'failed', cause: 'HTTP 500', reason });
     expect(receiver.received).toHaveLength(3);
     expect([channel.fault, channel.host]).toEqual([reason, receiver.url.slice('http://'.length)]);
+  });
+
+  /** Posts the message 'one', lets its first attempt fail, and makes the receiver work again. */
+  async function afterFailure(kind: DestinationKind = 'webhook') {
+    const channel = channelTo(receiver.url, kind, [0, HOUR_MS]);
+    receiver.status = 503;
+    const first = post(channel, 'one');
+    await expect.poll(() => channel.fault).not.toBeNull();
+    receiver.status = 200;
+    return { channel, first };
+  }
+  const bodies = () => receiver.received.map(({ body }) => body);
+
+  it('gets a new alert at once while an earlier one waits, and then that one too', async () => {
+    const { channel, first } = await afterFailure();
+    await Promise.all([post(channel, 'two', 'fsync'), first]);
+    expect(bodies()).toEqual(['one', 'two', 'one']);
+  });
+
+  it('gets the end of an alert at once, but after its waiting start', async () => {
+    const { channel } = await afterFailure();
+    await post(channel, 'end');
+    expect(bodies()).toEqual(['one', 'one', 'end']);
+  });
+
+  it('gets the waiting messages after a renewal has arrived', async () => {
+    const { channel, first } = await afterFailure('alertmanager');
+    await channel.try('renewal');
+    expect([(await first).state, bodies()]).toEqual(['sent', ['one', 'renewal', 'one']]);
+  });
+
+  it('that is still down does not use up the attempts of a message that was tried early', async () => {
+    const { channel, first } = await afterFailure();
+    receiver.status = 503;
+    void post(channel, 'end');
+    await receiver.message(1);
+    receiver.status = 200;
+    await post(channel, 'two', 'fsync');
+    expect((await first).state).toBe('sent');
+  });
+
+  it('that rejects a message as invalid does not get it again', async () => {
+    receiver.status = 400;
+    expect((await post(channelTo(receiver.url), 'one')).state).toBe('failed');
+    expect(bodies()).toEqual(['one']);
+  });
+
+  it('that answers with Retry-After gets nothing before that time', async () => {
+    const channel = channelTo(receiver.url);
+    [receiver.status, receiver.headers] = [429, { 'retry-after': '1' }];
+    const sent = post(channel, 'one');
+    const refused = await receiver.message(0);
+    receiver.status = 200;
+    await sent;
+    expect((await receiver.message(1)).atMs - refused.atMs).toBeGreaterThanOrEqual(1_000);
   });
 
   it('does not follow redirects', async () => {

@@ -3,6 +3,7 @@ import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 export interface Received {
+  readonly atMs: number;
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
   // biome-ignore lint/suspicious/noExplicitAny: tests compare the JSON that arrived.
@@ -15,6 +16,8 @@ export class Receiver {
   readonly url: string;
   /** HTTP status of the next responses; null leaves requests unanswered. */
   status: number | null = 200;
+  /** Further headers of the next responses. */
+  headers: Record<string, string> = {};
   readonly #server: Server;
   #wake: () => void = () => undefined;
 
@@ -25,12 +28,15 @@ export class Receiver {
       let text = '';
       for await (const chunk of request) text += chunk;
       this.received.push({
+        atMs: performance.now(),
         path: `${request.method} ${request.url}`,
         headers: request.headers,
         body: text === '' ? null : JSON.parse(text),
       });
       if (this.status !== null)
-        response.writeHead(this.status, { location: `${this.url}/elsewhere` }).end('an answer');
+        response
+          .writeHead(this.status, { location: `${this.url}/elsewhere`, ...this.headers })
+          .end('an answer');
       this.#wake();
     });
   }
