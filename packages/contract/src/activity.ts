@@ -84,6 +84,8 @@ export const activityWrite = Type.Object(
     unasked: Type.Boolean(),
     /** Number of further znodes deleted: the descendants of a deleted znode, or the ephemerals of a closed session. */
     removed: Type.Integer(),
+    /** The first delete of a recursive delete, which removes the descendants before their root. */
+    first: Type.Optional(Type.Object({ zxid: hex64, atMs: wallMs }, closed)),
     /** Version of the data after `setData`; null otherwise. */
     version: orNull(Type.Integer()),
     client: activityClient,

@@ -17,6 +17,7 @@ import { ActivityList } from './activity-list.ts';
 import type { ClientRegistry } from './client-registry.ts';
 import { countFolds, type ZxidMark } from './count-folds.ts';
 import type { EventLog } from './event-log.ts';
+import { withFirstDeletes } from './first-deletes.ts';
 import { firstWrites } from './first-writes.ts';
 import { FoldGroups } from './fold-groups.ts';
 import { barsOf } from './fold-maker.ts';
@@ -91,7 +92,7 @@ export class ActivityReader {
       : isPlain
         ? joinEntries(list.end(), (session) => clients.view(session).role?.role ?? null)
         : list.end();
-    const shown = isNewest ? told.slice(-most) : told.slice(0, most);
+    const shown = await withFirstDeletes(index, isNewest ? told.slice(-most) : told.slice(0, most));
     const countOf = (about: ActivityKind): number => events.filter((event) => event.about === about).length;
     const counted = isCounted
       ? told.reduce((sum, each) => sum + (each.kind === 'fold' ? each.writes : 0), 0)
@@ -187,7 +188,8 @@ export class ActivityReader {
     }
   }
 
-  #write({ position, zxid, atMs, session, op, path, isUnasked, note, who, job }: ListedWrite): ActivityWrite {
+  #write(write: ListedWrite): ActivityWrite {
+    const { position, zxid, atMs, session, op, path, isUnasked, note, first, who, job } = write;
     const isRemoval = op === 'delete' || op === 'closeSession';
     return {
       position: String(position),
@@ -197,6 +199,7 @@ export class ActivityReader {
       path,
       unasked: isUnasked,
       removed: isRemoval ? note : 0,
+      ...(first === undefined ? {} : { first }),
       version: op === 'setData' ? note : null,
       client: this.#deps.clients.view(session),
       who,

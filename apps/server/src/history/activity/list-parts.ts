@@ -1,4 +1,4 @@
-import type { ActivityKind, ActivityReason, AlertView, NoticeFacts } from '@vivarium/contract';
+import type { ActivityKind, ActivityReason, ActivityWrite, AlertView, NoticeFacts } from '@vivarium/contract';
 import { INDEXED_OPS, type IndexedOpName, RowFlag, type TxnSegment } from '@vivarium/observe';
 import type { PersonAction } from './person-actions.ts';
 
@@ -13,6 +13,7 @@ export interface ListedWrite {
   readonly path: string | null;
   readonly isUnasked: boolean;
   readonly note: number;
+  readonly first?: ActivityWrite['first'];
   readonly who: string | null;
   readonly job: string | null;
   readonly reason: ActivityReason;

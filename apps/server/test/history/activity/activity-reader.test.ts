@@ -92,6 +92,25 @@ function lineOf(entry: ActivityEntry): string {
 }
 
 describe('the activity of a time range', () => {
+  it.each([0, 70_000])(
+    'names the first delete of a subtree, with %i writes of others in between',
+    async (others) => {
+      const { write, listed } = await opened();
+      write(1_000, 1n, 'delete', '/unrelated');
+      write(2_000, 1n, 'delete', '/app/old/a/1');
+      for (let at = 0; at < others; at += 1) write(2_001, 2n, 'setData', '/busy');
+      write(2_002, 2n, 'delete', '/busy');
+      write(2_003, 1n, 'delete', '/app/old/lock', RowFlag.ephemeral);
+      write(2_004, 1n, 'delete', '/app/old/a');
+      write(2_005, 1n, 'delete', '/app/old');
+      // The time range starts after the first delete.
+      const { entries } = await listed({ from: '2005' });
+      expect(entries).toMatchObject([
+        { write: { path: '/app/old', removed: 2, first: { zxid: '0x2', atMs: 2_000 } } },
+      ]);
+    },
+  );
+
   it('folds ordinary writes, and lists what matters between them', async () => {
     const { log, write, listed } = await opened();
     write(1_000, 1n, 'create', '/a');

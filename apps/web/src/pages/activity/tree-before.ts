@@ -14,9 +14,10 @@ export function treeBefore(
   // Zxid 0x0 means unknown. That happens for the end of a session if the dashboard does not receive the leader's
   // transactions (`--tap`).
   if (isWrite && entry.write.zxid === '0x0') return null;
-  const atMs = (isWrite ? entry.write.atMs : entry.atMs) - 1;
+  const start = isWrite ? (entry.write.first ?? entry.write) : entry;
+  const atMs = start.atMs - 1;
   // For a write, use the previous zxid instead of a time: several transactions can share a millisecond.
-  const at = isWrite ? zxidBefore(entry.write.zxid) : String(Math.floor(atMs));
+  const at = 'zxid' in start ? zxidBefore(start.zxid) : String(Math.floor(atMs));
   const path = isWrite ? entry.write.path : 'path' in entry.facts ? entry.facts.path : null;
   return { atMs, search: { at, ...(path === null ? {} : { path }) } };
 }
