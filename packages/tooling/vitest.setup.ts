@@ -1,4 +1,5 @@
 // Runs in each vitest worker before a test file is loaded.
+import processes from 'node:child_process';
 import { readdirSync, statSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
@@ -43,6 +44,20 @@ function useBundledMembers(): void {
   syncBuiltinESMExports();
 }
 
+/** Reads uploads with the bundle, for the same reason. */
+function useBundledUploads(): void {
+  const { fork } = processes;
+  if (fork.name === 'bundledFork') return;
+  const bundle = join(import.meta.dirname, '../../apps/cli/dist/packed/upload-process.js');
+  processes.fork = function bundledFork(...[file, args, options]: Parameters<typeof fork>) {
+    return fork(String(file).endsWith('/transfer/upload-process.js') ? bundle : file, args, options);
+  } as typeof fork;
+  syncBuiltinESMExports();
+}
+
 resolvePackages();
-if (process.env.VIVARIUM_BUILT === '1') useBundledMembers();
+if (process.env.VIVARIUM_BUILT === '1') {
+  useBundledMembers();
+  useBundledUploads();
+}
 expect.addEqualityTesters([equalBytes]);

@@ -70,7 +70,7 @@ export const FAULT_TEXTS = {
     next: 'Check the scheme and the credentials.',
   },
   MARSHALLINGERROR: {
-    meaning: 'The member could not read the request.',
+    meaning: 'The request has more than 1,048,575 bytes, or the member could not read it.',
     next: 'If the data is large, check jute.maxbuffer on the member.',
   },
   SYSTEMERROR: {
@@ -100,8 +100,7 @@ export const FAULT_TEXTS = {
     next: 'It was not retried. Check the node before you try again.',
   },
   TOO_LARGE: {
-    meaning:
-      'The data is too large. The limit is 1 MiB for a znode (the default of ZooKeeper) and 256 MiB for an upload.',
+    meaning: 'A value, path, file or request exceeds a limit. The answer names the limit.',
     next: 'Store large values elsewhere and keep a reference here; import a large tree one subtree at a time.',
   },
   NO_SESSION: {
@@ -284,7 +283,7 @@ export const FAULT_TEXTS = {
     next: 'Create a new plan.',
   },
   TOO_MANY_NODES: {
-    meaning: 'The subtree has too many znodes for one job.',
+    meaning: 'One job or upload may have at most 2,000,000 znodes.',
     next: 'Choose a smaller subtree.',
   },
   TARGET_INSIDE: {

@@ -260,6 +260,7 @@ export {
   type ResumeBody,
   resumeBody,
 } from './job.ts';
+export { LIMIT_TEXTS, type Limit, limitText } from './limit-text.ts';
 export {
   APPROVAL_MS,
   AUDIT_PAGE,
@@ -278,6 +279,7 @@ export {
   IMPORT_NOTES,
   JOB_ITEMS_MAX,
   JOB_ITEMS_PAGE,
+  JOB_NODES_MAX,
   JOBS_KEPT,
   KEY_HEADER,
   KEY_STORED,
@@ -291,6 +293,8 @@ export {
   OUTLINE_NODES_MAX,
   OUTLINE_STEP_MS,
   PAGE_ROWS,
+  PATH_BYTES_MAX,
+  PATH_DEPTH_MAX,
   PAUSES_MS,
   PLANT_NODES_MAX,
   PLANT_SIBLINGS_MAX,
@@ -317,7 +321,9 @@ export {
   UPLOAD_TYPE,
   WATCH_ROWS_MAX,
   WORDS,
+  WRITE_BYTES_MAX,
   YAML_BYTES_MAX,
+  YAML_VALUES_MAX,
 } from './limits.ts';
 export { type LinkCounts, linkCounts } from './link-counts.ts';
 export { type LeaveResult, leaveResult, type Me, me, type SignInWay, signInWay } from './me.ts';

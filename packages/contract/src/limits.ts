@@ -104,10 +104,20 @@ export const MESSAGE_BYTES_MAX = 262_144;
 export const EVENTS_KEPT = 200;
 /** Number of bars of the transaction timeline that a page receives initially and keeps. */
 export const TXN_BUCKETS_KEPT = 480;
-/** Largest upload in bytes, before and after unpacking. */
+/** Most levels of a path that the dashboard creates, and of nesting in an imported file. */
+export const PATH_DEPTH_MAX = 512;
+/** Longest path that the dashboard creates, in bytes of UTF-8. */
+export const PATH_BYTES_MAX = 8_192;
+/** Largest write in bytes: data, path and ACL together. It is the default of `jute.maxbuffer`. */
+export const WRITE_BYTES_MAX = 1_048_575;
+/** Largest number of znodes in one job or upload, because each path is kept in memory. */
+export const JOB_NODES_MAX = 2_000_000;
+/** Largest upload in bytes: as it is sent, unpacked, and as the sum of all its paths and values. */
 export const UPLOAD_BYTES_MAX = 268_435_456;
 /** Largest YAML file in bytes; it is parsed as a whole. */
 export const YAML_BYTES_MAX = 4_194_304;
+/** Most values in a YAML file. A value counts again each time that an alias repeats it. */
+export const YAML_VALUES_MAX = 200_000;
 /** Why an entry of an imported file is skipped. */
 export const IMPORT_FAILURES = [
   /** The line does not follow the file's format. */
@@ -123,6 +133,16 @@ export const IMPORT_FAILURES = [
   'HIDDEN_VALUE',
   /** An ancestor of the node was skipped. */
   'PARENT',
+  /** A YAML value begins with `*`, `!`, `&` or `#`, and was probably meant as text. */
+  'QUOTES',
+  /** A YAML key is a map or a list, as in the template `{{ name }}`. */
+  'KEY',
+  /** The value of the YAML merge key `<<` is neither a map nor a list of maps. */
+  'MERGE',
+  /** The znode exceeds `WRITE_BYTES_MAX`. */
+  'DATA_BYTES',
+  /** The path exceeds `PATH_BYTES_MAX`. */
+  'PATH_BYTES',
 ] as const;
 /** Warnings about contents of a file that an import ignores or converts. */
 export const IMPORT_NOTES = [

@@ -1,5 +1,13 @@
 import { ZooKeeperError } from '@vivarium/client';
-import { FAULT_TEXTS, type Fault, type FaultCode, type NodeView } from '@vivarium/contract';
+import {
+  FAULT_TEXTS,
+  type Fault,
+  type FaultCode,
+  LIMIT_TEXTS,
+  type Limit,
+  limitText,
+  type NodeView,
+} from '@vivarium/contract';
 
 /** An error with its HTTP status and the body that explains it. */
 export class FaultError extends Error {
@@ -20,12 +28,17 @@ export interface FaultFacts {
 }
 
 export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
-  const { meaning, next } = FAULT_TEXTS[code];
+  const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? FAULT_TEXTS[code];
   return { code, meaning: meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
 }
 
 export function refuse(code: FaultCode, facts: FaultFacts = {}): FaultError {
   return new FaultError(faultOf(code, facts));
+}
+
+/** Creates the error TOO_LARGE for one limit. `words` fill the gaps in the limit's text. */
+export function tooLarge(limit: Limit, ...words: readonly (string | number)[]): FaultError {
+  return refuse('TOO_LARGE', { about: [limit, ...words].join(' ') });
 }
 
 const STATUS = new Map<string, number>([

@@ -1,17 +1,17 @@
 import websocket from '@fastify/websocket';
-import { ZooKeeperError } from '@vivarium/client';
 import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
 import { withoutMaskedNode } from '../auth/access/masks.ts';
 import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
-import { asFaultError, FaultError, refuse } from '../base/faults.ts';
+import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
 import type { LogEvent } from '../base/log-event.ts';
 import { HANDLER_TIMEOUT_MS } from '../base/timeouts.ts';
 import { hideIds } from '../tree/hide-ids.ts';
 import { limitAnswers } from './answer-limit.ts';
 import { cutOffSilentPages } from './cut-off.ts';
 import { explainRefusal } from './explain-refusal.ts';
+import { ofFastify } from './fastify-fault.ts';
 import type { RequestMeter } from './metrics/request-meter.ts';
 import { aboutRoutes } from './routes/about.ts';
 import { accessRoutes } from './routes/access.ts';
@@ -103,7 +103,7 @@ export const home =
 /** Installs the error handlers, access checks and cache headers that apply to all requests. */
 function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null = null): void {
   app.setErrorHandler((error: FastifyError, request, reply) => {
-    const known = ofFastify(error) ?? asFaultError(error);
+    const known = ofFastify(error, request) ?? asFaultError(error);
     if (known.fault.code === 'INTERNAL') deps.log(`request failed: ${error.stack ?? error.message}`);
     if (REFUSALS.includes(known.status)) logRefusal(deps, request, known);
     if (isVisit(request)) return refuseVisit(deps, request, reply, known);
@@ -147,12 +147,3 @@ export const dashboard =
     });
     for (const routes of ENSEMBLE_ROUTES) await app.register(routes(deps));
   };
-
-/** Converts Fastify's own errors (invalid input, body too large, wrong content type) to a `FaultError`. */
-function ofFastify(error: FastifyError | ZooKeeperError | FaultError): FaultError | null {
-  if (error instanceof FaultError || error instanceof ZooKeeperError) return null;
-  if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') return refuse('TOO_LARGE');
-  if (error.validation !== undefined) return refuse('BAD_REQUEST');
-  if (error.code?.startsWith('FST_ERR_CTP') === true) return refuse('BAD_REQUEST');
-  return error.statusCode !== undefined && error.statusCode < 500 ? refuse('BAD_REQUEST') : null;
-}

@@ -13,6 +13,12 @@ export const transferRoutes = {
     bodyLimit: 268_435_456,
     timeout: 'transfer',
   },
-  'POST /api/transfer/import-plan': { right: 'view', body: importPlanBody, response: jobResult },
+  // An upload that the first release stored is converted by this request.
+  'POST /api/transfer/import-plan': {
+    right: 'view',
+    body: importPlanBody,
+    response: jobResult,
+    timeout: 'patient',
+  },
   'POST /api/transfer/import': { right: 'edit', body: importBody, response: jobResult },
 } satisfies RouteTable;

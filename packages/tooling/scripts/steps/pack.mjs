@@ -11,6 +11,7 @@ const ENTRIES = {
   client: join(root, 'packages', 'client', 'dist', 'index.js'),
   testing: join(root, 'packages', 'testing', 'dist', 'index.js'),
   'member-worker': join(root, 'packages', 'host', 'dist', 'thread', 'member-worker.js'),
+  'upload-process': join(root, 'apps', 'server', 'dist', 'writes', 'transfer', 'upload-process.js'),
 };
 /** Dependencies that cannot be bundled. npm installs them together with Vivarium. */
 const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));

@@ -5,6 +5,7 @@ import type { Duplex } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
 import { CONNECTION_LIMITS } from '../../base/timeouts.ts';
 import { Certificate, type CertificateFiles } from './certificate.ts';
+import { HEADER_BYTES_MAX, refuseUnreadable } from './unreadable-request.ts';
 
 /** URL prefix of an ensemble's API. The rest of the URL is the route within that ensemble. */
 const NAMED = /^\/api\/c\/([^/?]+)(?=\/)/;
@@ -43,7 +44,7 @@ export class Front {
     this.#home = home;
     this.#basePath = basePath;
     const { http, requestTimeout, connectionTimeout } = CONNECTION_LIMITS;
-    const limits = { ...http, requestTimeout };
+    const limits = { ...http, requestTimeout, maxHeaderSize: HEADER_BYTES_MAX };
     const answer = (request: IncomingMessage, response: ServerResponse): void =>
       this.#answer(request, response);
     this.#certificate = tls === null ? null : new Certificate(tls);
@@ -55,6 +56,7 @@ export class Front {
     }
     this.#server.setTimeout(connectionTimeout);
     this.#server.keepAliveTimeout = KEEP_ALIVE_MS;
+    this.#server.on('clientError', refuseUnreadable);
     this.#server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       const server = this.#choose(request)?.server;
       if (server === undefined || server.listenerCount('upgrade') === 0) socket.destroy();

@@ -5,6 +5,7 @@ import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { withHashes } from '../../writes/guard/lock-out.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
+import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
 import { guardOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
@@ -35,6 +36,7 @@ export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
     },
     'POST /api/bulk/copy': async (request) => {
       const { kind, path, target, guard } = request.body;
+      checkNewPath(target);
       if (isWithin(target, path)) throw refuse('TARGET_INSIDE');
       const verify = async (): Promise<void> => {
         if ((await deps.reader.stat(target)) !== null) throw refuse('NODEEXISTS');

@@ -4,6 +4,7 @@ import type { NameFinder } from '../../tree/name-finder.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import { withHashes } from '../../writes/guard/lock-out.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
+import { checkCreate, checkSet } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { confirmedLockOut } from './acl-lock-out.ts';
 import { authorOf, guardOf } from './author-of.ts';
@@ -41,11 +42,13 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'POST /api/tree/create': async (request) => {
       const { acl, ...rest } = request.body;
       const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };
+      checkCreate(body.path, Buffer.byteLength(body.data, 'base64'), acl && withHashes(acl));
       const { value: path, ...offer } = await deps.writer.create(body, authorOf(request, body.guard));
       return { path, ...offer };
     },
     'POST /api/tree/set': async (request) => {
       const { body } = request;
+      checkSet(body.path, Buffer.byteLength(body.data, 'base64'));
       const { value: stat, ...offer } = await deps.writer.set(body, authorOf(request, body.guard));
       return { stat, ...offer };
     },

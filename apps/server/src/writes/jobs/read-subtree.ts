@@ -1,4 +1,4 @@
-import type { AclView } from '@vivarium/contract';
+import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
@@ -17,8 +17,6 @@ const IN_FLIGHT = 32;
  * for many znodes.
  */
 const CATCH_UP_MS = 10_000;
-/** Largest number of znodes in one job, because each path is kept in memory. */
-export const NODES_MAX = 2_000_000;
 
 export interface Walked {
   readonly path: string;
@@ -74,7 +72,7 @@ export async function* readSubtree(
     return { found: read.node, next: children.filter((child) => wants.except?.includes(child) !== true) };
   };
   for await (const { found, queued } of walk(top, visit, { inFlight: IN_FLIGHT, batchSize: CHUNK })) {
-    if (queued > NODES_MAX) throw refuse('TOO_MANY_NODES');
+    if (queued > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
     yield found;
   }
 }

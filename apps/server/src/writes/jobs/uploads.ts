@@ -3,17 +3,12 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
-import {
-  convertUpload,
-  headOf,
-  type UploadHead,
-  type UploadLine,
-  uploadLineOf,
-} from '../transfer/upload-file.ts';
+import { convertApart } from '../transfer/convert-apart.ts';
+import { headOf, type UploadHead, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import { newId } from './job-runner.ts';
 
 const UPLOADS_KEPT = 20;
@@ -112,7 +107,7 @@ export class Uploads {
     try {
       for await (const chunk of body as AsyncIterable<Buffer>) {
         bytes += chunk.length;
-        if (bytes > UPLOAD_BYTES_MAX) throw refuse('TOO_LARGE');
+        if (bytes > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
         await file.appendFile(chunk);
       }
     } finally {
@@ -125,7 +120,7 @@ export class Uploads {
   async #convert(id: string, from: string): Promise<UploadHead> {
     const draft = `${this.#path(id)}.draft`;
     try {
-      const head = await convertUpload(from, draft);
+      const head = await convertApart(from, draft);
       await rename(draft, this.#path(id));
       return head;
     } finally {

@@ -19,6 +19,7 @@ import { type AuditLog, sha256, UNKNOWN_COUNTER, type WriteEntry } from '../../s
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { hideIdInLine } from '../../tree/hide-ids.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
+import { checkCreate, checkSet } from '../znodes/write-limits.ts';
 import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
 import { createdPath, failureOf } from './write-outcome.ts';
 
@@ -108,6 +109,8 @@ export class ShellSessions {
     const { writes } = this.#options;
     const intent = intentOf(plan);
     const right = rightOf(plan);
+    if (plan.command === 'create') checkCreate(intent.path, Buffer.byteLength(plan.words[2] ?? ''));
+    if (plan.command === 'set') checkSet(intent.path, Buffer.byteLength(plan.words[2] ?? ''));
     // A recursive command also changes protected paths inside its subtree, so check those too.
     const below = reachesBelow(plan)
       ? writes.safeMode.view.prefixes.find((prefix) => isWithin(prefix, intent.path))

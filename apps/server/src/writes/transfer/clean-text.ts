@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream';
 import { TextDecoder } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { UPLOAD_BYTES_MAX } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { refuse, tooLarge } from '../../base/faults.ts';
 
 const GZIP = Buffer.from([0x1f, 0x8b]);
 const ZIP = Buffer.from('PK\x03\x04', 'latin1');
@@ -45,7 +45,7 @@ async function* unpacked(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
   } catch {
     throw refuse('BAD_UPLOAD', { about: 'GZIP' });
   }
-  if (bytes > UPLOAD_BYTES_MAX) throw refuse('TOO_LARGE');
+  if (bytes > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
 }
 
 async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {

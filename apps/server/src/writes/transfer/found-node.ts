@@ -27,7 +27,8 @@ export interface Findings {
   root: string | null;
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
-  node(node: FoundNode, line: number): void;
+  /** Adds a znode. Returns false if it is left out. */
+  node(node: FoundNode, line: number): boolean;
   /** Adds a znode that the file names without giving its data, such as a parent of other znodes. */
   folder(path: string, line: number): void;
   /**

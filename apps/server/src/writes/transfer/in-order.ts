@@ -1,4 +1,5 @@
 import { isWithin, parentOrNull } from '@vivarium/jute';
+import type { ImportSize } from './import-size.ts';
 import type { Slice } from './intake.ts';
 
 /** A node to import, as `inOrder` yields it. `slice` is null if the file only implies that the node exists. */
@@ -10,16 +11,20 @@ export interface Ordered {
 
 /**
  * Yields the nodes of an imported file, parents before their children. Adds any ancestors within `root` that the file
- * omits. If the file is already sorted, its order is kept.
+ * omits. If the file is already sorted, its order is kept. The added ancestors count towards `size`.
  */
 export function* inOrder(
   slices: ReadonlyMap<string, Slice>,
   folders: ReadonlySet<string>,
   root: string,
+  size: ImportSize,
 ): Generator<Ordered> {
   const parents = new Set<string>();
   for (const path of [...slices.keys(), ...folders]) {
-    for (let up = parentOrNull(path); up !== null && !parents.has(up); up = parentOrNull(up)) parents.add(up);
+    for (let up = parentOrNull(path); up !== null && !parents.has(up); up = parentOrNull(up)) {
+      if (up !== '/' && !slices.has(up) && !folders.has(up)) size.add(up);
+      parents.add(up);
+    }
   }
   const done = new Set<string>();
   const ordered = (path: string): Ordered => {

@@ -1,16 +1,39 @@
+import { appendFileSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
-import { IMPORT_NOTES, type ImportFinding, type ImportFormat, JOB_ITEMS_MAX } from '@vivarium/contract';
+import {
+  IMPORT_NOTES,
+  type ImportFinding,
+  type ImportFormat,
+  JOB_ITEMS_MAX,
+  PATH_BYTES_MAX,
+} from '@vivarium/contract';
 import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
 import { checkPath } from '@vivarium/shell';
-import { refuse } from '../../base/faults.ts';
+import { tooLarge } from '../../base/faults.ts';
 import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
-import { NODES_MAX } from '../jobs/read-subtree.ts';
+import { fitsCreate, limitOfPath } from '../znodes/write-limits.ts';
 import type { FindingCode, Findings, FoundNode } from './found-node.ts';
+import { ImportSize } from './import-size.ts';
 import { aclText, dataField } from './node-line.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 /** Errors that make the import skip a node, and therefore also the nodes below it. */
-const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set(['FIELD', 'BASE64', 'ACL', 'HIDDEN_VALUE']);
+const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set([
+  'SYNTAX',
+  'FIELD',
+  'BASE64',
+  'ACL',
+  'HIDDEN_VALUE',
+  'QUOTES',
+  'KEY',
+  'MERGE',
+  'DATA_BYTES',
+]);
+/** Most notes that are kept; a file may have any number of unknown fields. */
+const NOTES_MAX = 100;
+/** Number of characters that a finding quotes of a path or field name that is too long. */
+const QUOTED_LENGTH = 200;
+const PENDING_BYTES_MAX = 1_048_576;
 /**
  * File formats that list only the nodes that have data. The root of such an import is the closest common ancestor of
  * the listed nodes, never a listed node.
@@ -42,12 +65,14 @@ export class Intake implements Findings {
    */
   readonly failures: ImportFinding[] = [];
   unreadable = 0;
+  readonly size = new ImportSize();
   readonly #notes = new Map<string, ImportFinding>();
   /** Paths of the znodes whose entries in the uploaded file could not be read. */
   readonly #unknown = new Set<string>();
   readonly #scratch: FileHandle;
   #pending: string[] = [];
   #at = 0;
+  #flushedAt = 0;
 
   constructor(scratch: FileHandle) {
     this.#scratch = scratch;
@@ -57,13 +82,16 @@ export class Intake implements Findings {
     return [...this.#notes.values()];
   }
 
-  node(node: FoundNode, line: number): void {
+  node(node: FoundNode, line: number): boolean {
     const { path, data, acl, kind, kindKnown, ttlMs } = node;
-    if (!this.#accepts(path, line)) return;
-    if (this.slices.has(path)) {
-      this.found('REPEATED', line, path);
-      return;
+    if (!this.#accepts(path, line)) return false;
+    const dataBytes = data?.length ?? 0;
+    const isRepeated = this.slices.has(path);
+    if (isRepeated || !fitsCreate(path, dataBytes, acl ?? undefined)) {
+      this.found(isRepeated ? 'REPEATED' : 'DATA_BYTES', line, path);
+      return false;
     }
+    this.size.add(path, dataBytes);
     const fields = {
       path,
       ...dataField(data),
@@ -74,16 +102,20 @@ export class Intake implements Findings {
     const text = JSON.stringify(fields);
     const length = Buffer.byteLength(text);
     this.slices.set(path, { path, line, at: this.#at, length });
-    if (this.slices.size > NODES_MAX) throw refuse('TOO_MANY_NODES');
     this.#pending.push(text);
     this.#at += length;
+    if (this.#at - this.#flushedAt > PENDING_BYTES_MAX) this.flush();
+    return true;
   }
 
   folder(path: string, line: number): void {
-    if (path !== '/' && this.#accepts(path, line)) this.folders.add(path);
+    if (path === '/' || this.folders.has(path) || !this.#accepts(path, line)) return;
+    this.size.add(path);
+    this.folders.add(path);
   }
 
-  found(code: FindingCode, line: number, about: string | null = null, node = about): void {
+  found(code: FindingCode, line: number, subject: string | null = null, node = subject): void {
+    const about = subject === null ? null : shortened(subject);
     if (!NOTES.includes(code)) {
       this.unreadable += 1;
       if (node !== null && UNKNOWN_NODE.has(code)) this.#unknown.add(node);
@@ -92,6 +124,7 @@ export class Intake implements Findings {
     }
     const key = code === 'UNKNOWN_FIELD' ? `${code} ${about}` : code;
     const before = this.#notes.get(key);
+    if (before === undefined && key !== code && this.#notes.size >= NOTES_MAX) return;
     this.#notes.set(
       key,
       before === undefined ? { code, line, about, times: 1 } : { ...before, times: before.times + 1 },
@@ -99,11 +132,10 @@ export class Intake implements Findings {
   }
 
   /** Appends the buffered nodes to the scratch file. */
-  async flush(): Promise<void> {
-    if (this.#pending.length === 0) return;
-    const text = this.#pending.join('');
+  flush(): void {
+    appendFileSync(this.#scratch.fd, this.#pending.join(''));
     this.#pending = [];
-    await this.#scratch.appendFile(text);
+    this.#flushedAt = this.#at;
   }
 
   /**
@@ -113,13 +145,16 @@ export class Intake implements Findings {
   settle(): void {
     if (this.#unknown.size === 0) return;
     for (const { path, line } of this.slices.values()) {
-      for (let up = parentOrNull(path); up !== null; up = parentOrNull(up)) {
-        if (!this.#unknown.has(up)) continue;
-        this.slices.delete(path);
-        this.found('PARENT', line, path);
-        break;
-      }
+      if (!this.#isWithinUnknown(parentOrNull(path))) continue;
+      this.slices.delete(path);
+      this.found('PARENT', line, path);
     }
+    for (const path of this.folders) if (this.#isWithinUnknown(path)) this.folders.delete(path);
+  }
+
+  #isWithinUnknown(path: string | null): boolean {
+    for (let up = path; up !== null; up = parentOrNull(up)) if (this.#unknown.has(up)) return true;
+    return false;
   }
 
   /** Returns the common root of all nodes in the file. An import may map this root to another path. */
@@ -135,13 +170,20 @@ export class Intake implements Findings {
   }
 
   #accepts(path: string, line: number): boolean {
+    const limit = limitOfPath(path);
+    if (limit === 'PATH_DEPTH') throw tooLarge(limit);
     const isSystems = isWithin(path, ALWAYS_PROTECTED) && !isWithin(this.root ?? '/', ALWAYS_PROTECTED);
-    if (!isPath(path)) this.found('PATH', line, path);
+    if (limit !== null) this.found(limit, line, path);
+    else if (!isPath(path)) this.found('PATH', line, path);
     else if (!isWithin(path, this.root ?? '/')) this.found('OUTSIDE_ROOT', line, path);
     else if (isSystems) this.found('SYSTEM_NODES', line, path);
     else return true;
     return false;
   }
+}
+
+function shortened(text: string): string {
+  return Buffer.byteLength(text) > PATH_BYTES_MAX ? `${text.slice(0, QUOTED_LENGTH)}…` : text;
 }
 
 function isPath(path: string): boolean {

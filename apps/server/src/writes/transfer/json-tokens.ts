@@ -1,10 +1,10 @@
 import { Tokenizer, TokenType } from '@streamparser/json';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { PATH_DEPTH_MAX, WRITE_BYTES_MAX } from '@vivarium/contract';
+import { FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import type { FormatReader } from './found-node.ts';
 import type { Entry, Value } from './plain-tree.ts';
 
 const LF = 0x0a;
-const DEPTH_MAX = 500;
 
 export interface Token {
   readonly kind: TokenType;
@@ -109,21 +109,36 @@ export function* items(each: (item: Token) => Grammar): Grammar {
   }
 }
 
-/** Parses the value that starts with this token. */
-export function* value(first: Token, depth = 0): Grammar<Value> {
+/** The outermost list that is being read. It becomes the data of one znode. */
+interface OpenList {
+  readonly line: number;
+  /** Lower bound of the size of its JSON text so far. */
+  bytes: number;
+}
+
+/**
+ * Parses the value that starts with this token.
+ * @throws TOO_LARGE if it is nested too deeply, or as soon as a list in it is too large for a znode
+ */
+export function* value(first: Token, depth = 0, list: OpenList | null = null): Grammar<Value> {
   const { kind, text, line } = first;
-  if (depth > DEPTH_MAX) throw syntaxFault(line);
+  if (depth > PATH_DEPTH_MAX) throw tooLarge('PATH_DEPTH');
+  if (list !== null) {
+    list.bytes += text.length + 1;
+    if (list.bytes > WRITE_BYTES_MAX) throw tooLarge('LIST', list.line);
+  }
   if (kind === TokenType.LEFT_BRACE) {
     const found: Entry[] = [];
     yield* entries(function* (key, start) {
-      found.push({ key, value: yield* value(start, depth + 1) });
+      found.push({ key, value: yield* value(start, depth + 1, list) });
     });
     return { kind: 'map', entries: found, line };
   }
   if (kind === TokenType.LEFT_BRACKET) {
     const found: Value[] = [];
+    const outermost = list ?? { line, bytes: 0 };
     yield* items(function* (start) {
-      found.push(yield* value(start, depth + 1));
+      found.push(yield* value(start, depth + 1, outermost));
     });
     return { kind: 'list', items: found, line };
   }

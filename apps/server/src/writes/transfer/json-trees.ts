@@ -1,7 +1,7 @@
 import { TokenType } from '@streamparser/json';
-import type { AclView } from '@vivarium/contract';
+import { type AclView, PATH_DEPTH_MAX } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { refuse, tooLarge } from '../../base/faults.ts';
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { entries, type Grammar, items, JsonReader, syntaxFault, type Token, value } from './json-tokens.ts';
 import { aclEntry, bytesOf } from './node-line.ts';
@@ -39,11 +39,12 @@ function* document(into: Findings): Grammar {
 }
 
 /** Reads nested JSON objects as a znode tree, holding only one leaf value in memory at a time. */
-function* branch(path: string, start: Token, into: Findings): Grammar {
+function* branch(path: string, start: Token, into: Findings, depth = 1): Grammar {
+  if (depth > PATH_DEPTH_MAX + 1) throw tooLarge('PATH_DEPTH');
   if (start.kind !== TokenType.LEFT_BRACE) plantTree(path, yield* value(start), into);
   else {
     into.folder(path, start.line);
-    yield* entries((key, child) => branch(childPath(path, key), child, into));
+    yield* entries((key, child) => branch(childPath(path, key), child, into, depth + 1));
   }
 }
 

@@ -1,4 +1,4 @@
-import { refuse } from '../../base/faults.ts';
+import { tooLarge } from '../../base/faults.ts';
 import type { FormatReader } from './found-node.ts';
 
 const LF = 0x0a;
@@ -27,7 +27,7 @@ export class LineReader implements FormatReader {
     if (from === piece.length) return;
     this.#rest.push(Buffer.from(piece.subarray(from)));
     this.#restBytes += piece.length - from;
-    if (this.#restBytes > LINE_BYTES_MAX) throw refuse('TOO_LARGE');
+    if (this.#restBytes > LINE_BYTES_MAX) throw tooLarge('LINE', this.#number + 1);
   }
 
   end(): void {

@@ -17,7 +17,8 @@ export function readerFor(start: string, into: Findings): FormatReader {
     into.format = 'vivarium';
     return vivariumLines(into);
   }
-  if (text.startsWith('{') || text.startsWith('[')) return jsonTrees(into);
+  // The keys of JSON have quotes. A file that begins like `{a: 1}` is YAML.
+  if (/^(\[|\{\s*(["}]|$))/.test(text)) return jsonTrees(into);
   if (isZkui(text)) {
     into.format = 'zkui';
     return zkuiLines(into);

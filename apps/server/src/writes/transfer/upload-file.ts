@@ -7,7 +7,7 @@ import {
   type TextExportedNode,
 } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
-import { refuse } from '../../base/faults.ts';
+import { refuse, tooLarge } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { parseObject } from '../../base/json.ts';
 import { isNewer, reportProblem } from '../../storage/files/data-file.ts';
@@ -21,6 +21,8 @@ import { readerFor, START_BYTES } from './recognise.ts';
 const VERSION = 1;
 const WINDOW_BYTES = 1_048_576;
 const PIECE_BYTES = 262_144;
+/** Findings which show that the format was understood. The plan lists them even if no znode is left to import. */
+const ABOUT_VALUES: readonly string[] = ['QUOTES', 'KEY', 'MERGE', 'DATA_BYTES'];
 
 /** First line of a converted upload. Imports read only this format, whatever the format of the original file. */
 export const uploadHead = Type.Object({
@@ -54,7 +56,7 @@ type NodeLine = Partial<TextExportedNode> & {
 
 /**
  * Converts an uploaded file of any supported format to `vivarium-upload`, the only format that import jobs read. Uses
- * `<to>.scratch` as a temporary file.
+ * `<to>.scratch` as a temporary file. This may take minutes without a break, so the server calls `convertApart`.
  *
  * @throws BAD_UPLOAD, TOO_LARGE, TOO_MANY_NODES
  */
@@ -67,7 +69,10 @@ export async function convertUpload(from: string, to: string): Promise<UploadHea
     intake.settle();
     const isEmpty = intake.slices.size + intake.folders.size === 0;
     const [first] = intake.failures;
-    if (isEmpty && (intake.format !== 'vivarium' || intake.root === null))
+    const isUnderstood =
+      (intake.format === 'vivarium' && intake.root !== null) || ABOUT_VALUES.includes(first?.code ?? '');
+    if (isEmpty && first?.code === 'PATH_BYTES') throw tooLarge(first.code);
+    if (isEmpty && !isUnderstood)
       throw refuse('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
     return await writeAll(intake, scratch, to);
   } finally {
@@ -79,25 +84,21 @@ export async function convertUpload(from: string, to: string): Promise<UploadHea
 async function readAll(from: string, intake: Intake): Promise<void> {
   let reader: FormatReader | null = null;
   let start: Buffer[] = [];
-  const begin = async (): Promise<FormatReader> => {
+  const begin = (): FormatReader => {
     const text = Buffer.concat(start);
     start = [];
     const chosen = readerFor(text.toString('utf8'), intake);
     chosen.write(text);
-    await intake.flush();
     return chosen;
   };
   for await (const piece of cleanText(from)) {
     if (reader === null) {
       start.push(piece);
-      if (start.reduce((sum, { length }) => sum + length, 0) >= START_BYTES) reader = await begin();
-    } else {
-      reader.write(piece);
-      await intake.flush();
-    }
+      if (start.reduce((sum, { length }) => sum + length, 0) >= START_BYTES) reader = begin();
+    } else reader.write(piece);
   }
-  (reader ?? (await begin())).end();
-  await intake.flush();
+  (reader ?? begin()).end();
+  intake.flush();
 }
 
 async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promise<UploadHead> {
@@ -117,7 +118,7 @@ async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promis
   try {
     let text = [head, ...intake.failures.map((failure) => ({ failure }))].map(lineOf).join('');
     const slicesOf = new SliceReader(scratch);
-    for (const { path, slice, hasChildren } of inOrder(slices, intake.folders, root)) {
+    for (const { path, slice, hasChildren } of inOrder(slices, intake.folders, root, intake.size)) {
       const fields = slice === null ? lineOf({ path, implied: true }).trimEnd() : await slicesOf.read(slice);
       text += `${hasChildren ? `${fields.slice(0, -1)},"parent":true}` : fields}\n`;
       if (text.length < PIECE_BYTES) continue;

@@ -18,8 +18,8 @@ const KNOWN = new Set('path data text base64 acl kind kindKnown ttlMs ephemeralO
 export function isVivariumLine(line: string): boolean {
   const fields = parse(line);
   if (fields?.format === 'vivarium-znodes') return true;
-  const names = Object.keys(fields ?? {});
-  if (names.includes('format') && names.every((name) => HEAD.has(name))) return true;
+  const isOurs = typeof fields?.format === 'string' && fields.format.startsWith('vivarium-');
+  if (isOurs && Object.keys(fields).every((name) => HEAD.has(name))) return true;
   return typeof fields?.path === 'string' && Array.isArray(fields.acl);
 }
 
@@ -104,11 +104,18 @@ function entryOf(entry: unknown) {
  * Parses an object; null for anything else. Ignores surplus commas, which remain when people delete a line or a field.
  */
 function parse(text: string): Fields | null {
-  for (const each of [text, text.replace(/,?\s*(\}?),?\s*$/, '$1')]) {
+  for (const each of [text, withoutLastCommas(text)]) {
     try {
       const value: unknown = JSON.parse(each);
       return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null;
     } catch {}
   }
   return null;
+}
+
+/** Removes a comma before and after the closing brace. One pattern for both would backtrack over runs of spaces. */
+function withoutLastCommas(text: string): string {
+  const cut = (part: string): string => part.trimEnd().replace(/,$/, '');
+  const object = cut(text);
+  return object.endsWith('}') ? `${cut(object.slice(0, -1))}}` : object;
 }

@@ -1,15 +1,26 @@
-import { YAML_BYTES_MAX } from '@vivarium/contract';
-import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments } from 'yaml';
-import { refuse } from '../../base/faults.ts';
+import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
+import { Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
+import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import type { Findings, FormatReader } from './found-node.ts';
 import { syntaxFault } from './json-tokens.ts';
-import { plantTree, type Value } from './plain-tree.ts';
+import { plantTree } from './plain-tree.ts';
+import { YamlValues } from './yaml-values.ts';
 
 /**
- * Maximum number of values in a YAML file. Values are counted each time that an alias repeats them, because a few
- * aliases can expand to a huge tree.
+ * The parser leaves every scalar as text. Its check for duplicate keys takes quadratic time, and duplicates are found
+ * later by their paths.
  */
-const VALUES_MAX = 200_000;
+const AS_WRITTEN = {
+  schema: 'failsafe',
+  resolveKnownTags: false,
+  merge: false,
+  uniqueKeys: false,
+  prettyErrors: false,
+} as const;
+/** Errors that the parser reports for a value that begins with a character such as `@`, `!` or `*`. */
+const UNQUOTED: readonly string[] = ['BAD_SCALAR_START', 'TAG_RESOLVE_FAILED', 'BAD_ALIAS'];
+/** A file has at least as many values as it has of any one of these signs. */
+const SIGNS: readonly string[] = [':', '-', '?', ',', '[', '{', '---'];
 
 /** Reads nested YAML maps as a znode tree. Numbers, dates and words such as `yes` are imported exactly as written. */
 export function yamlTree(into: Findings): FormatReader {
@@ -18,42 +29,45 @@ export function yamlTree(into: Findings): FormatReader {
   return {
     write(piece) {
       bytes += piece.length;
-      if (bytes > YAML_BYTES_MAX) throw refuse('TOO_LARGE');
+      if (bytes > YAML_BYTES_MAX) throw tooLarge('YAML_BYTES');
       pieces.push(piece);
     },
-    end() {
-      const lines = new LineCounter();
-      const documents = parseAllDocuments(Buffer.concat(pieces).toString('utf8'), { lineCounter: lines });
-      for (const document of Array.isArray(documents) ? documents : []) {
-        const [error] = document.errors;
-        if (error !== undefined) throw syntaxFault(error.linePos?.[0].line ?? 1);
-        let left = VALUES_MAX;
-        const read = (node: unknown): Value => {
-          left -= 1;
-          if (left < 0) throw refuse('TOO_LARGE');
-          if (isAlias(node)) return read(node.resolve(document));
-          const at = (node as { range?: readonly number[] } | null)?.range?.[0] ?? 0;
-          const { line } = lines.linePos(at);
-          if (isMap(node)) {
-            const entries = node.items.map((pair) => ({ key: textOf(pair.key), value: read(pair.value) }));
-            return { kind: 'map', entries, line };
-          }
-          if (isSeq(node)) return { kind: 'list', items: node.items.map(read), line };
-          if (!isScalar(node) || node.value === null) return { kind: 'null', line };
-          return { kind: typeof node.value === 'string' ? 'text' : 'bare', text: textOf(node), line };
-        };
-        if (document.contents === null) continue;
-        if (!isMap(document.contents)) throw syntaxFault(1);
-        // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
-        // import create the nodes below the target path.
-        if (document.contents.items.some(({ key }) => !textOf(key).startsWith('/'))) into.root = '/';
-        plantTree('/', read(document.contents), into);
-      }
-    },
+    end: () => readYaml(Buffer.concat(pieces).toString('utf8'), into),
   };
 }
 
-function textOf(node: unknown): string {
-  if (!isScalar(node)) return String(node);
-  return typeof node.value === 'string' ? node.value : (node.source ?? String(node.value));
+function readYaml(text: string, into: Findings): void {
+  if (hasTooManySigns(text)) throw tooLarge('YAML_VALUES');
+  const lineCounter = new LineCounter();
+  const lineAt = (offset: number): number => lineCounter.linePos(offset).line;
+  const values = new YamlValues(text, lineAt);
+  for (const { errors, contents } of parseAllDocuments(text, { ...AS_WRITTEN, lineCounter })) {
+    const [error] = errors;
+    if (error !== undefined) throw faultOf(error, lineAt(error.pos[0]));
+    const tree = values.document(contents);
+    if (tree.kind === 'null') continue;
+    if (tree.kind === 'list') throw refuse('BAD_UPLOAD', { about: `LIST ${tree.line}` });
+    if (tree.kind !== 'map') throw syntaxFault(tree.line);
+    // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
+    // import create the nodes below the target path.
+    if (tree.entries.some(({ key }) => !key.startsWith('/'))) into.root = '/';
+    plantTree('/', tree, into);
+  }
+}
+
+/** Detects most files with too many values without parsing them, which takes about a kilobyte for each value. */
+function hasTooManySigns(text: string): boolean {
+  if (text.length <= YAML_VALUES_MAX) return false;
+  const counts = new Map(SIGNS.map((sign) => [sign, 0]));
+  for (const token of new Lexer().lex(text)) {
+    const count = counts.get(token);
+    if (count === YAML_VALUES_MAX) return true;
+    if (count !== undefined) counts.set(token, count + 1);
+  }
+  return false;
+}
+
+function faultOf({ code }: YAMLError, line: number): FaultError {
+  if (code === 'RESOURCE_EXHAUSTION') return tooLarge('PATH_DEPTH');
+  return UNQUOTED.includes(code) ? refuse('BAD_UPLOAD', { about: `QUOTES ${line}` }) : syntaxFault(line);
 }

@@ -20,7 +20,6 @@ import type { UndoStore } from '../guard/undo-store.ts';
 import { undoableWrite, undoId } from '../guard/undoable-write.ts';
 import { createOptions } from './create-options.ts';
 
-const DATA_BYTES_MAX = 1_048_576;
 /** Number of parents created in one batch. The limit keeps the last create of a batch from timing out. */
 const PARENTS_AT_ONCE = 64;
 
@@ -262,7 +261,5 @@ export function isMasked(acl: readonly AclView[]): boolean {
 }
 
 function bytesOf(base64: string): Uint8Array {
-  const data = Buffer.from(base64, 'base64');
-  if (data.length > DATA_BYTES_MAX) throw refuse('TOO_LARGE');
-  return data;
+  return Buffer.from(base64, 'base64');
 }

@@ -106,6 +106,7 @@ describe('request time limit', () => {
       'POST /api/past/restore',
       'POST /api/shell',
       'POST /api/shell/events',
+      'POST /api/transfer/import-plan',
       'POST /api/transfer/upload',
       'POST /api/tree/create',
     ]);

@@ -5,6 +5,7 @@ import type { Fault, JobView, UploadResult } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import type { Sent } from '../../send.ts';
 
 let page: TestDashboard;
 let asker: Asker;
@@ -160,7 +161,7 @@ describe('export and import', () => {
     expect([countOf(plan, 'create'), countOf(plan, 'failed')]).toEqual([2, 1]);
     const failed = (await asker.items(plan.id)).filter(({ what }) => what === 'failed');
     expect(failed.map(({ detail }) => detail)).toEqual(['BAD_UPLOAD 4 SYNTAX']);
-    for (const bad of ['', 'nonsense', '{"format":"other"}', '[]']) {
+    for (const bad of ['', 'nonsense', '{"format":"vivarium-other"}', '[]']) {
       const answer = await upload(bad);
       expect([bad, answer.status, answer.body.code]).toEqual([bad, 400, 'BAD_UPLOAD']);
     }
@@ -206,5 +207,83 @@ describe('export and import', () => {
     const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload });
     await asker.run('/api/transfer/import', { plan: plan.id, overwrite: false });
     expect(Buffer.from((await other.getData('/old')).data ?? []).toString()).toBe('x');
+  });
+});
+
+describe('limits', () => {
+  const deep = '/d'.repeat(10_000);
+  const long = `/${'n'.repeat(20_000)}`;
+  const zeros = (bytes: number) => Buffer.alloc(bytes).toString('base64');
+  const acl = Array.from({ length: 101 }, (_, at) => ({ scheme: 'ip', id: `10.0.0.${at}`, perms: 31 }));
+  const create = (more: object) =>
+    asker.post('/api/tree/create', { path: '/d', data: '', kind: 'persistent', parents: true, ...more });
+  const shell = (line: string) => asker.post('/api/shell', { session: null, line });
+  const copy = (target: string) => asker.post('/api/bulk/copy', { kind: 'copy', path: '/src', target });
+  const set = (data: string) => asker.post('/api/tree/set', { path: '/src', version: 0, czxid: '0x1', data });
+
+  it.each<[string, () => Promise<Sent>, string, string]>([
+    ['create, 10,000 levels', () => create({ path: deep }), 'PATH_DEPTH', '512 levels'],
+    ['shell, 10,000 levels', () => shell(`create ${deep}`), 'PATH_DEPTH', '512 levels'],
+    ['copy, 10,000 levels', () => copy(deep), 'PATH_DEPTH', '512 levels'],
+    ['upload, 10,000 levels', () => asker.upload(`{"${deep}":1}`), 'PATH_DEPTH', '512 levels'],
+    ['create, long name', () => create({ path: long }), 'PATH_BYTES', '8,192 bytes'],
+    ['create, longer name', () => create({ path: long.repeat(4) }), 'PATH_BYTES', '8,192 bytes'],
+    ['shell, long name', () => shell(`create ${long}`), 'PATH_BYTES', '8,192 bytes'],
+    ['copy, long name', () => copy(long), 'PATH_BYTES', '8,192 bytes'],
+    ['create, 1 MiB', () => create({ data: zeros(1_048_576) }), 'DATA_BYTES', '1,048,575 bytes'],
+    [
+      'create, 1 MiB with the path',
+      () => create({ data: zeros(1_048_570) }),
+      'DATA_BYTES',
+      '1,048,575 bytes',
+    ],
+    ['set, 1 MiB', () => set(zeros(1_048_576)), 'DATA_BYTES', '1,048,575 bytes'],
+    ['set, 1.3 MB', () => set(zeros(1_300_000)), 'DATA_BYTES', '1,048,575 bytes'],
+    ['set, 1.6 MB', () => set(zeros(1_600_000)), 'DATA_BYTES', '1,048,575 bytes'],
+    ['shell, 1 MiB', () => shell(`set /src ${'x'.repeat(1_048_576)}`), 'DATA_BYTES', '1,048,575 bytes'],
+    ['101 ACL entries', () => create({ acl }), 'ACL_ENTRIES', '100 entries'],
+    [
+      'long reason',
+      () => create({ guard: { reason: long } }),
+      'FIELD_LENGTH guard.reason 500',
+      '500 characters',
+    ],
+    ['large request', () => copy(long.repeat(7)), 'REQUEST 131072', '131,072 bytes'],
+    ['long address', () => asker.get(`/api/tree/node?path=${long.repeat(4)}`), 'ADDRESS', '64 KiB'],
+  ])('are named in a refusal: %s', async (_, ask, about, limit) => {
+    const meaning = expect.stringContaining(limit);
+    expect((await ask()).json<Fault>()).toMatchObject({ code: 'TOO_LARGE', about, meaning });
+    expect(await other.exists('/d')).toBeNull();
+  });
+
+  it('allow the longest path and the largest data', async () => {
+    const path = `/${'中'.repeat(2_730)}x`;
+    expect((await create({ path, data: zeros(1_048_575 - 8_192 - 47) })).status).toBe(200);
+    expect((await asker.get(`/api/tree/node?path=${encodeURIComponent(path)}`)).status).toBe(200);
+  });
+
+  it('allow reading a long name that another client has created', async () => {
+    await other.create(long);
+    expect((await asker.get(`/api/tree/node?path=${long}`)).status).toBe(200);
+  });
+
+  it('are named in a plan, also if only the target makes a path too long', async () => {
+    const name = 'n'.repeat(8_190);
+    const { body } = await upload(`{"big":"${'x'.repeat(2_000_000)}",\n"${name}":1,"ok":1}`);
+    const plan = await asker.run('/api/transfer/import-plan', { upload: body.upload, target: '/src' });
+    expect((await asker.items(plan.id)).map(({ what, path, detail }) => [what, path, detail])).toEqual([
+      ['failed', '/big', 'BAD_UPLOAD 1 DATA_BYTES'],
+      ['failed', `/src/${name}`, 'TOO_LARGE PATH_BYTES'],
+      ['create', '/src/ok', null],
+    ]);
+  });
+
+  it('are named for a node whose copy would have too long a path', async () => {
+    const name = 'n'.repeat(8_188);
+    await other.create('/p');
+    await other.create(`/p/${name}`);
+    const job = await asker.run('/api/bulk/copy', { kind: 'copy', path: '/p', target: '/longer' });
+    expect(await asker.items(job.id)).toMatchObject([{ path: `/p/${name}`, detail: 'TOO_LARGE PATH_BYTES' }]);
+    expect((await other.getChildren('/longer')).children).toEqual([]);
   });
 });

@@ -1,9 +1,10 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Fault } from '@vivarium/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { convertApart } from '../../../src/writes/transfer/convert-apart.ts';
 import { convertUpload, type UploadHead } from '../../../src/writes/transfer/upload-file.ts';
 
 let dir: string;
@@ -133,6 +134,12 @@ describe('export of Vivarium', () => {
     });
   });
 
+  it('keeps a long run of spaces in its data', async () => {
+    const text = `${' '.repeat(200_000)}x`;
+    const { lines } = await read(`${JSON.stringify({ path: '/a', text, acl: ['world:anyone:r'] })},\n`);
+    expect(lines).toEqual([`/a = ${text}`]);
+  });
+
   it('keeps Unicode line separators in its data', async () => {
     const { lines } = await read(
       `${JSON.stringify({ path: '/a', text: 'one\u2028two', acl: ['world:anyone:r'] })}\n`,
@@ -229,3 +236,149 @@ describe('files of other tools', () => {
     expect(await refusal(text)).toMatchObject({ code: 'BAD_UPLOAD', about });
   });
 });
+
+describe('plain tree', () => {
+  const nested = (levels: number) => `${'{"a":'.repeat(levels)}1${'}'.repeat(levels)}`;
+
+  it.each<[string, string, string[], string[]]>([
+    [
+      'an alias without anchor and an unknown tag',
+      'password: *secret\nother: !secret123\n',
+      [],
+      ['QUOTES 1 /password', 'QUOTES 2 /other'],
+    ],
+    [
+      'other values that begin with a sign of YAML',
+      'a: &secret\nb: #fff\nc: ! x\nd: [1, *x]\ne: !x {f: 1}\ng: # none\nh:\n#i: 1\n',
+      ['/g = null', '/h = null'],
+      ['QUOTES 1 /a', 'QUOTES 2 /b', 'QUOTES 3 /c', 'QUOTES 4 /d', 'QUOTES 5 /e'],
+    ],
+    [
+      'nodes below one whose data cannot be read',
+      'a:\n  "": *x\n  b: 1\n  c: {}\nd: 2\n',
+      ['/d = 2'],
+      ['QUOTES 2 /a', 'PARENT 3 /a/b'],
+    ],
+    [
+      'the tags of YAML itself',
+      'a: !!str null\nb: !!binary AP8=\nc: !!null\nd: ~\ne: !!int 010\nf: [!!str 1]\ng: !!binary "?"\n',
+      ['/a = null', '/b = AP8=', '/c = null', '/d = null', '/e = 010', '/f = ["1"]'],
+      ['BASE64 7 /g'],
+    ],
+    [
+      'a merge key',
+      'base: &b\n  host: db1\n  port: 5432\nprod:\n  <<: *b\n  host: db2\n',
+      ['/base', '/base/host = db1', '/base/port = 5432', '/prod', '/prod/host = db2', '/prod/port = 5432'],
+      [],
+    ],
+    [
+      'a merge of several maps, of which the first wins',
+      'a: {x: 0, <<: [{x: 1, y: 1}, {y: 2, z: 2}], "<<": 3}\nb: [{<<: {x: 1}}]\n',
+      ['/a', '/a/<< = 3', '/a/x = 0', '/a/y = 1', '/a/z = 2', '/b = [{"x":1}]'],
+      [],
+    ],
+    ['a merge of what is no map', 'a:\n  <<: *nowhere\n  b: 1\n', ['/a', '/a/b = 1'], ['MERGE 2 /a']],
+    ['a template', 'a: {{ value }}\nb: $X\n', ['/b = $X'], ['KEY 1 /a']],
+    ['an alias as a key', 'a: &name b\n*name : 1\n', ['/a = b', '/b = 1'], []],
+    [
+      'a list whose items are no JSON',
+      'a: [010, 0x1F, .5, True, +1, .inf, no, 1_000, 2026-01-01, -1.5e3, true, ~, "1"]\n',
+      ['/a = ["010","0x1F",".5","True","+1",".inf","no","1_000","2026-01-01",-1.5e3,true,null,"1"]'],
+      [],
+    ],
+    [
+      'keys that are the same number',
+      'ids:\n  007: bond\n  7: seven\n',
+      ['/ids', '/ids/007 = bond', '/ids/7 = seven'],
+      [],
+    ],
+    ['a duplicate key', 'a: first\nb: x\na: second\n', ['/a = first', '/b = x'], ['REPEATED 3 /a']],
+    ['YAML in braces', '{a: 1, b: {c: 2}}\n', ['/a = 1', '/b', '/b/c = 2'], []],
+    ['several documents, one of them empty', 'a: 1\n---\nb: 2\n---\n', ['/a = 1', '/b = 2'], []],
+    ['a key named format', '{"format":"json","version":1}', ['/format = json', '/version = 1'], []],
+    ['half a character', '{"a":"\\ud800","b":1}', ['/b = 1'], ['SYNTAX 1 /a']],
+    [
+      'keys with slashes',
+      'a/b: 1\nurls:\n  http://x/y: 2\n  /abs/path: 3\n  ..: 4\n  a/: 5\n',
+      ['/a', '/a/b = 1', '/urls', '/urls/a = 5', '/urls/abs', '/urls/abs/path = 3'],
+      ['PATH 3 /urls/http://x/y', 'PATH 5 /urls/..'],
+    ],
+  ])('gives the right data, or a finding: %s', async (_, text, expected, failed) => {
+    const { lines, failures } = await read(text);
+    expect([lines.toSorted(), failures]).toEqual([expected, failed]);
+  });
+
+  it.each([
+    ['a: &a\n  b: *a\n', 'ALIAS_CYCLE 2'],
+    ['a: 1\nb: @secret\n', 'QUOTES 2'],
+    ['- a\n- b\n', 'LIST 1'],
+  ])('is refused with the cause and its line: %j', async (text, about) => {
+    expect(await refusal(text)).toMatchObject({ code: 'BAD_UPLOAD', about });
+  });
+
+  it('is read with 5,000 aliases', async () => {
+    const { nodes, lines } = await read(`a: &a v\n${keys(5_000, '*a')}`);
+    expect([nodes, lines.at(-1)]).toEqual([5_001, '/k4999 = v']);
+  });
+
+  it('is read with 20,000 keys in one map', async () => {
+    const { nodes, lines } = await read(keys(20_000, 'v'));
+    expect([nodes, lines.at(-1)]).toEqual([20_000, '/k19999 = v']);
+  });
+
+  it('is read with as many levels as a path may have', async () => {
+    for (const text of [nested(512), `--- ${nested(512)}`])
+      expect((await read(text)).lines.at(-1)).toBe(`${'/a'.repeat(512)} = 1`);
+  });
+
+  it.each<[string, () => string, string, string]>([
+    ['aliases in a list', () => `a: &a ${xs(100_000)}\nb: [${'*a,'.repeat(3_000)}]`, 'EXPANDED', '256 MiB'],
+    ['aliases of a large value', () => `a: &a ${xs(500_000)}\n${keys(2_000, '*a')}`, 'EXPANDED', '256 MiB'],
+    ['aliases of aliases', () => `k0: &k0 1\n${doubling(40)}`, 'YAML_VALUES', '200,000'],
+    ['many YAML values', () => keys(250_000, 'v'), 'YAML_VALUES', '200,000'],
+    ['a large YAML file', () => `a: ${xs(4_194_304)}`, 'YAML_BYTES', '4 MiB'],
+    ['a long JSON list', () => `{\n"a":[${'1,'.repeat(600_000)}1]}`, 'LIST 2', 'line 2'],
+    ['a deep key', () => `{"${'/a'.repeat(10_000)}":1}`, 'PATH_DEPTH', '512 levels'],
+    ['a deep path in an export', () => node('/a'.repeat(513), ''), 'PATH_DEPTH', '512 levels'],
+    ['deep JSON', () => nested(10_000), 'PATH_DEPTH', '512 levels'],
+    ['deep JSON without names', () => nested(10_000).replaceAll('a', ''), 'PATH_DEPTH', '512 levels'],
+    ['deep YAML', () => `--- ${nested(10_000)}`, 'PATH_DEPTH', '512 levels'],
+    ['nothing but a long name', () => `{"${xs(20_000)}":1}`, 'PATH_BYTES', '8,192 bytes'],
+  ])('is refused with the limit that it passes: %s', async (_, text, about, limit) => {
+    const meaning = expect.stringContaining(limit);
+    expect(await refusal(text())).toMatchObject({ code: 'TOO_LARGE', about, meaning });
+  });
+
+  it('is imported without values and paths that are too large', async () => {
+    const json = `{"big":"${xs(2_000_000)}",\n"edge":"${xs(1_048_570)}",\n"${'中'.repeat(2_731)}":1,"ok":1}`;
+    expect(await read(json)).toMatchObject({
+      lines: ['/ok = 1'],
+      failures: ['DATA_BYTES 1 /big', 'DATA_BYTES 2 /edge', `PATH_BYTES 3 /${'中'.repeat(199)}…`],
+    });
+    const yaml = await read(`a: &a ${xs(1_000)}\nb: [${'*a,'.repeat(2_000)}]\n`);
+    expect([yaml.nodes, yaml.failures, yaml.notes]).toEqual([1, ['DATA_BYTES 2 /b'], []]);
+  });
+});
+
+it('a file that fills the heap ends only the process that reads it', async () => {
+  vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=40');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await writeFile(join(dir, 'sent'), `a: [${'1,'.repeat(190_000)}]`);
+  await expect(convertApart(join(dir, 'sent'), join(dir, 'heavy'))).rejects.toMatchObject({
+    fault: { code: 'TOO_LARGE', about: expect.stringMatching(/^MEMORY \d+$/) },
+  });
+  expect((await readdir(dir)).filter((name) => name.startsWith('heavy'))).toEqual([]);
+});
+
+function xs(length: number): string {
+  return 'x'.repeat(length);
+}
+
+function keys(count: number, value: string): string {
+  return Array.from({ length: count }, (_, at) => `k${at}: ${value}\n`).join('');
+}
+
+/** Returns YAML lists, each of which contains the one before it twice. */
+function doubling(count: number): string {
+  return Array.from({ length: count }, (_, at) => `k${at + 1}: &k${at + 1} [*k${at}, *k${at}]\n`).join('');
+}

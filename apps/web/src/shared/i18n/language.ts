@@ -1,4 +1,4 @@
-import type { Fault, FaultCode, FaultText } from '@vivarium/contract';
+import type { Fault, FaultText } from '@vivarium/contract';
 import { plainReason, type Reason, type ReasonTexts } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
@@ -12,7 +12,7 @@ interface Speech {
   readonly language: Language;
   readonly messages: Record<Key, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
-  readonly faults: Record<FaultCode, FaultText> | null;
+  readonly faults: ((fault: Fault) => FaultText) | null;
   /** Translated failure reasons. Null for English, because the English texts come from `plainReason` or the server. */
   readonly reasons: ReasonTexts | null;
 }
@@ -44,13 +44,13 @@ export async function speak(language: Language, remember: boolean): Promise<void
   // Store the choice first, so that it survives a reload while the texts are loading.
   if (remember) store(language);
   if (language === 'zh') {
-    const [{ zh }, { zhFaults }, { zhReasons }] = await Promise.all([
+    const [{ zh }, { zhFaultText }, { zhReasons }] = await Promise.all([
       import('./zh.ts'),
       import('./zh-faults.ts'),
       import('./zh-reasons.ts'),
       ...[...areas].map((load) => load()),
     ]);
-    speech.set({ language, messages: zh, faults: zhFaults, reasons: zhReasons });
+    speech.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
   } else speech.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
 }
@@ -80,11 +80,7 @@ export function useTranslate(): Translate {
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
   const faults = useStore(speech, (now) => now.faults);
-  return (fault) => {
-    if (faults === null || !Object.hasOwn(faults, fault.code)) return fault;
-    const { meaning, next } = faults[fault.code as FaultCode];
-    return { meaning: meaning.replace('{about}', () => fault.about ?? ''), next };
-  };
+  return (fault) => faults?.(fault) ?? fault;
 }
 
 /** Why something failed, as English text (`cause`) and in translatable form (`reason`); null if nothing failed. */

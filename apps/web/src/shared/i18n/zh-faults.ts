@@ -1,4 +1,4 @@
-import type { FaultCode, FaultText } from '@vivarium/contract';
+import { type Fault, type FaultCode, type FaultText, type Limit, limitText } from '@vivarium/contract';
 
 /** Chinese texts for every API error code. The English texts are part of the error itself. */
 export const zhFaults: Record<FaultCode, FaultText> = {
@@ -32,7 +32,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   SESSIONEXPIRED: { meaning: '仪表盘的 ZooKeeper 会话已过期。', next: '正在建立新的会话；请稍后再试。' },
   OPERATIONTIMEOUT: { meaning: '成员没有及时应答。', next: '请检查该成员的状态，然后重试。' },
   AUTHFAILED: { meaning: '成员拒绝了仪表盘的凭据。', next: '检查 scheme 和所填的凭据。' },
-  MARSHALLINGERROR: { meaning: '成员无法读取该请求。', next: '如果数据很大，请检查成员的 jute.maxbuffer。' },
+  MARSHALLINGERROR: {
+    meaning: '请求超过 1,048,575 字节，或成员无法读取该请求。',
+    next: '如果数据很大，请检查成员的 jute.maxbuffer。',
+  },
   SYSTEMERROR: { meaning: '成员报告内部错误。', next: '详情见其日志。' },
   NEWCONFIGNOQUORUM: {
     meaning: '新配置中与 leader 同步的投票成员太少。没有变更任何成员。',
@@ -52,7 +55,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '没有自动重试。请先检查该节点，再重试。',
   },
   TOO_LARGE: {
-    meaning: '数据过大：znode 的数据最多 1 MiB（ZooKeeper 的默认值），上传的文件最多 256 MiB。',
+    meaning: '值、路径、文件或请求超过了上限。',
     next: '把大数据存到别处，这里只留引用；大的树请按子树分几次导入。',
   },
   NO_SESSION: {
@@ -184,7 +187,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   SUBTREE_CHANGED: { meaning: '子树在统计之后发生了变化。没有写入任何内容。', next: '请重新核对后再继续。' },
   PAST_NOT_KEPT: { meaning: 'Vivarium 没有这一时刻的记录。', next: '请选择更晚的时刻，或返回实时视图。' },
   PLAN_NOT_READY: { meaning: '计划不存在、尚未完成或没有成功。', next: '请重新生成计划。' },
-  TOO_MANY_NODES: { meaning: '子树的节点数超过单个任务的上限。', next: '请选择更小的子树。' },
+  TOO_MANY_NODES: { meaning: '单个任务或上传的文件最多包含 2,000,000 个节点。', next: '请选择更小的子树。' },
   TARGET_INSIDE: { meaning: '目标就是该节点本身或在其内部。', next: '请选择子树之外的路径。' },
   NOT_UNDOABLE: {
     meaning: '无法撤销：该更改已撤销、时间太久或数据量太大。',
@@ -208,3 +211,48 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   INTERNAL: { meaning: 'Vivarium 服务发生内部错误。', next: '详情见其输出。没有任何写入得到确认。' },
 };
+
+/** Chinese texts for the limits that TOO_LARGE names. */
+export const zhLimits: Record<Limit, FaultText> = {
+  DATA_BYTES: {
+    meaning: '数据过大：一次写入最多 1,048,575 字节，含路径和 ACL。',
+    next: '把大数据存到别处，这里只留引用。',
+  },
+  PATH_DEPTH: { meaning: '路径或文件中的嵌套最多 512 层。', next: '请减少层级。' },
+  PATH_BYTES: { meaning: '路径过长：所有名称合计最多 8,192 字节（UTF-8）。', next: '请使用更短的名称。' },
+  ACL_ENTRIES: { meaning: 'ACL 最多 100 条。', next: '请删除部分条目，或把多个地址合并为网段。' },
+  FIELD_LENGTH: { meaning: '“{1}”最多 {2} 个字符。', next: '请缩短后重试。' },
+  FIELD_ITEMS: { meaning: '“{1}”最多 {2} 项。', next: '请删除一部分后重试。' },
+  REQUEST: { meaning: '此请求最多 {1} 字节。', next: '请缩短输入的内容。' },
+  ADDRESS: {
+    meaning: '请求的地址和请求头合计最多 64 KiB。',
+    next: '如果是路径过长，请使用 zkCli；否则请清除此站点的 Cookie。',
+  },
+  UPLOAD: { meaning: '文件在解压前后都不能超过 256 MiB。', next: '请按子树分几次导入。' },
+  EXPANDED: {
+    meaning: '文件中的路径和值合计最多 256 MiB；别名每引用一次，就重复计算一次。',
+    next: '请按子树分几次导入，或减少别名。',
+  },
+  LINE: { meaning: '第 {1} 行过长：导出文件的一行最多 64 MiB。', next: '请删除该行。' },
+  LIST: {
+    meaning: '第 {1} 行的列表过大：列表会成为一个 znode 的数据，最多 1,048,575 字节。',
+    next: '请删除该列表，或拆分到多个键下。',
+  },
+  YAML_BYTES: { meaning: 'YAML 文件最多 4 MiB。', next: '请拆分文件，或转换为 JSON。' },
+  YAML_VALUES: {
+    meaning: 'YAML 文件最多包含 200,000 个值；别名每引用一次，就重复计算一次。',
+    next: '请拆分文件，或转换为 JSON。',
+  },
+  MEMORY: {
+    meaning: '读取该文件所需的内存超过了 {1} MiB 的堆上限。',
+    next: '请按子树分几次导入，或调大 NODE_OPTIONS 中的 `--max-old-space-size`。',
+  },
+  TIME: { meaning: '读取一个文件最多用时 10 分钟。', next: '请按子树分几次导入。' },
+};
+
+/** Translates an API error. An unknown code keeps the server's English text. */
+export function zhFaultText(fault: Fault): FaultText {
+  if (!Object.hasOwn(zhFaults, fault.code)) return fault;
+  const { meaning, next } = limitText(zhLimits, fault) ?? zhFaults[fault.code as FaultCode];
+  return { meaning: meaning.replace('{about}', () => fault.about ?? ''), next };
+}

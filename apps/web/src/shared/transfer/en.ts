@@ -32,6 +32,14 @@ export const en = {
   'finding.HIDDEN_VALUE': ({ line }) =>
     `Line ${line}: zkui masked the value in its export; export again as a zkui administrator`,
   'finding.PARENT': ({ line }) => `Line ${line}: skipped because a znode above this one was skipped`,
+  'finding.QUOTES': ({ line }) =>
+    `Line ${line}: put the value in quotes; YAML gives its first character a meaning`,
+  'finding.KEY': ({ line }) => `Line ${line}: a key that is a map or list is no name; put {{ … }} in quotes`,
+  'finding.MERGE': ({ line }) => `Line ${line}: << needs a map, or the alias of a map further up`,
+  'finding.DATA_BYTES': ({ line }) => `Line ${line}: the value is too large; a write holds 1,048,575 bytes`,
+  'finding.PATH_BYTES': ({ line }) => `Line ${line}: the path has more than 8,192 bytes`,
+  'item.PATH_BYTES': 'The new path would have more than 8,192 bytes',
+  'item.PATH_DEPTH': 'The new path would have more than 512 levels',
   'finding.UNKNOWN_FIELD': ({ line, about }) =>
     `Unknown field “${about}” is ignored (first at line ${line}).`,
   'finding.LIST': ({ line, about, times }) =>
@@ -46,6 +54,7 @@ export const en = {
   'file.LIST': ({ line }) =>
     `Line ${line}: the items of a JSON or YAML list have no names, so they cannot become znodes.`,
   'file.ENCODING': ({ line }) => `Line ${line} is not UTF-8. Save the file as UTF-8 and try again.`,
+  'file.ALIAS_CYCLE': ({ line }) => `Line ${line}: an alias contains itself, so the tree would have no end.`,
   'file.VERSION': 'Unknown version of the export format. A newer Vivarium may have written it.',
   'file.EMPTY': 'The file holds no znodes.',
   'file.GZIP': 'The gzip file is damaged.',

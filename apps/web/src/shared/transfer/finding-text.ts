@@ -26,8 +26,10 @@ export function findingText({ code, line, about, times }: ImportFinding, t: Tran
   return say(`finding.${code}`, t, { line, times, about: visible(about ?? '') }) ?? code;
 }
 
-/** If a job item reports an invalid line of an import file, describes that line. Returns null for other items. */
+/** Describes a job item that reports an invalid line of an import file, or a limit. Returns null for other items. */
 export function failedLineText({ path, detail }: JobItem, t: TranslateTransfer): string | null {
+  const [, limit] = /^TOO_LARGE (\w+)$/.exec(detail ?? '') ?? [];
+  if (limit !== undefined) return say(`item.${limit}`, t, {});
   const [, line, code, about] = /^BAD_UPLOAD (\d+)(?: ([A-Z0-9_]+)(?: (.*))?)?$/.exec(detail ?? '') ?? [];
   if (line === undefined) return null;
   return findingText({ code: code ?? 'SYNTAX', line: Number(line), about: about ?? path, times: 1 }, t);

@@ -8,6 +8,7 @@ import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
 import { readSubtree, type Walked } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
+import { acceptsPath } from './accepts-path.ts';
 import type { NewNode } from './create-write.ts';
 import { deleteAll } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
@@ -88,7 +89,7 @@ async function copyAll(
     } else if (data === undefined || acl === undefined || isMasked(acl)) {
       job.add('failed');
       job.item('failed', path, { detail: 'NOAUTH' });
-    } else {
+    } else if (acceptsPath(job, movedPath(path, from, target), path)) {
       const hasChildren = stat.numChildren > 0;
       copies.push({ path: movedPath(path, from, target), data, acl, kind, ttlMs, hasChildren });
     }

@@ -8,6 +8,7 @@ import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
 import { catchUp } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
+import { acceptsPath } from './accepts-path.ts';
 import { type Compared, compareWithNow, isNews } from './compare-nodes.ts';
 import type { Tools } from './tools.ts';
 import { createMissing, writeOver } from './write-compared.ts';
@@ -70,8 +71,9 @@ async function* compareAll(
   for await (const lines of tools.uploads.nodes(upload, WRITES_AT_ONCE)) {
     const nodes: UploadNode[] = [];
     for (const line of lines) {
-      if ('node' in line) nodes.push(line.node);
-      else {
+      if ('node' in line) {
+        if (acceptsPath(job, movedPath(line.node.path, root, target))) nodes.push(line.node);
+      } else {
         const { code, line: number, about } = line.failure;
         job.add('failed');
         const isPath = about?.startsWith('/') === true;

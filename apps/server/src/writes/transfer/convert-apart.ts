@@ -1,0 +1,65 @@
+import { fork } from 'node:child_process';
+import { rm } from 'node:fs/promises';
+import { getHeapStatistics } from 'node:v8';
+import type { Fault } from '@vivarium/contract';
+import { FaultError, tooLarge } from '../../base/faults.ts';
+import type { UploadHead } from './upload-file.ts';
+
+/** Entry point of the process. Always the compiled file, because Node.js needs plain JavaScript. */
+const PROGRAM = new URL('../../../dist/writes/transfer/upload-process.js', import.meta.url);
+const TIMEOUT_MS = 600_000;
+const HEAP_FLAG = /^--max[-_]old[-_]space[-_]size=/;
+/** Exit code of Node.js on Windows when the heap is full; elsewhere it ends with SIGABRT. */
+const ABORTED = 134;
+
+/** The one message that the process sends. */
+export type Converted = { readonly head: UploadHead } | { readonly fault: Fault } | { readonly bug: string };
+
+/** Settles when the last conversion has ended. They run one at a time, so that their memory does not add up. */
+let last: Promise<unknown> = Promise.resolve();
+
+/**
+ * Runs `convertUpload` in a process of its own, with the same heap limit as this one. So no file can block or end the
+ * server. A worker thread would not do: if it fills its heap with a large allocation, the whole process ends.
+ *
+ * @throws the errors of `convertUpload`; disk errors such as DISK_FULL; TOO_LARGE if memory or time run out
+ */
+export function convertApart(from: string, to: string): Promise<UploadHead> {
+  const mine = last.then(() => run(from, to)).finally(() => rm(`${to}.scratch`, { force: true }));
+  last = mine.catch(() => undefined);
+  return mine;
+}
+
+function run(from: string, to: string): Promise<UploadHead> {
+  const child = fork(PROGRAM, [from, to], {
+    execArgv: process.execArgv.filter((flag) => HEAP_FLAG.test(flag)),
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+  });
+  // Do not delay the server's exit. The child ends when it loses its channel.
+  child.unref();
+  return new Promise((resolve, reject) => {
+    let result: Converted | null = null;
+    const timer = setTimeout(() => {
+      result = { fault: tooLarge('TIME').fault };
+      child.kill('SIGKILL');
+    }, TIMEOUT_MS).unref();
+    child.once('message', (message: Converted) => {
+      result = message;
+    });
+    child.channel?.unref();
+    child.once('error', (error) => reject(new Error(`cannot read an upload: ${error.message}`)));
+    child.once('close', (code, signal) => {
+      clearTimeout(timer);
+      if (result === null) reject(endedEarly(code, signal));
+      else if ('head' in result) resolve(result.head);
+      else reject('fault' in result ? new FaultError(result.fault) : new Error(result.bug));
+    });
+  });
+}
+
+function endedEarly(code: number | null, signal: NodeJS.Signals | null): Error {
+  // The kernel sends SIGKILL to the largest process if the machine or the container has no memory left.
+  if (code === ABORTED || ['SIGABRT', 'SIGTRAP', 'SIGKILL'].includes(signal ?? ''))
+    return tooLarge('MEMORY', Math.round(getHeapStatistics().heap_size_limit / 1_048_576));
+  return new Error(`${PROGRAM.pathname} ended with ${signal ?? `exit code ${code}`}`);
+}
