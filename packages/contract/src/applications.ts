@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
 /** A count; null if it could not be read. */
 const known = orNull(Type.Integer({ minimum: 0 }));
@@ -8,7 +8,7 @@ const known = orNull(Type.Integer({ minimum: 0 }));
 export const roleHolder = Type.Union([
   Type.Object({ is: Type.Literal('held'), by: Type.String() }, closed),
   Type.Object({ is: Type.Literal('vacant') }, closed),
-  Type.Object({ is: Type.Literal('unknown') }, closed),
+  Type.Object({ is: Type.Literal('unknown'), isMasked }, closed),
 ]);
 export type RoleHolder = Static<typeof roleHolder>;
 

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, znodePath } from './scalars.ts';
+import { closed, isMasked, orNull, znodePath } from './scalars.ts';
 
 /**
  * Query for the audit log. A record must match all given filters. Times are in ISO 8601. The newest records are
@@ -54,6 +54,8 @@ export const auditRecord = Type.Object(
     expectsVersion: orNull(Type.Integer()),
     oldSha256: orNull(Type.String()),
     newSha256: orNull(Type.String()),
+    /** Present if both hashes are null because the znode's value is masked for the reader. */
+    isMasked,
     reason: orNull(Type.String()),
     ticket: orNull(Type.String()),
     /** The job that this write belongs to. */

@@ -112,8 +112,15 @@ export const readDataBody = Type.Object(
   closed,
 );
 
-/** Data in the order of the paths; null if a znode does not exist, may not be read, or is too large. */
-export const readDataResult = Type.Object({ data: Type.Array(orNull(base64Bytes)) }, closed);
+/** Data in the order of the paths; null if a znode does not exist, may not be read, is masked, or is too large. */
+export const readDataResult = Type.Object(
+  {
+    data: Type.Array(orNull(base64Bytes)),
+    /** Paths of the znodes whose values are masked; missing if there are none. */
+    masked: Type.Optional(Type.Array(znodePath)),
+  },
+  closed,
+);
 export type ReadDataResult = Static<typeof readDataResult>;
 
 /** Query to search znodes by a substring of their name. */

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { reasonData } from './reason.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 
@@ -36,7 +36,9 @@ export const noticeFacts = Type.Union([
     {
       what: Type.Literal('roleTaken'),
       path: znodePath,
+      /** Empty if `isMasked`. */
       name,
+      isMasked,
       how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('deleted')])),
     },
     closed,

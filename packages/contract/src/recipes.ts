@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { moment } from './past.ts';
-import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
+import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
  * Kinds of recipes that the dashboard recognizes by the structure of their znodes. A read-write lock has the kind
@@ -79,8 +79,9 @@ export const recipeParticipant = Type.Object(
      * Whether the path in `watches` was inferred from the recipe's rules or observed as an actual watch on the server.
      */
     watchesHow: orNull(Type.Union([Type.Literal('inferred'), Type.Literal('observed')])),
-    /** The znode's data as text, at most 200 characters; null if it has no data or binary data. */
+    /** The znode's data as text, at most 200 characters; null if it has no data, binary data or masked data. */
     text: orNull(Type.String()),
+    isMasked,
   },
   closed,
 );
@@ -111,6 +112,7 @@ export const recipeReign = Type.Object(
     name: Type.String(),
     path: znodePath,
     text: orNull(Type.String()),
+    isMasked,
     session: orNull(Type.String()),
     token: hex64,
     fromMs: wallMs,
@@ -160,6 +162,7 @@ export const queueItem = Type.Object(
     sinceMs: wallMs,
     dataLength: Type.Integer(),
     text: orNull(Type.String()),
+    isMasked,
     /** Alias of the consumer session that has claimed this item; null if it is unclaimed. */
     claimedBy: orNull(Type.String()),
     claimedSinceMs: orNull(wallMs),
@@ -200,6 +203,7 @@ export const groupMember = Type.Object(
     /** When the member joined the group: the ctime of its znode. */
     sinceMs: wallMs,
     text: orNull(Type.String()),
+    isMasked,
   },
   closed,
 );
@@ -230,6 +234,7 @@ export const configurationVersion = Type.Object(
     atMs: wallMs,
     dataLength: Type.Integer(),
     text: orNull(Type.String()),
+    isMasked,
   },
   closed,
 );

@@ -20,6 +20,9 @@ export const znodePath = Type.String({ minLength: 1, maxLength: 65_536 });
 /** Bytes as base64 text. The limit of 1.5 MiB of text is enough for a little more than 1 MiB of data. */
 export const base64Bytes = Type.String({ maxLength: 1_572_864, pattern: '^[A-Za-z0-9+/]*={0,2}$' });
 
+/** Present if a znode's value, or something read from it, is left out because the configuration file masks it. */
+export const isMasked = Type.Optional(Type.Literal(true));
+
 /** Milliseconds since 1970 by the server's clock. */
 export const wallMs = Type.Number();
 

@@ -161,6 +161,8 @@ export type UploadResult = Static<typeof uploadResult>;
  * The job's `counts` are: create, change, same, conflict, skipped (ephemeral nodes), failed (unreadable entries). A
  * conflict is an existing node that cannot be changed, because it is ephemeral or of another kind.
  *
+ * A value that is masked for the user is not compared: it counts as `change`, and its item's `detail` is `MASKED`.
+ *
  * The job lists every entry as an item, except those counted as `same`. For an unreadable line, the item's `detail` has
  * `BAD_UPLOAD`, the line number and an `IMPORT_FAILURES` code.
  */

@@ -1,5 +1,5 @@
 import { type ClientState, parseConnectString, type WatchEvent, type ZooKeeper } from '@vivarium/client';
-import { CommandCall, type CommandRight, type CommandWorld, type Json } from './command.ts';
+import { type Command, CommandCall, type CommandRight, type CommandWorld, type Json } from './command.ts';
 import { COMMANDS, OWN_COMMANDS, USAGE_LINES } from './command-table.ts';
 import { asShellError } from './failure.ts';
 import { type Line, linkTo, type Part } from './line.ts';
@@ -76,6 +76,14 @@ const NOTHING: Outcome = {
   result: null,
   quits: false,
 };
+
+/** Parses a command's words. `plan` and `run` share it, so that the path that is checked is the one that is used. */
+function parseWords({ syntax, deprecated }: Command, words: readonly string[]) {
+  const parsed = parseOptions(syntax, words);
+  if (deprecated === undefined || parsed.words.length <= 2) return { ...parsed, isDeprecated: false };
+  // In the deprecated syntax, such as `get /a true`, any word after the path sets a watch.
+  return { ...parseOptions(syntax, [...words.slice(0, 2), '-w', ...words.slice(3)]), isDeprecated: true };
+}
 
 /** A shell session that runs lines of zkCli.sh's language one after the other. */
 export class Shell {
@@ -179,7 +187,7 @@ export class Shell {
     const harmless: Plan = { line: planned, command: name, right: 'view', words, options: new Map() };
     if (command === undefined) return OWN_COMMANDS.has(name) ? harmless : null;
     try {
-      const { given, words: rest } = parseOptions(command.syntax, words);
+      const { given, words: rest } = parseWords(command, words);
       if (rest.length < command.leastWords) return harmless;
       return { line: planned, command: name, right: command.right, words: rest, options: given };
     } catch (error) {
@@ -240,13 +248,11 @@ export class Shell {
       throw new ShellError(`Command not found: Command not found ${name}`, { exitCode: 127 });
     }
     if (!this.isAlive) return this.notConnected();
-    let parsed = parseOptions(command.syntax, words);
+    const { isDeprecated, ...parsed } = parseWords(command, words);
     if (parsed.words.length < command.leastWords) throw new ShellError(`${name} ${command.usage}`);
-    if (command.deprecated !== undefined && parsed.words.length > 2) {
+    if (isDeprecated) {
       const usage = name === 'ls' ? '[-w] path' : command.usage;
       this.err(`'${command.deprecated}' has been deprecated. Please use '${name} ${usage}' instead.`);
-      // In the deprecated syntax, such as `get /a true`, any word after the path sets a watch.
-      parsed = parseOptions(command.syntax, [...words.slice(0, 2), '-w', ...words.slice(3)]);
     }
     const hasChroot = parseConnectString(this.connectString).chroot !== '';
     const world: CommandWorld = { ...this.world, zk: this.client, hasChroot };

@@ -16,6 +16,8 @@ const shell = () =>
 describe('the permission that a line needs', () => {
   it.each([
     ['get -s /a', 'view', ['get', '/a']],
+    // The deprecated syntax takes the second word after the name for the watch flag.
+    ['get -s /a /b', 'view', ['get', '/b']],
     ['addWatch /a', 'view', ['addWatch', '/a']],
     ['create -s -e /a data', 'edit', ['create', '/a', 'data']],
     ['set -v 3 /a data', 'edit', ['set', '/a', 'data']],

@@ -37,6 +37,12 @@ export class Cached<T> {
     return this.#latest;
   }
 
+  /** Drops the cached value, so that the next `get` reads again. */
+  clear(): void {
+    this.#answer = null;
+    this.#latest = null;
+  }
+
   #read(startedMs: number): Promise<T> {
     const { keptMs, nowMs, read } = this.#options;
     const answer: Answer<T> = { value: read(), endedAtMs: null, keptMs: 0 };

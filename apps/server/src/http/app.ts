@@ -1,7 +1,6 @@
 import websocket from '@fastify/websocket';
 import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
-import { withoutMaskedNode } from '../auth/access/masks.ts';
 import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
 import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
@@ -141,9 +140,8 @@ export const dashboard =
     });
     cutOffSilentPages(app);
     const hide = hideIds(deps.aliases);
-    app.addHook('preSerialization', async ({ principal }, _reply, payload) => {
-      const shown = withoutMaskedNode(deps.rules(), payload);
-      return deps.may(principal, 'operate') ? shown : JSON.parse(JSON.stringify(shown, hide));
-    });
+    app.addHook('preSerialization', async ({ principal }, _reply, payload) =>
+      deps.may(principal, 'operate') ? payload : JSON.parse(JSON.stringify(payload, hide)),
+    );
     for (const routes of ENSEMBLE_ROUTES) await app.register(routes(deps));
   };

@@ -1,4 +1,5 @@
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
+import { Masks } from '../auth/access/masks.ts';
 import { rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import type { CloseStack } from '../base/close-stack.ts';
@@ -9,6 +10,7 @@ import { MemberNotices } from '../history/notices/member-notices.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { openLiveSource } from '../source/live-source.ts';
+import { maskedSource } from '../source/masked-source.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
 import type { EnsembleState } from '../storage/state/ensemble-state.ts';
@@ -52,14 +54,35 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const may: MayHere = (principal, right, path) => shared.may(principal, right, name, path);
   const rules = () => rulesNow(shared.team, name, tag);
   const hub = stack.use(new Hub(wallMs));
-  const source = stack.use(await openLiveSource(watched, { hub, wallMs, port }));
+  const declaredMasks = () => shared.team?.current().ensembles.find((each) => each.name === name)?.mask;
+  const masks = new Masks(rules, declaredMasks);
+  // A page that resumes the stream must not get changes that were read under the earlier masks.
+  masks.onChange(() => hub.renew());
+  const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, hides: masks.hides }));
+  const source = maskedSource(unmasked, masks.hides);
   const { status, writer } = source;
   const { viewModel } = status;
-  const context = { stack, hub, source, dataDir, state, connection, audit, aliases, may, rules, wallMs, log };
+  const context = {
+    stack,
+    hub,
+    source,
+    masks,
+    dataDir,
+    state,
+    connection,
+    audit,
+    aliases,
+    may,
+    rules,
+    wallMs,
+    log,
+  };
+  // Writes need the real values, for example to undo them.
+  const writing = { ...context, source: unmasked };
 
   const notices = stack.use(new MemberNotices({ hub, viewModel }));
   const readers = openReaders(context);
-  const guard = await openGuard(context, options);
+  const guard = await openGuard(writing, options);
   const { writes } = guard;
   const sessions = openSessions(context, writes, readers.applications);
   const connectString = source.sandbox?.connectString ?? null;
@@ -68,7 +91,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const pageUrl = () => addressOf(shared);
   const history = await openHistory(context, options, readers, { sessions, notices, pageUrl });
   const { series, alerts } = history;
-  const jobs = await openJobs(context, guard, history);
+  const jobs = await openJobs(writing, guard, history);
   const { applications } = readers;
   const summary = stack.use(
     new EnsembleSummary({ name, title, tag: rules().tag, viewModel, applications, series, alerts, wallMs }),
@@ -92,6 +115,8 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     audit,
     may,
     rules,
+    masks,
+    unmasked: unmasked.znodes,
     log,
     hub,
     status,

@@ -1,3 +1,4 @@
+import type { Masks } from '../auth/access/masks.ts';
 import type { EnsembleRules } from '../auth/access/rules.ts';
 import type { CloseStack } from '../base/close-stack.ts';
 import type { MayHere } from '../base/principal.ts';
@@ -12,7 +13,9 @@ export interface EnsembleContext {
   /** Closes the services in the reverse order of their construction. */
   readonly stack: CloseStack;
   readonly hub: Hub;
+  /** Withholds masked values. Only the services that write get a context with the unmasked source. */
   readonly source: LiveSource;
+  readonly masks: Masks;
   /** Folder shared by all ensembles. It holds the audit log. */
   readonly dataDir: string;
   /** Name, chroot and storage folders of this ensemble. */

@@ -34,7 +34,7 @@ export async function openHistory(
     pageUrl,
   }: { sessions: SessionRegistry; notices: MemberNotices; pageUrl: () => string },
 ) {
-  const { stack, hub, source, dataDir, state, audit, aliases, connection, wallMs, log } = context;
+  const { stack, hub, source, masks, dataDir, state, audit, aliases, connection, wallMs, log } = context;
   const { status, transactions, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
@@ -57,7 +57,7 @@ export async function openHistory(
     }),
   );
   transactions.listen(trees);
-  const past = openPast({ trees, status, transactions, writer, aliases, events: activity.events });
+  const past = openPast({ trees, status, transactions, writer, masks, aliases, events: activity.events });
   return { series, alerts, activity, trees, past };
 }
 

@@ -16,6 +16,7 @@ import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
 import { Observation } from '../source/ensemble/observation.ts';
 import { LargestNodesList } from '../tree/largest-nodes.ts';
+import { maskedTree } from '../tree/masked-tree.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
 import { unlessMissing } from '../tree/tree-reader.ts';
@@ -25,11 +26,11 @@ import type { EnsembleContext } from './context.ts';
 export type Readers = ReturnType<typeof openReaders>;
 
 /** Creates the services that read the tree, and recognise recipes (such as locks) and applications (such as Kafka). */
-export function openReaders({ stack, hub, source, aliases, wallMs }: EnsembleContext) {
+export function openReaders({ stack, hub, source, masks, aliases, wallMs }: EnsembleContext) {
   const { znodes, transactions, status } = source;
   const { tree } = source.writer;
   const replica = () => transactions.replica();
-  const observation = stack.use(new Observation({ hub, transactions, aliases }));
+  const observation = stack.use(new Observation({ hub, transactions, aliases, hides: masks.hides }));
   const endOf: EndOf = (reigned) => reignEnd(reigned, observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
   const recipeReader = new RecipeReader({ replica, aliasOf, wallMs, endOf, tree });
@@ -44,14 +45,19 @@ export function openReaders({ stack, hub, source, aliases, wallMs }: EnsembleCon
         aliasOf,
         wallMs,
         endOf,
-        tree: replicaTree(lastReplica, { showsAllStats: true }),
+        tree: maskedTree(replicaTree(lastReplica, { showsAllStats: true }), masks.hides),
       });
-  const applications = stack.use(new ApplicationRegistry({ tree: source.tree, hub, aliasOf, wallMs }));
+  const applications = stack.use(new ApplicationRegistry({ tree: source.tree, hub, masks, aliasOf, wallMs }));
+  const recipes = stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background));
+  masks.onChange((isAffected) => {
+    applications.forgetValues();
+    recipes.forgetValues(isAffected);
+  });
   return {
     reader: znodes,
     observation,
     applications,
-    recipes: stack.use(new RecipeRegistry(hub, recipeReader, () => applications.owned(), background)),
+    recipes,
     plant: stack.use(new Plant(hub, tree, znodes.kindOf)),
     names: new NameFinder({ tree, replica, wallMs }),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
@@ -87,7 +93,7 @@ export function openSessions(
  * to call when a page starts to show them.
  */
 export async function openOverview(
-  { stack, hub, source, state, audit, wallMs }: EnsembleContext,
+  { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
   { applications, recipes }: Readers,
   {
     sessions,
@@ -102,7 +108,12 @@ export async function openOverview(
   const isNoted = ({ path, facts }: RecipeView): boolean =>
     facts.kind !== 'configuration' || !applications.lastOwned.some((root) => isWithin(path, root));
   const noted = () => recipes.latestBelow('/').filter(isNoted);
-  const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted }));
+  const { hidesBelow } = masks;
+  const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow }));
+  masks.onChange(() => {
+    outline.forgetValues();
+    attention.forgetValues();
+  });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
   return () => {
     outline.refresh();

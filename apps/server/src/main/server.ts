@@ -54,9 +54,10 @@ export class DashboardServer {
     this.#stack = stack;
     stack.defer(() => this.#removeAll());
     this.added = canAdd ? stack.use(new AddedEnsembles({ server: this, dataDir, print, log })) : null;
-    // When the configuration changes, push the write guard's state to open pages, so that they update immediately.
+    // When the configuration changes, apply its masks and the write guard's state to open pages immediately.
     shared.team?.onChange(() => {
       for (const { deps } of this.ensembles) {
+        deps.masks.update();
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
         // Somebody who has just got a role may be asked to approve a job that their page has not received.
         for (const job of deps.jobs.list())

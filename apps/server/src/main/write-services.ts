@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { GuardView } from '@vivarium/contract';
+import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
@@ -60,7 +61,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
     writes,
     undo,
     missing,
-    writer: new ZnodeWriter({ client, reader, writes, undo }),
+    writer: new ZnodeWriter({ client, reader, shown: reader.masked(context.masks.hides), writes, undo }),
     quotas: new Quotas(client, writes, undo, clients.chroot !== ''),
     identity: new Identity({ client, clients, audit, connection }),
     members: memberActions({ source, writes, audit, connection }),
@@ -113,7 +114,7 @@ export async function openJobs(
         unfinished,
         connection,
         wallMs,
-        hides: (author, path) => rules().hides(path) && !may(author, 'reveal'),
+        hides: (author, path) => hiddenFrom(context, author)(path),
         aliasOf: (session) => aliases.of(session),
         watchesOn: (paths) => source.sessions.watchesOn(paths),
       }),

@@ -1,5 +1,6 @@
 import { askFourLetterWord } from '@vivarium/observe';
 import type { Hub } from '../stream/hub.ts';
+import type { Hides } from '../tree/masked-tree.ts';
 import { watchKeepers } from './ensemble/keeper-watch.ts';
 import { type WatchedEnsemble, watchEnsemble } from './ensemble/watch-ensemble.ts';
 import { askOrAdmin } from './four-letter/admin-ask.ts';
@@ -15,18 +16,20 @@ export interface LiveSourceDeps {
   readonly wallMs: () => number;
   /** Port of the dashboard itself, which is never asked as an AdminServer. */
   readonly port: () => number;
+  /** Applies to the changes that the source publishes. For its readers, see `maskedSource`. */
+  readonly hides: Hides;
 }
 
 /** Starts observing a running ensemble. Being embedded or not becomes a set of capabilities here. */
 export async function openLiveSource(
   watched: WatchedEnsemble,
-  { hub, wallMs, port }: LiveSourceDeps,
+  { hub, wallMs, port, hides }: LiveSourceDeps,
 ): Promise<LiveSource & { close(): Promise<void> }> {
   const { adminPorts, members: named, ensemble, embedded } = watched;
   const hosts = new NamedHosts({ named, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
   const ask = admin === null ? askFourLetterWord : askOrAdmin(askFourLetterWord, admin);
-  const watch = await watchEnsemble(watched, hub, wallMs, ask);
+  const watch = await watchEnsemble(watched, hub, wallMs, ask, hides);
   const { status, transactions, writer } = watch;
   const versionOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id)?.version;
   const isKeeper = (id: number) => versionOf(id)?.startsWith('ClickHouse Keeper') === true;

@@ -230,6 +230,9 @@ export class PageSocket implements Subscriber {
     this.#seq = message.seq;
     this.#throttle.sent(message.nowMs);
     this.#send(message);
+    // A reset message does not contain these, and their changes may have been skipped.
+    if (this.#seesPlant) this.#options.onPlant();
+    if (this.#seesOutline) this.#options.onOutline();
   }
 
   #sendBatch(changes: readonly Change[]): void {

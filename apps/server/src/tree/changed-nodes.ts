@@ -1,4 +1,5 @@
 import type { StatView } from '@vivarium/contract';
+import { type Hides, maskedTree } from './masked-tree.ts';
 import { kindIn } from './node-kind.ts';
 import type { ReplicaSource } from './replica.ts';
 import { replicaTree } from './replica-tree.ts';
@@ -17,7 +18,7 @@ const TAP_WITHIN_MS = 50;
 export interface ChangedNode {
   /** Null if the znode was deleted. */
   readonly stat: StatView | null;
-  /** The znode's data as base64. Missing if it was not requested, or if fetching it would need an extra read. */
+  /** The znode's data as base64. Missing if it was not requested, is masked, or if fetching it would need an extra read. */
   readonly data?: string;
 }
 
@@ -29,17 +30,22 @@ export interface ChangedNode {
 export type ChangedNodes = (path: string, zxid: number | null, wantsData: boolean) => Promise<ChangedNode>;
 
 /** Reads changed znodes from the replica if it receives the change in time, otherwise their stat from the ensemble. */
-export function changedNodes(source: ReplicaSource, ensemble: TreeReader): ChangedNodes {
+export function changedNodes(source: ReplicaSource, ensemble: TreeReader, hides: Hides): ChangedNodes {
   return async (path, zxid, wantsData) => {
     const replica = zxid !== null && (await source()?.reaches(zxid, TAP_WITHIN_MS)) ? source() : null;
-    const read = replica && (await replicaTree(() => replica).data(path));
+    const read =
+      replica &&
+      (await maskedTree(
+        replicaTree(() => replica),
+        hides,
+      ).data(path));
     if (read === 'NONODE') return { stat: null };
     if (replica === null || read === null || read === 'NOAUTH') {
       const stat = unlessMissing(await ensemble.stat(path));
       return { stat: stat && statViewOf(stat) };
     }
     const stat = statViewOf(read.stat, kindIn(replica, path, read.stat).owner);
-    const isShown = wantsData && stat.dataLength <= DATA_MAX;
+    const isShown = wantsData && !read.isMasked && stat.dataLength <= DATA_MAX;
     return isShown ? { stat, data: Buffer.from(read.data ?? []).toString('base64') } : { stat };
   };
 }

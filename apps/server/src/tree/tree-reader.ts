@@ -4,11 +4,14 @@ import { ErrorCode, type Stat } from '@vivarium/jute';
 /** Why a read has no result: the znode is missing, or its ACL does not permit the read. */
 export type Refusal = 'NONODE' | 'NOAUTH';
 
+/** A znode's data and stat. If `isMasked`, `data` is null whatever the znode contains; see `maskedTree`. */
+export type DataRead = NodeRead & { readonly isMasked?: true };
+
 /** Read access to a tree of znodes. A refusal is a result; any other failure, such as CONNECTIONLOSS, is thrown. */
 export interface TreeReader {
   /** ZooKeeper before 3.9.2 returns the stat even without the read permission. */
   stat(path: string): Promise<Stat | Refusal>;
-  data(path: string): Promise<NodeRead | Refusal>;
+  data(path: string): Promise<DataRead | Refusal>;
   /** Returns the names in no particular order, in an array that the caller may change. */
   children(path: string): Promise<ChildrenRead | Refusal>;
   /** The hashes of digest ids may be masked; see `maskDigests`. */
@@ -46,7 +49,7 @@ export function orNull<T extends object>(read: T | Refusal): T | null {
 export async function dataOrStat(
   tree: TreeReader,
   path: string,
-): Promise<{ readonly stat: Stat; readonly data?: Uint8Array | null } | Refusal> {
+): Promise<(Partial<DataRead> & Pick<DataRead, 'stat'>) | Refusal> {
   const read = await tree.data(path);
   if (read !== 'NOAUTH') return read;
   const stat = await tree.stat(path);

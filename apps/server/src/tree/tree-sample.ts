@@ -5,8 +5,9 @@ import { dataOrStat, type Refusal, type TreeReader } from './tree-reader.ts';
 const NAMES_MAX = 1_000;
 
 export interface SampledNode {
-  /** Null if the data may not be read. */
+  /** Null if the data may not be read, or is masked. */
   readonly data: Uint8Array | null;
+  readonly isMasked?: boolean;
   /** Session that owns the node; null if the node is not ephemeral. */
   readonly session: bigint | null;
   readonly childCount: number;
@@ -46,8 +47,9 @@ export class LimitedSample implements TreeSample {
       const read = await dataOrStat(this.#tree, path);
       if (typeof read === 'string') return UNREAD[read];
       const owner = BigInt.asUintN(64, read.stat.ephemeralOwner);
-      const data = read.data === undefined ? null : (read.data ?? new Uint8Array());
-      return { data, session: isSession(owner) ? owner : null, childCount: read.stat.numChildren };
+      const { isMasked = false } = read;
+      const data = isMasked || read.data === undefined ? null : (read.data ?? new Uint8Array());
+      return { data, isMasked, session: isSession(owner) ? owner : null, childCount: read.stat.numChildren };
     });
   }
 

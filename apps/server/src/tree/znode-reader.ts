@@ -1,4 +1,4 @@
-import { type NodeRead as DataRead, ZooKeeperError } from '@vivarium/client';
+import { ZooKeeperError } from '@vivarium/client';
 import {
   type AccessView,
   type ChildRow,
@@ -6,6 +6,7 @@ import {
   DATA_TOGETHER_MAX,
   type NodeView,
   PAGE_ROWS,
+  type ReadDataResult,
   type StatView,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
@@ -13,11 +14,12 @@ import { joinPath } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
+import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
 import type { AgedReplica, ChildrenAsked, LastKnownSource, Replica, ReplicaSource } from './replica.ts';
 import { preferReplica, replicaTree } from './replica-tree.ts';
 import { statViewOf } from './stat-view.ts';
-import { orNull, orThrow, type TreeReader, unlessMissing } from './tree-reader.ts';
+import { type DataRead, orNull, orThrow, type TreeReader, unlessMissing } from './tree-reader.ts';
 
 /** Maximum number of sorted child lists that are cached for paging. */
 const LISTS_MAX = 8;
@@ -48,19 +50,31 @@ export interface ZnodeReaderDeps {
 /** Reads znodes in the form that the page shows. ZooKeeper has neither paging nor sorting, so both are done here. */
 export class ZnodeReader {
   readonly #deps: ZnodeReaderDeps;
+  readonly #hides: Hides;
   readonly kindOf: KindSource;
   readonly #lists = new Map<string, NameList>();
 
-  constructor(deps: ZnodeReaderDeps) {
-    this.#deps = deps;
+  constructor(deps: ZnodeReaderDeps, hides = HIDES_NOTHING) {
+    this.#deps = { ...deps, tree: maskedTree(deps.tree, hides) };
+    this.#hides = hides;
     this.kindOf = kindsOf(deps.replica);
+  }
+
+  /** Returns a reader of the same tree that withholds masked values. */
+  masked(hides: Hides): ZnodeReader {
+    return new ZnodeReader(this.#deps, hides);
   }
 
   /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
   async node(path: string): Promise<NodeView> {
     const now = this.read(path).then(({ view }) => view);
     return this.#orLastKnown(now, async ({ replica, inSyncAtMs }) => {
-      const read = orThrow(await replicaTree(() => replica).data(path));
+      const read = orThrow(
+        await maskedTree(
+          replicaTree(() => replica),
+          this.#hides,
+        ).data(path),
+      );
       const content = contentOf(path, read, kindIn(replica, path, read.stat));
       return { ...content, acl: [], aclFault: 'CONNECTIONLOSS', readAtMs: inSyncAtMs };
     });
@@ -74,13 +88,16 @@ export class ZnodeReader {
   }
 
   /** Returns the data of many small nodes as base64, from the replica if there is one; see `readDataResult`. */
-  async dataOf(paths: readonly string[]): Promise<(string | null)[]> {
-    const tree = preferReplica(this.#deps.replica, this.#deps.tree);
-    return inParallel(paths, STATS_IN_FLIGHT, async (path) => {
+  async dataOf(paths: readonly string[]): Promise<ReadDataResult> {
+    const tree = maskedTree(preferReplica(this.#deps.replica, this.#deps.tree), this.#hides);
+    const masked: string[] = [];
+    const data = await inParallel(paths, STATS_IN_FLIGHT, async (path) => {
       const read = orNull(await tree.data(path));
-      if (read === null || read.stat.dataLength > DATA_TOGETHER_MAX) return null;
+      if (read?.isMasked) masked.push(path);
+      if (read === null || read.isMasked || read.stat.dataLength > DATA_TOGETHER_MAX) return null;
       return Buffer.from(read.data ?? []).toString('base64');
     });
+    return masked.length === 0 ? { data } : { data, masked };
   }
 
   /**
@@ -215,9 +232,15 @@ export class ZnodeReader {
   }
 }
 
-function contentOf(path: string, { data, stat }: DataRead, { isKnown, owner }: NodeKind) {
+function contentOf(path: string, { data, stat, isMasked }: DataRead, { isKnown, owner }: NodeKind) {
   const base64 = Buffer.from(data ?? []).toString('base64');
-  return { path, kindKnown: isKnown, data: base64, stat: statViewOf(stat, owner) };
+  return {
+    path,
+    kindKnown: isKnown,
+    data: base64,
+    stat: statViewOf(stat, owner),
+    ...(isMasked && { isMasked }),
+  };
 }
 
 function pageOf(path: string, children: ReturnType<Replica['children']>, readAtMs: number): ChildrenPage {

@@ -31,6 +31,8 @@ export interface TextSearch {
   readonly isCaseSensitive: boolean;
   /** Maximum number of hits. A node whose name and data both match counts as two hits. */
   readonly limit: number;
+  /** Whether a match in the data at this path is ignored. It does not count towards `limit` either. */
+  readonly isMasked?: (path: string) => boolean;
 }
 
 export interface TextHit {
@@ -151,7 +153,12 @@ export class ReplicaReader {
         hits += 1;
         onHit(nameHit(tree, node));
       }
-      if (inData >= 0 && hits < wanted.limit && sight.isReadable(node)) {
+      if (
+        inData >= 0 &&
+        hits < wanted.limit &&
+        sight.isReadable(node) &&
+        !wanted.isMasked?.(tree.path(node))
+      ) {
         hits += 1;
         onHit(dataHit(tree, node, inData));
       }

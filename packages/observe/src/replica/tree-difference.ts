@@ -30,6 +30,12 @@ export interface ComparedNode {
   readonly after: Stat | 'hidden' | null;
 }
 
+/**
+ * Whether the data at a path must not be compared. It then counts as changed if it was written, so that nobody can test
+ * a guess by writing it.
+ */
+type IsMasked = (path: string) => boolean;
+
 const NOTHING: DifferenceCounts = { removed: 0, changed: 0, added: 0 };
 
 /**
@@ -44,16 +50,24 @@ export class TreeDifference {
   readonly #then: DataTree;
   readonly #now: DataTree;
   readonly #ids: readonly AuthId[];
+  readonly #isMasked: IsMasked;
   /** Zxid of the past tree. Both trees contain all transactions up to this zxid. */
   readonly #zxid: number;
   /** Number of differences in each path's subtree. Paths without differences have no entry. */
   readonly #counts = new Map<string, DifferenceCounts>();
 
-  constructor(then: DataTree, zxid: number, now: DataTree, ids: readonly AuthId[]) {
+  constructor(
+    then: DataTree,
+    zxid: number,
+    now: DataTree,
+    ids: readonly AuthId[],
+    isMasked: IsMasked = () => false,
+  ) {
     this.#then = then;
     this.#zxid = zxid;
     this.#now = now;
     this.#ids = ids;
+    this.#isMasked = isMasked;
     this.#compare();
   }
 
@@ -86,7 +100,7 @@ export class TreeDifference {
       this.#add(path, 'added', this.#sizeOf(now, node));
       return true;
     }
-    if (!isSameNode(this.#then, before, now, node)) this.#add(path, 'changed', 1);
+    if (!isSameNode(this.#then, before, now, node, this.#isMasked(path))) this.#add(path, 'changed', 1);
     if (areChildrenNew && isReadable(now, node, this.#ids)) this.#findRemoved(path, before);
     return false;
   }
@@ -135,6 +149,7 @@ export function comparedNode(
   now: DataTree,
   path: string,
   ids: readonly AuthId[],
+  isMasked: IsMasked = () => false,
 ): ComparedNode {
   const [before, after] = [then.find(path), now.find(path)];
   const what =
@@ -142,7 +157,7 @@ export function comparedNode(
       ? 'removed'
       : before === NO_NODE
         ? 'added'
-        : isSameNode(then, before, now, after)
+        : isSameNode(then, before, now, after, isMasked(path))
           ? 'same'
           : 'changed';
   return { what, before: statOf(then, before, ids), after: statOf(now, after, ids) };
@@ -165,11 +180,20 @@ function statOf(tree: DataTree, node: NodeId, ids: readonly AuthId[]): Stat | 'h
  * ACLs are compared only if the aversion or czxid differs. A past tree hides nodes by giving them a deny-all ACL, which
  * must not count as a change.
  */
-function isSameNode(then: DataTree, before: NodeId, now: DataTree, after: NodeId): boolean {
+function isSameNode(
+  then: DataTree,
+  before: NodeId,
+  now: DataTree,
+  after: NodeId,
+  isMasked: boolean,
+): boolean {
+  const isComparable = !isMasked || now.dataLength(after) === 0;
   const isSameIncarnation = then.stat(before).czxid === now.stat(after).czxid;
   const isData =
     (isSameIncarnation && then.mzxid(before) === now.mzxid(after)) ||
-    (then.dataLength(before) === now.dataLength(after) && isEqual(then.data(before), now.data(after)));
+    (isComparable &&
+      then.dataLength(before) === now.dataLength(after) &&
+      isEqual(then.data(before), now.data(after)));
   if (!isData) return false;
   if (isSameIncarnation && then.aversion(before) === now.aversion(after)) return true;
   const isKind = ownerKind(then.ephemeralOwner(before)) === ownerKind(now.ephemeralOwner(after));

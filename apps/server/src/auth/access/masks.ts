@@ -1,8 +1,8 @@
-import type { NodeHistory, NodeView, RecipeView } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { HIDES_NOTHING, type Hides } from '../../tree/masked-tree.ts';
 import { recordReveal } from './record-reveal.ts';
 import type { EnsembleRules } from './rules.ts';
 
@@ -13,23 +13,62 @@ export interface MaskDeps {
   readonly connection: string;
 }
 
+/** The masks of one ensemble, as the configuration file sets them at each moment. */
+export class Masks {
+  readonly #rules: () => EnsembleRules;
+  readonly #declared: () => readonly string[] | undefined;
+  readonly #listeners: ((isAffected: Hides) => void)[] = [];
+  #known: { readonly text: string; readonly rules: EnsembleRules };
+
+  /** @param declared returns the ensemble's `mask` in the current file; undefined if the ensemble is not in it */
+  constructor(rules: () => EnsembleRules, declared: () => readonly string[] | undefined) {
+    this.#rules = rules;
+    this.#declared = declared;
+    this.#known = { text: JSON.stringify(declared() ?? []), rules: rules() };
+  }
+
+  readonly hides: Hides = (path) => this.#known.rules.hides(path) || this.#rules().hides(path);
+
+  /** Whether the subtree at `path` can contain a masked value. */
+  readonly hidesBelow: Hides = (path) => this.#known.rules.hidesBelow(path) || this.#rules().hidesBelow(path);
+
+  /**
+   * Calls `listener` after the masks have changed. Everything that keeps values that it has read must drop them then.
+   * `isAffected` is true for a subtree that can contain a masked value before or after the change.
+   */
+  onChange(listener: (isAffected: Hides) => void): void {
+    this.#listeners.push(listener);
+  }
+
+  /** Notifies the listeners if the masks have changed. Call it after each reload of the file. */
+  update(): void {
+    const declared = this.#declared();
+    // An ensemble that was removed from the file keeps its masks until it has stopped.
+    if (declared === undefined) return;
+    const before = this.#known;
+    this.#known = { text: JSON.stringify(declared), rules: this.#rules() };
+    if (this.#known.text === before.text) return;
+    const isAffected: Hides = (path) => before.rules.hidesBelow(path) || this.hidesBelow(path);
+    for (const listener of this.#listeners) listener(isAffected);
+  }
+}
+
+/** Returns whether a znode's value stays masked for this person, who may lack the right `reveal`. */
+export function hiddenFrom({ rules, may }: Pick<MaskDeps, 'rules' | 'may'>, principal: Principal): Hides {
+  return may(principal, 'reveal') ? HIDES_NOTHING : rules().hides;
+}
+
 /**
- * Returns whether to mask the data of the znode at `path`. If the user asks to see masked data (`wantsToSee`), they
- * need the right `reveal`, and the request is recorded in the audit log.
+ * Permits a request to see the masked value at `path`, and records it in the audit log. Returns false if the value is
+ * not masked.
  *
  * @throws NO_RIGHT, AUDIT_FAILED
  */
-export async function isHidden(
-  deps: MaskDeps,
-  path: string,
-  author: Author,
-  wantsToSee: boolean,
-): Promise<boolean> {
+export async function permitReveal(deps: MaskDeps, path: string, author: Author): Promise<boolean> {
   if (!deps.rules().hides(path)) return false;
-  if (!wantsToSee) return true;
   if (!deps.may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
   await recordReveal(deps, path, author);
-  return false;
+  return true;
 }
 
 /**
@@ -38,34 +77,10 @@ export async function isHidden(
  *
  * @throws NO_RIGHT
  */
-export function permitCopy({ rules, may }: MaskDeps, path: string, principal: Principal): void {
+export function permitCopy(
+  { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
+  path: string,
+  principal: Principal,
+): void {
   if (rules().hidesBelow(path) && !may(principal, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
-}
-
-export function maskedNode(node: NodeView): NodeView {
-  return { ...node, data: '', isMasked: true };
-}
-
-export function maskedHistory(history: NodeHistory): NodeHistory {
-  const versions = history.versions.map((each) =>
-    each.data === null ? each : { ...each, data: null, withheld: 'masked' as const },
-  );
-  return { ...history, versions };
-}
-
-/** Whether the view of a recipe (such as a lock or queue) may contain znode data that the rules mask. */
-export function isMaskedRecipe({ hidesBelow }: EnsembleRules, { path }: RecipeView): boolean {
-  return hidesBelow(path);
-}
-
-/** Returns a copy of a recipe's view (such as a lock or queue) with all znode data removed. */
-export function maskedRecipe(recipe: RecipeView): RecipeView {
-  return JSON.parse(JSON.stringify(recipe, (field, value) => (field === 'text' ? null : value)));
-}
-
-/** Masks the znode that a version-conflict response carries in `current`, if the rules hide its value. */
-export function withoutMaskedNode(rules: EnsembleRules, payload: unknown): unknown {
-  const { current } = payload as { readonly current?: NodeView };
-  if (current === undefined || !rules.hides(current.path)) return payload;
-  return { ...(payload as object), current: maskedNode(current) };
 }

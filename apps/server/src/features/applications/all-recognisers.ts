@@ -25,5 +25,13 @@ export const RECOGNISERS = [
   bookkeeper,
 ] satisfies Recogniser[];
 
+/** Roles whose clients are named after the data of their znode. A mask applies to their stored names too. */
+export const NAMED_BY_DATA: ReadonlySet<string> = new Set([
+  'jobManager',
+  'master',
+  'nameNode',
+  'resourceManager',
+]);
+
 /** Fallback recognisers, which read a few nodes below the candidate root. Each runs only if no earlier one matched. */
 export const GENERAL_RECOGNISERS = [dubbo, serviceDiscovery, group] satisfies Recogniser[];

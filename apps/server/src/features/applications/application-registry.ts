@@ -1,6 +1,7 @@
 import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
 import { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
+import type { Masks } from '../../auth/access/masks.ts';
 import { Cached } from '../../base/cached.ts';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { Hub } from '../../stream/hub.ts';
@@ -8,7 +9,7 @@ import type { TreeReader } from '../../tree/tree-reader.ts';
 import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
 import { collect } from '../../tree/walk.ts';
 import { lineName } from '../recipes/line-name.ts';
-import { GENERAL_RECOGNISERS, RECOGNISERS } from './all-recognisers.ts';
+import { GENERAL_RECOGNISERS, NAMED_BY_DATA, RECOGNISERS } from './all-recognisers.ts';
 import type { Recogniser } from './recogniser.ts';
 
 /** Cache lifetime of the application list, ms. */
@@ -39,12 +40,14 @@ export interface Found {
   readonly isPartial: boolean;
 }
 
-type KnownClient = NonNullable<EndedSession['client']>;
+/** `path` is the client's znode. Earlier releases did not store it. */
+export type KnownClient = NonNullable<EndedSession['client']> & { readonly path?: string };
 type StoreClient = (session: string, client: KnownClient) => void;
 
 export interface ApplicationRegistryDeps {
   readonly tree: TreeReader;
   readonly hub: Pick<Hub, 'follow'>;
+  readonly masks: Pick<Masks, 'hidesBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
 }
@@ -92,6 +95,12 @@ export class ApplicationRegistry {
     return this.#list.get();
   }
 
+  /** Drops the cached list, which contains names that were read from znode data. */
+  forgetValues(): void {
+    this.#list.clear();
+    this.#isChanged = true;
+  }
+
   /**
    * Returns the root paths of the subtrees that belong to recognised applications, such as Kafka.
    * @throws errors of the ZooKeeper reads
@@ -121,17 +130,22 @@ export class ApplicationRegistry {
 
   /**
    * Returns the role and name of a session's client, such as Kafka broker 3, even after the session has ended. Returns
-   * null if the session was never recognised as the client of an application.
+   * null if the session was never recognised as the client of an application. The name is empty if it is masked.
    */
   clientOf(session: string): EndedSession['client'] {
-    return this.#clients.get(session) ?? null;
+    const known = this.#clients.get(session);
+    if (known === undefined) return null;
+    const { path = '/', ...client } = known;
+    return NAMED_BY_DATA.has(client.role) && this.#deps.masks.hidesBelow(path)
+      ? { ...client, name: '' }
+      : client;
   }
 
   #remember(list: ApplicationList): ApplicationList {
     this.#keep(
       new Map(
         list.applications.flatMap(({ certainty, clients }) =>
-          clients.map(({ session, role, name }) => [session, { role, name, certainty }] as const),
+          clients.map(({ session, ...client }) => [session, { ...client, certainty }] as const),
         ),
       ),
     );

@@ -1,7 +1,7 @@
 import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { TreeSample } from '../../tree/tree-sample.ts';
-import { clientsBelow, countBelow, latchLeader, type Recogniser } from './recogniser.ts';
+import { clientsBelow, countBelow, holderIn, latchLeader, type Recogniser } from './recogniser.ts';
 
 type Role = 'broker' | 'coordinator' | 'historical' | 'middleManager' | 'overlord' | 'router';
 
@@ -62,7 +62,9 @@ async function leaderAt(tree: TreeSample, path: string): Promise<RoleHolder> {
   const leader = await latchLeader(tree, path);
   if (leader === null) return { is: 'vacant' };
   const node = leader === 'unknown' ? leader : await tree.node(leader);
-  if (typeof node === 'string' || node.data === null) return { is: 'unknown' };
-  const url = Buffer.from(node.data).toString('utf8');
-  return { is: 'held', by: url.replace(/^https?:\/\//, '') };
+  return holderIn(node, (url) =>
+    Buffer.from(url)
+      .toString('utf8')
+      .replace(/^https?:\/\//, ''),
+  );
 }

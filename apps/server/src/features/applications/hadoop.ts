@@ -2,7 +2,7 @@ import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { SampledNode, Unread } from '../../tree/tree-sample.ts';
 import { protobufFields } from './protobuf.ts';
-import { ownersOf, type Recogniser } from './recogniser.ts';
+import { holderIn, ownersOf, type Recogniser } from './recogniser.ts';
 
 const LOCK = 'ActiveStandbyElectorLock';
 /** Znode that outlives the lock, so that the next active Hadoop server can fence the previous one. */
@@ -29,8 +29,7 @@ export const hadoop: Recogniser<'hdfs' | 'yarn', 'nameNode' | 'resourceManager'>
     // If the znode's data cannot be read, use the path to distinguish YARN from HDFS.
     const kind = known?.kind ?? (root.includes('yarn') ? 'yarn' : 'hdfs');
     const by = infoIn(lock)?.name;
-    const active: RoleHolder =
-      lock === 'absent' ? { is: 'vacant' } : by === undefined ? { is: 'unknown' } : { is: 'held', by };
+    const active: RoleHolder = lock === 'absent' ? { is: 'vacant' } : holderIn(lock, () => by ?? null);
     const role = kind === 'hdfs' ? 'nameNode' : 'resourceManager';
     return {
       certainty: known === null ? 'probable' : 'certain',

@@ -20,10 +20,8 @@ export const hbase: Recogniser<'hbase', 'master' | 'standby' | 'regionServer'> =
       clientsBelow(tree, serversPath, 'regionServer', hostOf),
       clientsBelow(tree, standbysPath, 'standby', hostOf),
     ]);
-    const active =
-      master.is === 'held'
-        ? await ownersOf(tree, [{ path: masterPath, role: 'master', name: master.by }])
-        : [];
+    const name = master.is === 'held' ? master.by : '';
+    const active = await ownersOf(tree, [{ path: masterPath, role: 'master', name }]);
     return {
       certainty: 'certain',
       facts: { kind: 'hbase', regionServers, master, standbys },

@@ -1,7 +1,7 @@
 import type { ApplicationFacts, ClientRole, RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
-import type { TreeSample } from '../../tree/tree-sample.ts';
+import type { SampledNode, TreeSample, Unread } from '../../tree/tree-sample.ts';
 import { lineName } from '../recipes/line-name.ts';
 
 /** Maximum number of clients listed by name for each role. */
@@ -51,7 +51,17 @@ export async function holderAt(
 ): Promise<RoleHolder> {
   const node = await tree.node(path);
   if (node === 'absent') return { is: 'vacant' };
-  const by = node === 'unknown' || node.data === null ? null : nameIn(node.data);
+  return holderIn(node, nameIn);
+}
+
+/** Returns the holder whose name `nameIn` parses from a znode's data; unknown if the data is unreadable or masked. */
+export function holderIn(
+  node: SampledNode | Unread,
+  nameIn: (data: Uint8Array) => string | null,
+): RoleHolder {
+  if (typeof node === 'string') return { is: 'unknown' };
+  if (node.isMasked) return { is: 'unknown', isMasked: true };
+  const by = node.data === null ? null : nameIn(node.data);
   return by === null ? { is: 'unknown' } : { is: 'held', by };
 }
 

@@ -48,6 +48,8 @@ export class Outline {
   #drawnAtMs = Number.NEGATIVE_INFINITY;
   #view: OutlineView | null = null;
   #text = '';
+  /** Number of calls of `forgetValues`. An update that began before a call is discarded. */
+  #forgotten = 0;
 
   constructor(deps: OutlineDeps) {
     this.#deps = deps;
@@ -70,6 +72,13 @@ export class Outline {
     this.#redrawer.refresh();
   }
 
+  /** Drops the last outline, which can contain znode data as the names of lock holders and leaders. */
+  forgetValues(): void {
+    this.#view = null;
+    this.#text = '';
+    this.#forgotten += 1;
+  }
+
   close(): void {
     clearInterval(this.#idle);
     this.#redrawer.close();
@@ -77,7 +86,9 @@ export class Outline {
 
   async #draw(): Promise<void> {
     this.#drawnAtMs = performance.now();
+    const forgotten = this.#forgotten;
     const view = await this.#read();
+    if (forgotten !== this.#forgotten) return;
     this.#deps.onUpdate(view.znodes);
     const text = JSON.stringify({ ...view, readAtMs: 0 });
     this.#view = view;

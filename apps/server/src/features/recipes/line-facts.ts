@@ -6,7 +6,7 @@ import {
 } from '@vivarium/contract';
 import { hex64, joinPath } from '@vivarium/jute';
 import { accessOf, type LineName, lineName } from './line-name.ts';
-import { type NodeFacts, textOf } from './node-facts.ts';
+import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
 
@@ -87,6 +87,7 @@ export function electionFacts(read: LineRead, memory: RecipeMemory, endOf: EndOf
           name: leader.name,
           path: leader.path,
           text: leader.text,
+          ...(leader.isMasked && { isMasked: leader.isMasked }),
           session: leader.session,
           token: leader.token,
           fromMs: leader.heldSinceMs ?? read.nowMs,
@@ -132,7 +133,7 @@ function participants(
       access,
       watches: ahead === null ? null : joinPath(path, ahead.name),
       watchesHow: ahead === null ? null : 'inferred',
-      text: textOf(node.data),
+      ...shownValue(node),
     });
   }
   return found;

@@ -7,7 +7,7 @@ import {
 import { hex64, type Stat } from '@vivarium/jute';
 import type { AliasOf } from './line-facts.ts';
 import { lineName } from './line-name.ts';
-import { type NodeFacts, textOf } from './node-facts.ts';
+import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 
 export interface Claims {
@@ -48,7 +48,7 @@ export function queueFacts(
           number: lineName(name)?.number ?? 0,
           sinceMs: node.stat.ctime,
           dataLength: node.stat.dataLength,
-          text: textOf(node.data),
+          ...shownValue(node),
           claimedBy: claim === undefined ? null : aliasOf(claim.ephemeralOwner),
           claimedSinceMs: claim?.ctime ?? null,
         },
@@ -75,7 +75,7 @@ export function groupFacts(
       if (node === undefined) return [];
       const { stat, path } = node;
       const session = stat.ephemeralOwner === 0n ? null : aliasOf(stat.ephemeralOwner);
-      return [{ id, path, session, sinceMs: stat.ctime, text: textOf(node.data) }];
+      return [{ id, path, session, sinceMs: stat.ctime, ...shownValue(node) }];
     }),
     total: names.length,
     moves: memory.moves(new Set(names), nowMs),
@@ -90,7 +90,7 @@ export function configurationFacts(node: NodeFacts, memory: RecipeMemory): Confi
     mzxid: hex64(stat.mzxid),
     atMs: stat.mtime,
     dataLength: stat.dataLength,
-    text: textOf(node.data),
+    ...shownValue(node),
   };
   return {
     kind: 'configuration',

@@ -9,12 +9,18 @@ export interface NodeFacts {
   readonly name: string;
   readonly path: string;
   readonly stat: Stat;
-  /** Null if the znode has no data or may not be read. */
+  /** Null if the znode has no data, may not be read, or is masked. */
   readonly data: Uint8Array | null;
+  readonly isMasked?: boolean;
+}
+
+/** Returns the fields in which a recipe's view shows the value of a znode. */
+export function shownValue({ data, isMasked }: NodeFacts): { text: string | null; isMasked?: true } {
+  return isMasked ? { text: null, isMasked } : { text: textOf(data) };
 }
 
 /** Returns the beginning of the data as text; null if the data is not text. */
-export function textOf(data: Uint8Array | null): string | null {
+function textOf(data: Uint8Array | null): string | null {
   if (data === null || data.length === 0) return null;
   // With `stream: true`, the decoder drops a multi-byte character that is cut off at the end.
   const text = new TextDecoder().decode(data.subarray(0, TEXT_CHARS_MAX * 4), { stream: true });

@@ -114,7 +114,7 @@ export class RecipeReader {
   async #node(path: string): Promise<NodeFacts | null> {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const read = orNull(await dataOrStat(this.#deps.tree, path));
-    return read === null ? null : { name, path, stat: read.stat, data: read.data ?? null };
+    return read === null ? null : { name, path, data: null, ...read };
   }
 
   async #facts(kind: RecipeKind, listed: Listed, memory: RecipeMemory): Promise<RecipeView['facts']> {

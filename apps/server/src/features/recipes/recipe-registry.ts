@@ -144,6 +144,18 @@ export class RecipeRegistry {
     return new RecipeSurvey(this.#reader, largeBytes);
   }
 
+  /** Drops the state and history of the affected recipes, which contain znode data, and reads them again. */
+  forgetValues(isAffected: (path: string) => boolean): void {
+    for (const [key, known] of this.#memories) {
+      if (!isAffected(known.recipe.path)) continue;
+      const memory = new RecipeMemory(this.#hub.nowMs);
+      memory.recognised = known.memory.recognised;
+      this.#memories.set(key, { ...known, memory, view: null });
+      this.#dirty.add(key);
+    }
+    this.#schedule();
+  }
+
   close(): void {
     clearTimeout(this.#reading);
     clearInterval(this.#refreshing);
@@ -223,6 +235,8 @@ export class RecipeRegistry {
         }
         const { path, as } = known.recipe;
         const view = await known.reader.read(path, as, known.memory);
+        // Discard a read that began before `forgetValues`.
+        if (this.#memories.get(key) !== known) continue;
         known.view = view;
         if (view === null && !followed.has(key)) this.#memories.delete(key);
         if (!followed.has(key)) continue;

@@ -66,6 +66,16 @@ export class Attention {
     this.#tick();
   }
 
+  /** Drops the problems, which can contain znode data such as the name of a lock's holder, and looks again. */
+  forgetValues(): void {
+    for (const each of this.#checks) {
+      each.check.forgetValues?.();
+      each.items = [];
+      each.startedAtMs = Number.NEGATIVE_INFINITY;
+    }
+    this.#tick();
+  }
+
   close(): void {
     clearInterval(this.#timer);
   }

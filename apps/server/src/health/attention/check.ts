@@ -11,4 +11,6 @@ export interface Check {
   needsPage(): boolean;
   /** Returns the problems found. @throws read errors; the caller then keeps the previous result for a while */
   run(nowMs: number): Promise<readonly AttentionItem[]>;
+  /** Drops znode data that the check has kept between its runs. */
+  forgetValues?(): void;
 }

@@ -22,8 +22,14 @@ export function surveyCheck(
     everyMs: EVERY_MS,
     needsPage: () => true,
     async run(nowMs) {
-      latest = { atMs: nowMs, found: (await read(nowMs)) ?? NOTHING };
+      const before = latest;
+      const found = (await read(nowMs)) ?? NOTHING;
+      // Discard a survey that began before `forgetValues`.
+      if (latest === before) latest = { atMs: nowMs, found };
       return [];
+    },
+    forgetValues() {
+      latest = { atMs: 0, found: NOTHING };
     },
     findings: (nowMs) => (nowMs - latest.atMs > KEPT_MS ? NOTHING : latest.found),
   };

@@ -1,6 +1,6 @@
-import { type ActivityClient, type EndedSession, hostOf } from '@vivarium/contract';
+import { type ActivityClient, hostOf } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
+import type { ApplicationRegistry, KnownClient } from '../../features/applications/application-registry.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { EventLog } from './event-log.ts';
 
@@ -27,7 +27,7 @@ export class ClientRegistry {
   constructor(deps: ClientRegistryDeps) {
     this.#deps = deps;
     const { log, aliases, applications } = deps;
-    const roles = new Map<string, NonNullable<EndedSession['client']>>();
+    const roles = new Map<string, KnownClient>();
     for (const event of log.events) {
       if (event.kind !== 'client') continue;
       const id = BigInt(event.session);

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import type { AlertView, EndedSession, NoticeFacts } from '@vivarium/contract';
+import type { AlertView, NoticeFacts } from '@vivarium/contract';
 import Type from 'typebox';
+import type { KnownClient } from '../../features/applications/application-registry.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 
 const AGE_MAX_MS = 30 * 86_400_000;
@@ -22,7 +23,7 @@ export type LoggedFacts =
       readonly kind: 'client';
       readonly session: string;
       readonly address?: string;
-      readonly role?: NonNullable<EndedSession['client']>;
+      readonly role?: KnownClient;
       readonly own?: true;
     }
   /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */

@@ -1,5 +1,11 @@
 import { join } from 'node:path';
-import { NOTICES_KEPT_MS, type NoticeFacts, noticeView, type RecipeView } from '@vivarium/contract';
+import {
+  NOTICES_KEPT_MS,
+  type NoticeFacts,
+  type NoticeView,
+  noticeView,
+  type RecipeView,
+} from '@vivarium/contract';
 import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
@@ -21,6 +27,8 @@ export interface NoticesDeps {
   /** Folder of the ensemble's state. */
   readonly dir: string;
   readonly recipes: () => readonly RecipeView[];
+  /** Whether the subtree at a path can contain a masked value. */
+  readonly hidesBelow: (path: string) => boolean;
 }
 
 /**
@@ -66,7 +74,7 @@ export class Notices {
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   refresh(): void {
-    this.#deps.hub.publish({ kind: 'notices', notices: [...this.#list.all] });
+    this.#deps.hub.publish({ kind: 'notices', notices: this.#list.all.map((each) => this.#shown(each)) });
   }
 
   async close(): Promise<void> {
@@ -74,6 +82,13 @@ export class Notices {
     clearInterval(this.#checking);
     if (this.#saving !== undefined) this.#save();
     await this.#file.settled();
+  }
+
+  /** Masks the name of an election's winner. It is a znode's data, and may have been stored before the mask was set. */
+  #shown(notice: NoticeView): NoticeView {
+    const { facts } = notice;
+    if (facts.what !== 'roleTaken' || !this.#deps.hidesBelow(facts.path)) return notice;
+    return { ...notice, facts: { ...facts, name: '', isMasked: true } };
   }
 
   #save(): void {

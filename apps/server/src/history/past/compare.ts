@@ -9,6 +9,7 @@ import {
 } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Transactions } from '../../source/source.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 
 /** A comparison is cached for at least `FRESH_MS`. A slow one is cached for `REST` times its computation time. */
@@ -33,10 +34,12 @@ interface Compared {
 /** Compares a past state of the tree with a later state or with the current tree. */
 export class Comparisons {
   readonly #transactions: Pick<Transactions, 'tree' | 'reader'>;
+  readonly #hides: Hides;
   readonly #compared = new WeakMap<PastTree, Compared>();
 
-  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>) {
+  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, hides: Hides) {
     this.#transactions = transactions;
+    this.#hides = hides;
   }
 
   /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
@@ -64,10 +67,10 @@ export class Comparisons {
     return {
       path,
       stat: statViewOf(statOf(then, later, path)),
-      since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids)),
+      since: sinceOf(path, comparedNode(then.tree, later.tree, path, ids, this.#hides)),
       total: all.length,
       rows: names.map((name) => {
-        const child = comparedNode(then.tree, later.tree, joinPath(path, name), ids);
+        const child = comparedNode(then.tree, later.tree, joinPath(path, name), ids, this.#hides);
         const stat = child.before ?? child.after;
         return {
           name,
@@ -83,7 +86,7 @@ export class Comparisons {
 
   async changes({ then, later }: Both, path: string): Promise<PastChanges> {
     const difference = this.#of(then, later);
-    const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities);
+    const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities, this.#hides);
     const inside = difference.list.filter((each) => isWithin(each.path, path));
     // Include differences recorded at ancestors, because an added or removed subtree is listed only once, at its root.
     const around = difference.list.filter(
@@ -102,7 +105,7 @@ export class Comparisons {
     const startedMs = performance.now();
     const isFresh = known !== undefined && (known.zxid === zxid || startedMs < known.untilMs);
     if (isFresh && known.tree === tree) return known.difference;
-    const difference = new TreeDifference(then.tree, then.zxid, tree, then.reader.identities);
+    const difference = new TreeDifference(then.tree, then.zxid, tree, then.reader.identities, this.#hides);
     const endedMs = performance.now();
     const untilMs = endedMs + Math.max(FRESH_MS, REST * (endedMs - startedMs));
     this.#compared.set(then, { tree, zxid, difference, untilMs });

@@ -10,7 +10,9 @@ import { Recency } from '../../features/outline/plant/recency.ts';
 import { readOutline } from '../../features/outline/read-outline.ts';
 import { PastRecipes } from '../../features/recipes/past-recipes.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
+import { maskedSource } from '../../source/masked-source.ts';
 import type { SnapshotSource } from '../../source/source.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 
@@ -26,6 +28,8 @@ const SEARCHED_MAX = 500;
 /** Readers of znodes, recipes and applications, for either the live tree or a past one. */
 export interface TreeReaders {
   readonly reader: Pick<ZnodeReader, 'node' | 'children' | 'dataOf' | 'access'>;
+  /** Ignores the masks. Use it only after `permitReveal`. */
+  readonly unmasked: Pick<ZnodeReader, 'node'>;
   readonly recipes: Pick<RecipeRegistry, 'view' | 'found'>;
   readonly applications: Pick<ApplicationRegistry, 'list'>;
 }
@@ -37,9 +41,11 @@ export interface PastReaders extends TreeReaders {
 
 /** Creates the same readers that serve the live tree, for a tree that never changes. */
 export function readersOf(
-  { tree, znodes: reader, snapshot }: SnapshotSource,
+  source: SnapshotSource,
+  hides: Hides,
   aliasOf: (session: bigint) => string,
 ): PastReaders {
+  const { tree, znodes: reader, snapshot } = maskedSource(source, hides);
   const { reader: replica, counts, timeMs } = snapshot;
   const deps = { tree, replica: () => replica, wallMs: () => timeMs ?? 0 };
   const found = once(() => findApplications(new LimitedSample(tree, READS_MAX), aliasOf));
@@ -64,6 +70,7 @@ export function readersOf(
   };
   return {
     reader,
+    unmasked: source.znodes,
     recipes,
     outline: once(outline),
     applications: {

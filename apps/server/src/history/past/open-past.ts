@@ -9,10 +9,12 @@ import type {
 } from '@vivarium/contract';
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, type PastTrees, subtreeSteps } from '@vivarium/observe';
+import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import { planRestore } from '../../writes/jobs/works/plan-restore.ts';
 import type { Activity } from '../activity/open-activity.ts';
 import { type Both, Comparisons } from './compare.ts';
@@ -50,10 +52,11 @@ export interface Past {
    */
   steps(at: string, path: string): Promise<PastSteps>;
   /**
-   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree.
+   * Returns the writes needed to restore a znode or, if `isWhole`, its whole subtree. `hides` returns which values
+   * must not be compared for the person who asks.
    * @throws PAST_NOT_KEPT, NONODE
    */
-  restorePlan(at: string, path: string, isWhole: boolean): Promise<RestorePlan>;
+  restorePlan(at: string, path: string, isWhole: boolean, hides: Hides): Promise<RestorePlan>;
 }
 
 export interface PastDeps {
@@ -61,13 +64,18 @@ export interface PastDeps {
   readonly status: Status;
   readonly transactions: Transactions;
   readonly writer: Writer;
+  readonly masks: Masks;
   readonly aliases: SessionAliases;
   readonly events: Activity['events'];
 }
 
-export function openPast({ trees, status, transactions, writer, aliases, events }: PastDeps): Past {
-  const readers = new WeakMap<PastTree, PastReaders>();
-  const comparisons = new Comparisons(transactions);
+export function openPast({ trees, status, transactions, writer, masks, aliases, events }: PastDeps): Past {
+  let readers = new WeakMap<PastTree, PastReaders>();
+  let comparisons = new Comparisons(transactions, masks.hides);
+  masks.onChange(() => {
+    readers = new WeakMap();
+    comparisons = new Comparisons(transactions, masks.hides);
+  });
 
   const zxidOf = async (at: string): Promise<number | null> => {
     const asked = readMoment(at);
@@ -111,7 +119,8 @@ export function openPast({ trees, status, transactions, writer, aliases, events 
     members: async (at) => membersThen(await keptAt(at), events(), status.viewModel.current.members),
     async readersAt(at) {
       const tree = await keptAt(at);
-      const known = readers.get(tree) ?? readersOf(snapshotSource(tree), (session) => aliases.of(session));
+      const known =
+        readers.get(tree) ?? readersOf(snapshotSource(tree), masks.hides, (session) => aliases.of(session));
       readers.set(tree, known);
       return known;
     },
@@ -126,14 +135,14 @@ export function openPast({ trees, status, transactions, writer, aliases, events 
       const viewOf = (txn: typeof before) => txn && { zxid: hex64(txn.zxid), atMs: txn.timeMs };
       return { before: viewOf(before), after: viewOf(after) };
     },
-    async restorePlan(at, path, isWhole) {
+    async restorePlan(at, path, isWhole, hides) {
       const now = transactions.replica();
       if (now === null) throw refuse(transactions.history === null ? 'PAST_NOT_KEPT' : 'CONNECTIONLOSS');
       // Sync and let the replica catch up, so that the restore plan accounts for every acknowledged write.
       const client = writer.client();
       await client.sync('/');
       await now.reaches(client.lastZxid, CATCH_UP_MS);
-      return planRestore(await keptAt(at), now, path, isWhole);
+      return planRestore(await keptAt(at), now, path, isWhole, hides);
     },
   };
 }

@@ -1,10 +1,13 @@
-import type { AuditQuery } from '@vivarium/contract';
+import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { isAllowed } from '../../auth/access/lines.ts';
+import { hiddenFrom } from '../../auth/access/masks.ts';
+import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -12,6 +15,7 @@ interface AuditRouteDeps {
   readonly audit: AuditLog;
   readonly undo: UndoStore;
   readonly may: MayHere;
+  readonly rules: () => EnsembleRules;
   readonly team: TeamSettings | null;
 }
 
@@ -25,10 +29,19 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
           ? { ...record, isRunning: true as const }
           : record,
       );
-      return { ...page, records };
+      const hides = hiddenFrom(deps, principal);
+      return { ...page, records: records.map((record) => withoutMaskedHashes(record, hides)) };
     },
     'GET /api/audit/check': () => checkAudit(deps.audit.path),
   });
+
+/** Removes the hashes of a masked value. They are not salted, so guesses could be tested against them. */
+function withoutMaskedHashes(record: AuditRecord, hides: Hides): AuditRecord {
+  const { op, path, oldSha256, newSha256 } = record;
+  const hasDataHash = op !== 'setACL' && (oldSha256 !== null || newSha256 !== null);
+  if (!hasDataHash || path === null || !hides(path)) return record;
+  return { ...record, oldSha256: null, newSha256: null, isMasked: true };
+}
 
 /**
  * Returns the filter that limits an audit query to what the user may read. All ensembles of a team share one log. Users

@@ -1,4 +1,4 @@
-import { isHidden, type MaskDeps, maskedHistory } from '../../auth/access/masks.ts';
+import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import type { Observation } from '../../source/ensemble/observation.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
@@ -12,8 +12,7 @@ export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
     'GET /api/txns': ({ query }) => deps.observation.txns(query),
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;
-      const isMasked = await isHidden(deps, path, authorOf(request), reveal === 'true');
-      const history = await deps.observation.history(path);
-      return isMasked ? maskedHistory(history) : history;
+      const isRevealed = reveal === 'true' && (await permitReveal(deps, path, authorOf(request)));
+      return deps.observation.history(path, isRevealed);
     },
   });

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type JobView, ROUTES } from '@vivarium/contract';
-import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
+import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { Approvals } from '../../writes/guard/approvals.ts';
@@ -10,7 +10,7 @@ import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { mayManageJob, maySeeJob } from '../../writes/jobs/job-access.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { EXPORT_FILE } from '../../writes/jobs/works/export-tree.ts';
+import { containsMasked, EXPORT_FILE } from '../../writes/jobs/works/export-tree.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -26,15 +26,23 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
       jobs: deps.jobs.list().filter((job) => maySeeJob(deps, principal, job)),
     }),
     'GET /api/jobs/one': ({ principal, query }) => ({ job: visibleJob(deps, principal, query.id) }),
-    'GET /api/jobs/items': ({ principal, query: { id, from = '0' } }) => {
+    'GET /api/jobs/items': async ({ principal, query: { id, from = '0' } }) => {
       permitResults(deps, principal, id);
-      return deps.jobs.items(id, Number(from));
+      const page = await deps.jobs.items(id, Number(from));
+      // A search has found masked values if the mask was set after it.
+      const hides = hiddenFrom(deps, principal);
+      if (page.items.some(({ what, path }) => what === 'data' && hides(path)))
+        throw refuse('NO_RIGHT', { about: 'reveal' });
+      return page;
     },
     'GET /api/jobs/file': async ({ principal, query: { id } }, reply) => {
       permitResults(deps, principal, id);
       if (deps.jobs.view(id).fileBytes === null) throw refuse('NOT_FOUND');
       const path = join(deps.jobs.folder(id), EXPORT_FILE);
       const { size } = await stat(path);
+      const mayContain = deps.rules().hidesBelow(deps.jobs.view(id).path) && !deps.may(principal, 'reveal');
+      if (mayContain && (await containsMasked(path, deps.rules().hides)))
+        throw refuse('NO_RIGHT', { about: 'reveal' });
       // Znode data may be malicious, so browsers must download it, never render it.
       return reply
         .type(ROUTES.jobs['GET /api/jobs/file'].gives)

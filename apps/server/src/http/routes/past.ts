@@ -1,17 +1,18 @@
 import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
+import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Past } from '../../history/past/open-past.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { implement, type Routes } from './implement.ts';
 import { startJob } from './start-job.ts';
 
-interface PastRouteDeps {
+interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
   readonly past: Past;
   readonly jobs: JobRunner;
 }
 
-export const pastRoutes = ({ past, jobs }: PastRouteDeps): Routes =>
+export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
   implement('past', {
     'GET /api/past/moment': ({ query }) => past.moment(query.at),
     'GET /api/past/members': ({ query }) => past.members(query.at),
@@ -19,12 +20,12 @@ export const pastRoutes = ({ past, jobs }: PastRouteDeps): Routes =>
     'GET /api/past/children': ({ query }) => past.children(query, query.path, query.after),
     'GET /api/past/changes': ({ query }) => past.changes(query, query.path),
     'GET /api/past/steps': ({ query }) => past.steps(query.at, query.path),
-    'GET /api/past/restore-plan': ({ query }) =>
-      past.restorePlan(query.at, query.path, query.below === 'true'),
+    'GET /api/past/restore-plan': ({ query, principal }) =>
+      past.restorePlan(query.at, query.path, query.below === 'true', hiddenFrom({ rules, may }, principal)),
     'POST /api/past/restore': async (request) => {
       const { path, at, below, digest, typedName, guard } = request.body;
       const verify = async (): Promise<void> => {
-        const plan = await past.restorePlan(at, path, below);
+        const plan = await past.restorePlan(at, path, below, hiddenFrom({ rules, may }, request.principal));
         if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
         const name = nameOf(path);
         if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)

@@ -1,3 +1,5 @@
+import { permitCopy } from '../../auth/access/masks.ts';
+import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
@@ -16,10 +18,11 @@ interface SessionRouteDeps {
   readonly words: FourLetterClient;
   readonly aliases: SessionAliases;
   readonly may: MayHere;
+  readonly rules: () => EnsembleRules;
   readonly wallMs: () => number;
 }
 
-export const sessionRoutes = ({ sessions, words, aliases, may, wallMs }: SessionRouteDeps): Routes =>
+export const sessionRoutes = ({ sessions, words, aliases, may, rules, wallMs }: SessionRouteDeps): Routes =>
   implement('sessions', {
     'GET /api/sessions': ({ principal }) => sessions.list(may(principal, 'operate')),
     'GET /api/sessions/blast': ({ query, principal }) =>
@@ -34,6 +37,8 @@ export const sessionRoutes = ({ sessions, words, aliases, may, wallMs }: Session
       const member = Number(query.member);
       if (COSTLY_WORDS.has(word) && !may(principal, 'inspect'))
         throw refuse('NO_RIGHT', { about: 'inspect' });
+      // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
+      if (word === 'hash') permitCopy({ rules, may }, '/', principal);
       const asked = await words.ask(member, word);
       if (asked === null) throw refuse('NO_SUCH_MEMBER');
       const { answer, admin, line } = asked;

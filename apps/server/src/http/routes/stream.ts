@@ -7,11 +7,12 @@ import { PageSocket } from '../../stream/page-socket.ts';
 import { SocketCount } from '../../stream/socket-count.ts';
 import { hideIds } from '../../tree/hide-ids.ts';
 import { type JobAccessDeps, maySeeJob } from '../../writes/jobs/job-access.ts';
+import type { GuardViewDeps } from '../guard-for.ts';
 import { noSession } from '../session/no-session.ts';
-import { type ShownToDeps, shownTo } from '../shown-to.ts';
+import { shownTo } from '../shown-to.ts';
 import { implement, type Routes } from './implement.ts';
 
-interface StreamRouteDeps extends ShownToDeps, JobAccessDeps {
+interface StreamRouteDeps extends GuardViewDeps, JobAccessDeps {
   readonly hub: Hub;
   readonly pageState: () => PageState;
   readonly secrets: Secrets;

@@ -1,4 +1,4 @@
-import { isHidden, type MaskDeps, maskedNode } from '../../auth/access/masks.ts';
+import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
@@ -27,16 +27,12 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     },
     'GET /api/tree/node': async (request) => {
       const { path, at, reveal } = request.query;
-      const isMasked = await isHidden(deps, path, authorOf(request), reveal === 'true');
-      const node = await (await readersAt(deps, at)).reader.node(path);
-      return isMasked ? maskedNode(node) : node;
+      const isRevealed = reveal === 'true' && (await permitReveal(deps, path, authorOf(request)));
+      const { reader, unmasked } = await readersAt(deps, at);
+      return (isRevealed ? unmasked : reader).node(path);
     },
     'GET /api/tree/find': ({ query }) => deps.names.find(query.name),
-    'POST /api/tree/data': async ({ body }) => {
-      const data = await (await readersAt(deps, body.at)).reader.dataOf(body.paths);
-      const { hides } = deps.rules();
-      return { data: data.map((each, at) => (hides(body.paths[at] ?? '/') ? null : each)) };
-    },
+    'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),
     'GET /api/tree/access': async ({ query }) => (await readersAt(deps, query.at)).reader.access(query.path),
     'POST /api/tree/create': async (request) => {

@@ -4,6 +4,7 @@ import { hex64, type SessionId } from '@vivarium/jute';
 import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import type { Transactions } from '../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
@@ -13,6 +14,7 @@ export interface ObservationOptions {
   readonly hub: Hub;
   readonly transactions: Transactions;
   readonly aliases: SessionAliases;
+  readonly hides: Hides;
 }
 
 /** Lists the ensemble's transactions, and the earlier versions of a znode. */
@@ -64,7 +66,8 @@ export class Observation {
     return this.#feed.latest(TXNS_MAX).txns;
   }
 
-  async history(path: string): Promise<NodeHistory> {
+  /** Returns the versions of a znode. Masked values are withheld unless `isRevealed`. */
+  async history(path: string, isRevealed = false): Promise<NodeHistory> {
     const { history, reader } = this.#options.transactions;
     if (history === null || reader === null || !reader.maySee(path))
       return { path, versions: [], ...NOTHING_KEPT };
@@ -76,11 +79,13 @@ export class Observation {
       reader.isReadableNow(path),
       VERSIONS_MAX,
     );
+    const isMasked = !isRevealed && this.#options.hides(path);
     let left = VERSION_BYTES_MAX;
     const versions: NodeHistory['versions'] = [];
     for (const change of changes.toReversed()) {
       left -= change.data?.length ?? 0;
-      versions.unshift(this.#version(change, left >= 0, (each) => reader.maySee(each)));
+      const omitted = isMasked ? 'masked' : left < 0 ? 'size' : null;
+      versions.unshift(this.#version(change, omitted, (each) => reader.maySee(each)));
     }
     return { path, versions, more, keptFrom: oldest === null ? null : hex64(oldest) };
   }
@@ -91,17 +96,11 @@ export class Observation {
 
   #version(
     { txn, change, version, data, isHidden }: NodeChange,
-    isGiven: boolean,
+    omitted: 'masked' | 'size' | null,
     maySee: (path: string) => boolean,
   ): NodeHistory['versions'][number] {
     const hasData = change === 'created' || change === 'data';
-    const withheld = !hasData
-      ? ('unchanged' as const)
-      : isHidden
-        ? ('acl' as const)
-        : isGiven
-          ? null
-          : ('size' as const);
+    const withheld = !hasData ? 'unchanged' : isHidden ? 'acl' : omitted;
     return {
       txn: this.#views.of(txn, maySee),
       change,

@@ -3,6 +3,7 @@ import type { EmbeddedEnsemble } from '@vivarium/host';
 import { type Ask, askFourLetterWord, type PolledMember } from '@vivarium/observe';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { HIDES_NOTHING, type Hides } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { AdminPorts } from '../four-letter/admin-server.ts';
@@ -78,6 +79,7 @@ export async function watchEnsemble(
   hub: Hub,
   wallMs: () => number,
   ask: Ask = askFourLetterWord,
+  hides: Hides = HIDES_NOTHING,
 ): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble, embedded } = watched;
   const members = [...watched.members];
@@ -119,6 +121,7 @@ export async function watchEnsemble(
   const tree = watchTree(clients, viewModel, hub, wallMs, {
     replica: () => quorumObserver.replica(),
     lastKnown: () => quorumObserver.lastKnown(),
+    hides,
     onState: (state, client) => watched.check?.update(state, client),
     onIdentities: (ids) => {
       identities = ids;

@@ -5,6 +5,7 @@ import { type TreeChange, TreeObserver } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
 import { changedNodes } from '../../tree/changed-nodes.ts';
 import { clientTree } from '../../tree/client-tree.ts';
+import type { Hides } from '../../tree/masked-tree.ts';
 import type { LastKnownSource, ReplicaSource } from '../../tree/replica.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { ZnodeReader } from '../../tree/znode-reader.ts';
@@ -27,6 +28,8 @@ export interface WatchedTree {
 export interface TreeDeps {
   readonly replica: ReplicaSource;
   readonly lastKnown: LastKnownSource;
+  /** Whether a znode's data must not be sent with its changes. */
+  readonly hides: Hides;
   readonly onState: (state: ClientState, client: ZooKeeper) => void;
   readonly onIdentities: (identities: readonly Identity[]) => void;
   /** Called when the connection closes: the member may have stopped or lost its leader. */
@@ -39,7 +42,7 @@ export function watchTree(
   viewModel: EnsembleViewModel,
   hub: Hub,
   wallMs: () => number,
-  { replica, lastKnown, onState, onIdentities, onLost }: TreeDeps,
+  { replica, lastKnown, hides, onState, onIdentities, onLost }: TreeDeps,
 ): WatchedTree {
   const tree = new TreeObserver({
     open: () =>
@@ -58,7 +61,7 @@ export function watchTree(
   };
   const ensembleTree = clientTree(client);
   const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown });
-  const feed = new TreeFeed(hub, changedNodes(replica, ensembleTree));
+  const feed = new TreeFeed(hub, changedNodes(replica, ensembleTree, hides));
   const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {
       onState(change.state, tree.session);

@@ -9,6 +9,8 @@ import type { GuardedWrites } from './guarded-writes.ts';
 
 /** Kinds of jobs that show or copy znode data. */
 const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
+/** Kinds of jobs that compare the data at their target with other data. */
+const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import', 'restore'];
 
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
@@ -51,11 +53,16 @@ export class JobChecks {
     if (!isRecorded) await this.#recordReveal(job.spec);
   }
 
-  /** Audits a job that will show or copy masked data. Returns whether it will. */
-  async #recordReveal({ kind, path, author }: JobSpec): Promise<boolean> {
+  /** Audits a job that will show, copy or compare masked data. Returns whether it will. */
+  async #recordReveal({ kind, path, target, author }: JobSpec): Promise<boolean> {
     const { rules, may } = this.#options;
-    if (!READING_KINDS.includes(kind) || !rules().hidesBelow(path) || !may(author, 'reveal')) return false;
-    await recordReveal(this.#options, path, author);
+    const read = COMPARING_KINDS.includes(kind)
+      ? (target ?? path)
+      : READING_KINDS.includes(kind)
+        ? path
+        : null;
+    if (read === null || !rules().hidesBelow(read) || !may(author, 'reveal')) return false;
+    await recordReveal(this.#options, read, author);
     return true;
   }
 }

@@ -20,6 +20,7 @@ export interface LedgerFile {
 export class UndoLedger {
   readonly #file: LedgerFile | null;
   readonly #done: Inverse[] = [];
+  #written: ReadonlySet<string> | undefined;
 
   /** `file` is null for a job whose undo steps are too large to store, or whose earlier steps are damaged. */
   constructor(file: LedgerFile | null) {
@@ -37,6 +38,16 @@ export class UndoLedger {
   /** Records that a write of the job has completed. `inverse` is the write that would undo it. */
   did(inverse: Inverse): void {
     if (this.#file !== null) this.#done.push(inverse);
+  }
+
+  /** Whether an earlier run of the job wrote this version of a znode's data. */
+  wroteEarlier(path: string, version: number): boolean {
+    this.#written ??= new Set(
+      this.#file?.earlier.flatMap((step) =>
+        step.op === 'setData' || step.op === 'delete' ? `${step.version} ${step.path}` : [],
+      ),
+    );
+    return this.#written.has(`${version} ${path}`);
   }
 
   async close(): Promise<UndoOffer | null> {

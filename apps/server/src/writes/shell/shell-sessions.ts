@@ -9,7 +9,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
-import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { permitReveal } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
@@ -63,7 +63,7 @@ export class ShellSessions {
   async run({ session, line, timeZone }: ShellBody, author: Author): Promise<ShellResult> {
     const [id, shell] = this.#session(session, author, timeZone);
     const plan = shell.plan(line);
-    if (plan?.command === 'get') await this.#permitRead(plan.words[1] ?? '/', author);
+    if (plan?.command === 'get') await permitReveal(this.#options, plan.words[1] ?? '/', author);
     const { outcome: _outcome, ...answer } =
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
@@ -95,14 +95,6 @@ export class ShellSessions {
 
   async close(): Promise<void> {
     await Promise.all([...this.#sessions.keys()].map((id) => this.#end(id)));
-  }
-
-  /** Checks whether the user may see a znode's data. @throws NO_RIGHT if the data is masked for this user */
-  async #permitRead(path: string, author: Author): Promise<void> {
-    const { may, rules } = this.#options;
-    if (!rules().hides(path)) return;
-    if (!may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
-    await recordReveal(this.#options, path, author);
   }
 
   async #write(shell: ShellSession, line: string, plan: Plan, author: Author): Promise<Answer> {

@@ -10,7 +10,7 @@ import type {
 } from '@vivarium/contract';
 import { hex64, parentOrNull } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { type FaultError, refuse } from '../../base/faults.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
@@ -27,6 +27,8 @@ export interface ZnodeWriterOptions {
   /** Returns the ZooKeeper client; throws CONNECTIONLOSS while disconnected. */
   readonly client: () => ZooKeeper;
   readonly reader: ZnodeReader;
+  /** Reads the znode that is sent with a conflict, and so withholds masked values. */
+  readonly shown: ZnodeReader;
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
 }
@@ -123,8 +125,8 @@ export class ZnodeWriter {
   /** Sets a znode's ACL and returns the new stat. Fails with BADVERSION if the ACL changed since the user saw it. */
   async setAcl(body: AclBody, author: Author): Promise<Done<StatView>> {
     const { view: before } = await this.#options.reader.read(body.path);
-    if (before.stat.czxid !== body.czxid) throw refuse('RECREATED', { current: before });
-    if (before.stat.aversion !== body.aversion) throw refuse('BADVERSION', { current: before });
+    if (before.stat.czxid !== body.czxid) throw await this.#conflict('RECREATED', body.path);
+    if (before.stat.aversion !== body.aversion) throw await this.#conflict('BADVERSION', body.path);
     const client = this.#options.client();
     const isHidden = before.aclFault !== null || isMasked(before.acl);
     const { path, acl } = before;
@@ -213,8 +215,8 @@ export class ZnodeWriter {
   async #expect(body: { path: string; version: number; czxid: string }): Promise<NodeRead> {
     const now = await this.#options.reader.read(body.path);
     const { view } = now;
-    if (view.stat.czxid !== body.czxid) throw refuse('RECREATED', { current: view });
-    if (view.stat.version !== body.version) throw refuse('BADVERSION', { current: view });
+    if (view.stat.czxid !== body.czxid) throw await this.#conflict('RECREATED', body.path);
+    if (view.stat.version !== body.version) throw await this.#conflict('BADVERSION', body.path);
     return now;
   }
 
@@ -229,9 +231,12 @@ export class ZnodeWriter {
       return await undoableWrite(writes, undo, planned, back, author);
     } catch (error) {
       if (!(error instanceof ZooKeeperError) || error.codeName !== 'BADVERSION') throw error;
-      const { view: current } = await this.#options.reader.read(path);
-      throw refuse('BADVERSION', { current });
+      throw await this.#conflict('BADVERSION', path);
     }
+  }
+
+  async #conflict(code: 'BADVERSION' | 'RECREATED', path: string): Promise<FaultError> {
+    return refuse(code, { current: (await this.#options.shown.read(path)).view });
   }
 }
 

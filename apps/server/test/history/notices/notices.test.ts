@@ -63,7 +63,13 @@ describe('the list of important events', () => {
     const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
     const hub = new Hub(() => nowMs);
     const members = new MemberNotices({ hub, viewModel });
-    const notices = await Notices.open({ hub, members, dir: dataDir, recipes: () => [] });
+    const notices = await Notices.open({
+      hub,
+      members,
+      dir: dataDir,
+      recipes: () => [],
+      hidesBelow: () => false,
+    });
     ends.push(() => hub.close());
     const latest = (): readonly NoticeView[] => {
       notices.refresh();

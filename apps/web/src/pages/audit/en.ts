@@ -58,6 +58,7 @@ export const en = {
   ticket: 'Ticket',
   job: 'Part of job',
   undoes: 'Undoes action (ID)',
+  masked: 'masked, like the value',
   oldHash: 'SHA-256 before',
   newHash: 'SHA-256 after',
   diff: 'Data before and after',

@@ -76,6 +76,7 @@ function Facts({ record }: { readonly record: AuditRecord }) {
     [at('undoes'), record.undoes],
     [at('oldHash'), record.oldSha256],
     [at('newHash'), record.newSha256],
+    ['SHA-256', record.isMasked ? at('masked') : null],
   ];
   return (
     <dl className={css.facts}>

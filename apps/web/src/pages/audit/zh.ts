@@ -56,6 +56,7 @@ export const zh: Record<keyof typeof en, Message> = {
   ticket: '工单',
   job: '所属任务',
   undoes: '所撤销操作的 ID',
+  masked: '与值一样已隐藏',
   oldHash: '修改前的 SHA-256',
   newHash: '修改后的 SHA-256',
   diff: '修改前后的数据',

@@ -10,6 +10,7 @@ import css from './kafka.module.css';
 import { NodeLink } from './node-link.tsx';
 import { Raw } from './raw.tsx';
 import type { BrokerNode, Registry } from './registry.ts';
+import { MASKED } from './registry-json.ts';
 import { leftBrokers } from './use-registry.ts';
 
 export interface BrokersPaneProps {
@@ -68,6 +69,10 @@ function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: C
     <div className={css.controller}>
       {controller === null ? (
         <p className={css.shrunk}>{kt('controller.none')}</p>
+      ) : controller.broker.is === 'raw' && controller.broker.text === MASKED ? (
+        <p>
+          <NodeLink path={controller.path}>{kt('controller.masked')}</NodeLink>
+        </p>
       ) : controller.broker.is === 'raw' ? (
         <Raw text={controller.broker.text} kt={kt} />
       ) : (
@@ -88,9 +93,9 @@ function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: C
           <p className="label">{kt('controller.moves')}</p>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
           <ol className={css.ribbon} tabIndex={0} aria-label={kt('controller.moves')}>
-            {epochs.map(({ version, atMs, text }) => (
+            {epochs.map(({ version, atMs, text, isMasked }) => (
               <li key={version} className="mono">
-                {kt('controller.epoch', { epoch: text ?? '?' })}
+                {kt('controller.epoch', { epoch: text ?? (isMasked ? kt('topic.masked') : '?') })}
                 <span className="label">{formatTime(atMs, language)}</span>
               </li>
             ))}

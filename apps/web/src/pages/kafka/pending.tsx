@@ -3,6 +3,7 @@ import type { KafkaTranslate } from './en.ts';
 import css from './kafka.module.css';
 import { NodeLink } from './node-link.tsx';
 import type { PendingNode } from './registry.ts';
+import { MASKED } from './registry-json.ts';
 
 const KNOWN = ['delete_topics', 'reassign_partitions', 'preferred_replica_election'] as const;
 
@@ -21,7 +22,11 @@ export function Pending({ pending, kt }: { pending: readonly PendingNode[]; kt: 
               </NodeLink>
             </dt>
             <dd>
-              <pre className={`mono ${css.raw}`}>{text.split('\n').map(visible).join('\n')}</pre>
+              {text === MASKED ? (
+                <p className="label">{kt('raw.masked')}</p>
+              ) : (
+                <pre className={`mono ${css.raw}`}>{text.split('\n').map(visible).join('\n')}</pre>
+              )}
             </dd>
           </div>
         );

@@ -1,7 +1,11 @@
 /** A znode's parsed JSON, or its raw text if the format version is unknown. */
 export type Read<T> =
   | { readonly is: 'known'; readonly version: number; readonly value: T }
-  | { readonly is: 'raw'; readonly text: string };
+  | { readonly is: 'raw'; readonly text: ZnodeText };
+
+/** Stands in for the text of a znode whose value is masked. */
+export const MASKED = Symbol('masked');
+export type ZnodeText = string | typeof MASKED;
 
 export interface Broker {
   readonly endpoints: readonly string[];
@@ -24,7 +28,7 @@ export interface PartitionState {
 type Json = Readonly<Record<string, unknown>>;
 
 /** Parses the JSON in `/brokers/ids/<id>`, format versions 1 to 5. */
-export function readBroker(text: string): Read<Broker> {
+export function readBroker(text: ZnodeText): Read<Broker> {
   return read(text, 5, ({ endpoints, host, port, rack }) => {
     const listed = Array.isArray(endpoints) ? endpoints.filter((each) => typeof each === 'string') : [];
     const plain = typeof host === 'string' && typeof port === 'number' && port > 0 ? [`${host}:${port}`] : [];
@@ -34,12 +38,12 @@ export function readBroker(text: string): Read<Broker> {
 }
 
 /** Parses the JSON in `/controller`, format versions 1 and 2, and returns the controller's broker id. */
-export function readController(text: string): Read<number> {
+export function readController(text: ZnodeText): Read<number> {
   return read(text, 2, ({ brokerid }) => (isId(brokerid) ? brokerid : null));
 }
 
 /** Parses the JSON in `/brokers/topics/<topic>`, format versions 1 to 3. */
-export function readAssignment(text: string): Read<Assignment> {
+export function readAssignment(text: ZnodeText): Read<Assignment> {
   return read(text, 3, ({ partitions }) => {
     if (!isJson(partitions)) return null;
     const replicas = new Map<number, readonly number[]>();
@@ -52,14 +56,15 @@ export function readAssignment(text: string): Read<Assignment> {
 }
 
 /** Parses the JSON in `/brokers/topics/<topic>/partitions/<n>/state`, format version 1. */
-export function readState(text: string): Read<PartitionState> {
+export function readState(text: ZnodeText): Read<PartitionState> {
   return read(text, 1, ({ leader, isr, leader_epoch, controller_epoch }) => {
     if (!isId(leader) || !areIds(isr) || !isId(leader_epoch) || !isId(controller_epoch)) return null;
     return { leader, isr, leaderEpoch: leader_epoch, controllerEpoch: controller_epoch };
   });
 }
 
-function read<T>(text: string, versionMax: number, pick: (json: Json) => T | null): Read<T> {
+function read<T>(text: ZnodeText, versionMax: number, pick: (json: Json) => T | null): Read<T> {
+  if (text === MASKED) return { is: 'raw', text };
   let json: unknown;
   try {
     json = JSON.parse(text);

@@ -6,12 +6,14 @@ import { ApiFault } from '../../shared/wire/fault.ts';
 import {
   type Assignment,
   type Broker,
+  MASKED,
   type PartitionState,
   type Read,
   readAssignment,
   readBroker,
   readController,
   readState,
+  type ZnodeText,
 } from './registry-json.ts';
 
 /** Maximum number of topics that are read; others are only counted. */
@@ -45,7 +47,7 @@ export interface PendingNode {
   readonly what: string;
   readonly path: string;
   /** The comma-separated names of the znode's children, or the znode's data if it has no children. */
-  readonly text: string;
+  readonly text: ZnodeText;
   readonly names: readonly string[];
 }
 
@@ -98,7 +100,7 @@ export async function readRegistry(root: string, at: string | null = null): Prom
             broker: readController(textOf(controller)),
             sinceMs: controller.stat.ctimeMs,
           },
-    controllerEpoch: epochText !== null && /^\d+$/.test(epochText) ? Number(epochText) : null,
+    controllerEpoch: typeof epochText === 'string' && /^\d+$/.test(epochText) ? Number(epochText) : null,
     topics: await readTopics(joinPath(brokersPath, 'topics'), shown, at),
     topicsTotal: topics.total,
     pending,
@@ -137,7 +139,7 @@ async function readTopics(
   const paths = topics.flatMap(({ partitions }) => partitions.map(({ path }) => path));
   const states = await textsAt(paths, moment);
   let at = 0;
-  const stateOf = (text: string | null | undefined) => (text == null ? null : readState(text));
+  const stateOf = (text: ZnodeText | null | undefined) => (text == null ? null : readState(text));
   return topics.map((topic) => ({
     ...topic,
     partitions: topic.partitions.map((partition) => ({ ...partition, state: stateOf(states[at++]) })),
@@ -145,11 +147,16 @@ async function readTopics(
 }
 
 /** Returns the data of nodes as text; null if a node does not exist or may not be read. */
-async function textsAt(paths: readonly string[], at: string | null): Promise<(string | null)[]> {
-  const texts: (string | null)[] = [];
+async function textsAt(paths: readonly string[], at: string | null): Promise<(ZnodeText | null)[]> {
+  const texts: (ZnodeText | null)[] = [];
   for (let from = 0; from < paths.length; from += DATA_PATHS_MAX) {
-    const { data } = await fetchData(paths.slice(from, from + DATA_PATHS_MAX), at);
-    for (const each of data) texts.push(each === null ? null : decoded(each));
+    const asked = paths.slice(from, from + DATA_PATHS_MAX);
+    const { data, masked } = await fetchData(asked, at);
+    const isMasked = new Set(masked);
+    for (const [index, path] of asked.entries()) {
+      const each = data[index] ?? null;
+      texts.push(isMasked.has(path) ? MASKED : each === null ? null : decoded(each));
+    }
   }
   return texts;
 }
@@ -207,8 +214,8 @@ export function deletedTopics({ pending }: Registry): ReadonlySet<string> {
 }
 
 /** Returns the data of a node as text. Kafka writes UTF-8; other data is decoded as far as possible. */
-function textOf(node: NodeView): string {
-  return decoded(node.data);
+function textOf(node: NodeView): ZnodeText {
+  return node.isMasked === true && node.stat.dataLength > 0 ? MASKED : decoded(node.data);
 }
 
 function decoded(base64: string): string {

@@ -1,6 +1,7 @@
 import type { Translate } from '../../shared/i18n/language.ts';
 import type { KafkaTranslate } from './en.ts';
 import { lagging, type TopicNode } from './registry.ts';
+import { MASKED } from './registry-json.ts';
 
 /** Overall state of a topic. */
 export interface TopicState {
@@ -18,7 +19,8 @@ export function topicState(
   kt: KafkaTranslate,
   t: Translate,
 ): TopicState {
-  if (assignment.is === 'raw') return { isBad: false, text: kt('topic.notKnown') };
+  if (assignment.is === 'raw')
+    return { isBad: false, text: kt(assignment.text === MASKED ? 'topic.masked' : 'topic.notKnown') };
   if (partitions.length === 0) return { isBad: false, text: kt('topic.noPartitions') };
   const known = partitions.filter(({ state }) => state?.is === 'known');
   const leaderless = known.filter(({ state }) => state?.is === 'known' && state.value.leader < 0).length;

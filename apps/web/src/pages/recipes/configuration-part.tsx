@@ -67,7 +67,9 @@ function Version({ version, before, isOpen, rt }: VersionProps) {
           {missing > 0 ? <span className={css.dim}>{rt('config.missing', { n: missing })}</span> : null}
         </summary>
         {version.text === null ? (
-          <p className={css.dim}>{rt('config.binary', { n: version.dataLength })}</p>
+          <p className={css.dim}>
+            {version.isMasked ? rt('config.masked') : rt('config.binary', { n: version.dataLength })}
+          </p>
         ) : before?.text == null ? (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
           <pre className={`mono ${css.text}`} tabIndex={0}>

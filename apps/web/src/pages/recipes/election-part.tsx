@@ -4,7 +4,6 @@ import { Fragment, type UIEvent, useEffect, useRef } from 'react';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { useScrollEdges } from '../../shared/ui/scroll-edges.ts';
@@ -15,6 +14,7 @@ import { Line } from './line.tsx';
 import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 import { type ReignBand, reignBands } from './reigns.ts';
+import { valueText } from './value-text.ts';
 
 /** Shows the previous leaders in a row. Below that row, lists the current leader and the candidates. */
 export function ElectionPart({ facts, moment, hosts, rt }: PartProps<ElectionFacts>) {
@@ -106,7 +106,7 @@ function Reign({
         >
           {recipeName(reign.name)}
         </Link>
-        {reign.text === null ? null : <span className={css.reignWho}>{visible(reign.text)}</span>}
+        {valueText(reign, rt) === null ? null : <span className={css.reignWho}>{valueText(reign, rt)}</span>}
       </span>
       <span className={css.reignAge}>
         {reign.fromKind === 'atLeast' ? rt('election.atLeast', { age }) : age}

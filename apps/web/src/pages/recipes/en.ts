@@ -122,6 +122,7 @@ export const en = {
   watches: ({ name }) => `watches ${name}`,
   inferred:
     'Each arrow points to the node that a client watches. Solid: reported by the server. Dashed: assumed from how the recipe works.',
+  masked: 'value masked',
   token: 'fencing token',
   noSession: 'no owner session',
   more: ({ n }) => `${count(n)} more are not listed.`,
@@ -192,6 +193,7 @@ export const en = {
   'config.read': ({ age }) => `written ${age} ago`,
   'config.never': 'Not changed since Vivarium began observing this node.',
   'config.missing': ({ n }) => `${many(n, 'earlier version', 'earlier versions')} not recorded`,
+  'config.masked': 'Vivarium’s configuration masks this value.',
   'config.binary': ({ n }) => `${many(n, 'byte', 'bytes')} of binary data.`,
   'config.cut': 'Only the first 200 characters of each version are kept.',
   'config.before': ({ version }) => `version ${version}`,

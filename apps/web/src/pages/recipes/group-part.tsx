@@ -2,7 +2,6 @@ import { Link } from '@tanstack/react-router';
 import type { GroupFacts } from '@vivarium/contract';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
 import plain from '../../shared/ui/plain-table.module.css';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -12,6 +11,7 @@ import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 import { type Presence, type PresenceStrip, presenceStrip } from './presence.ts';
 import { SessionLink } from './session-link.tsx';
+import { valueText } from './value-text.ts';
 
 /** Shows the members of a group, and who joined and left. */
 export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
@@ -35,7 +35,7 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
               </tr>
             </thead>
             <tbody>
-              {facts.members.map(({ id, path, session, sinceMs, text }) => (
+              {facts.members.map(({ id, path, session, sinceMs, ...value }) => (
                 <tr key={id}>
                   <th scope="row" className="mono">
                     <Link to="/c/$conn/tree" params={{ conn: here }} search={{ path }} title={path}>
@@ -46,7 +46,7 @@ export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
                   <td>
                     <SessionLink session={session} hosts={hosts} rt={rt} />
                   </td>
-                  <td className={css.data}>{text === null ? '' : visible(text)}</td>
+                  <td className={css.data}>{valueText(value, rt)}</td>
                 </tr>
               ))}
             </tbody>

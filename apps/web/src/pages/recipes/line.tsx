@@ -1,7 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { RecipeParticipant } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { here } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
@@ -10,6 +9,7 @@ import css from './line.module.css';
 import { arrowsOf, GUTTER_PX, LEAF_PX, middleOf, ROW_PX } from './line-shape.ts';
 import { SessionLink } from './session-link.tsx';
 import type { Moment } from './standing.ts';
+import { valueText } from './value-text.ts';
 
 export interface LineProps {
   readonly kind: 'lock' | 'election';
@@ -60,11 +60,7 @@ export function Line({ kind, label, rows, total, moment, hosts, rt }: LineProps)
                 >
                   {recipeName(row.name)}
                 </Link>
-                {row.text === null ? null : (
-                  <span className={css.who} title={visible(row.text)}>
-                    {visible(row.text)}
-                  </span>
-                )}
+                <Who text={valueText(row, rt)} />
                 {row.access === null ? null : (
                   <span className={css.access}>{rt(`access.${row.access}`)}</span>
                 )}
@@ -95,6 +91,15 @@ export function Line({ kind, label, rows, total, moment, hosts, rt }: LineProps)
 function lookOf({ watches }: RecipeParticipant, { isUnconfirmed }: Moment) {
   if (watches !== null) return 'waits';
   return isUnconfirmed ? 'unconfirmed' : 'holds';
+}
+
+function Who({ text }: { readonly text: string | null }) {
+  if (text === null) return null;
+  return (
+    <span className={css.who} title={text}>
+      {text}
+    </span>
+  );
 }
 
 function stateOf(row: RecipeParticipant, kind: LineProps['kind'], moment: Moment, rt: RecipeTranslate) {

@@ -14,6 +14,7 @@ import { here } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
+import { valueText } from './value-text.ts';
 
 /** The backlog counts as growing above this rate, items/s. Anything less is normal variation. */
 const GROWS_ABOVE = 0.2;
@@ -159,7 +160,7 @@ function claimOf({ claimedBy, claimedSinceMs }: QueueItem, nowMs: number, rt: Re
   );
 }
 
-function dataOf({ text, dataLength }: QueueItem, rt: RecipeTranslate): string {
+function dataOf({ dataLength, ...value }: QueueItem, rt: RecipeTranslate): string {
   if (dataLength === 0) return rt('queue.noData');
-  return text === null ? rt('queue.bytes', { n: dataLength }) : visible(text);
+  return valueText(value, rt) ?? rt('queue.bytes', { n: dataLength });
 }

@@ -113,5 +113,6 @@ export const setAclMutation = mutationOptions({
 
 /** Reads a masked znode. It is no query, because each read is audited and the data must not be cached. */
 export const revealNodeMutation = mutationOptions({
-  mutationFn: (path: string) => get('/api/tree/node', { path, reveal: 'true' }),
+  mutationFn: ({ path, at }: { path: string; at: string | null }) =>
+    get('/api/tree/node', { path, at, reveal: 'true' }),
 });

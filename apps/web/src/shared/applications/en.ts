@@ -2,7 +2,7 @@ import { capital } from '../i18n/capital.ts';
 import type { Catalogue } from '../i18n/message.ts';
 import { count, many } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
-import { VACANT, type Value } from './fact-values.ts';
+import { MASKED, VACANT, type Value } from './fact-values.ts';
 
 const clauses = (...parts: (string | null)[]): string => parts.filter((part) => part !== null).join(', ');
 const counted = (n: Value, noun: string): string =>
@@ -12,6 +12,7 @@ const atLeast = (isPartial: Value, what: string): string => (isPartial ? `at lea
 
 function holder(by: Value, role: string, held = `${by} is the ${role}`): string {
   if (by === undefined) return `${role} unknown`;
+  if (by === MASKED) return `${role} masked`;
   return by === VACANT ? `no ${role}` : held;
 }
 

@@ -1,7 +1,7 @@
 import type { Message } from '../i18n/message.ts';
 import { count } from '../i18n/plural.ts';
 import type { en } from './en.ts';
-import { VACANT, type Value } from './fact-values.ts';
+import { MASKED, VACANT, type Value } from './fact-values.ts';
 
 /** Joins words with a space, except between two Chinese characters. */
 const words = (...parts: string[]): string => parts.join(' ').replace(/(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, '');
@@ -14,6 +14,7 @@ const atLeast = (isPartial: Value, what: string): string => (isPartial ? `至少
 
 function holder(by: Value, role: string, who = by): string {
   if (by === undefined) return words(role, '未知');
+  if (by === MASKED) return words(role, '已隐藏');
   return by === VACANT ? words('没有', role) : `${who} ${words('是', role)}`;
 }
 

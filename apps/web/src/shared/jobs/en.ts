@@ -77,6 +77,8 @@ export const en = {
   'items.none': 'The list is empty.',
   'items.cut': ({ shown, all }) => `Only ${count(shown)} of the ${count(all)} results are listed.`,
   'items.label': 'Results of the job',
+  'items.masked': 'the value is masked',
+  'items.notCompared': 'the value is masked, so it was not compared',
   'items.parent': 'parent of imported znodes, not in the import file',
   'col.job': 'Job',
   'col.state': 'State',

@@ -61,7 +61,12 @@ function Item({ item, mark }: { readonly item: JobItem; readonly mark: string })
   const language = useLanguage();
   const { what, path, detail } = item;
   const transfer = useTransferTexts();
-  const told = detail === 'PARENT' ? t('items.parent') : failedLineText(item, transfer);
+  const told =
+    detail === 'PARENT'
+      ? t('items.parent')
+      : detail === 'MASKED' && what !== 'data'
+        ? t(what === 'change' ? 'items.notCompared' : 'items.masked')
+        : failedLineText(item, transfer);
   // If this item reports an unparsable line of an import file, it has no znode path to show.
   const isUnnamed = told !== null && path === '/';
   return (

@@ -71,6 +71,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'items.none': '列表为空。',
   'items.cut': ({ shown, all }) => `共 ${count(all)} 项结果，仅列出 ${count(shown)} 项。`,
   'items.label': '任务结果',
+  'items.masked': '值已隐藏',
+  'items.notCompared': '值已隐藏，因此未作比较',
   'items.parent': '所导入节点的上级节点，不在导入文件中',
   'col.job': '任务',
   'col.state': '状态',

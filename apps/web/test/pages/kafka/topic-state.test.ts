@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PartitionNode, Registry } from '../../../src/pages/kafka/registry.ts';
 import { deletedTopics } from '../../../src/pages/kafka/registry.ts';
-import { readAssignment, readState } from '../../../src/pages/kafka/registry-json.ts';
+import { MASKED, readAssignment, readState, type ZnodeText } from '../../../src/pages/kafka/registry-json.ts';
 import { topicState } from '../../../src/pages/kafka/topic-state.ts';
 
 const partition = (leader: number | null, isr: readonly number[] = []): PartitionNode => ({
@@ -13,7 +13,10 @@ const partition = (leader: number | null, isr: readonly number[] = []): Partitio
       ? null
       : readState(JSON.stringify({ version: 1, controller_epoch: 7, leader, leader_epoch: 0, isr })),
 });
-const state = (partitions: readonly PartitionNode[], assigned = '{"version":1,"partitions":{"0":[1,3]}}') => {
+const state = (
+  partitions: readonly PartitionNode[],
+  assigned: ZnodeText = '{"version":1,"partitions":{"0":[1,3]}}',
+) => {
   const topic = { name: 't', path: '/', assignment: readAssignment(assigned), partitions };
   return topicState(
     topic,
@@ -27,6 +30,7 @@ describe('state of a Kafka topic', () => {
     expect(state([partition(1, [1, 3])])).toEqual({ isBad: false, text: 'topic.all' });
     expect(state([partition(null)])).toEqual({ isBad: false, text: 'topic.notKnown' });
     expect(state([partition(1, [1, 3]), partition(null)]).text).toBe('topic.someNotKnown 1');
+    expect(state([], MASKED).text).toBe('topic.masked');
     expect(state([], 'not json').text).toBe('topic.notKnown');
     expect(state([], '{"version":1,"partitions":{}}').text).toBe('topic.noPartitions');
   });

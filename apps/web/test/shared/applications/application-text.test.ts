@@ -18,6 +18,11 @@ it.each<[ApplicationFacts, string, string]>([
     'nn1 (host-1) is the active NameNode',
     'nn1 (host-1) 是 active NameNode',
   ],
+  [
+    { kind: 'hdfs', active: { is: 'unknown', isMasked: true } },
+    'active NameNode masked',
+    'active NameNode 已隐藏',
+  ],
   [{ kind: 'yarn', active: { is: 'vacant' } }, 'no active ResourceManager', '没有 active ResourceManager'],
   [
     { kind: 'druid', servers: 5, coordinator: by('d-1:8081'), overlord: { is: 'unknown' } },

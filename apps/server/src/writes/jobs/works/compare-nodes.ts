@@ -4,6 +4,7 @@ import type { Stat } from '@vivarium/jute';
 import type { NodeKind } from '../../../tree/node-kind.ts';
 import { maskDigests } from '../../../tree/replica-tree.ts';
 import { unlessMissing } from '../../../tree/tree-reader.ts';
+import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
@@ -22,6 +23,14 @@ export interface Found {
   readonly acl: readonly AclView[] | null;
   /** Whether an earlier import created the node and stopped before all of its children existed. */
   readonly isUnfinished: boolean;
+  /** Whether the data must not be compared, because the result would confirm a guess of a masked value. */
+  readonly isMasked: boolean;
+}
+
+/** A node to import or restore. */
+export interface WantedNode extends UploadNode {
+  /** For a restore: the transaction that wrote the data. */
+  readonly mzxid?: number;
 }
 
 /** A node to import or restore, compared with the node that is currently at its path. */
@@ -34,16 +43,20 @@ export interface Compared {
   readonly isAclSame: boolean;
 }
 
-/** Reads the existing node and compares it with the wanted one. */
+/** Reads the existing node and compares it with the wanted one. `ledger` is null for a job that writes nothing. */
 export async function compareWithNow(
   job: Job,
   tools: Tools,
   path: string,
-  node: UploadNode,
+  node: WantedNode,
   isExact: boolean,
+  ledger: UndoLedger | null,
 ): Promise<Compared> {
   const now = await job.patiently(() => find(tools, path));
-  return compare(path, node, now, isExact);
+  if (now === null) return compare(path, node, null, isExact);
+  // A resumed job recognises its own writes. Repeating them would invalidate their undo steps.
+  const isHidden = tools.hides(job.author, path) && ledger?.wroteEarlier(path, now.stat.version) !== true;
+  return compare(path, node, { ...now, isMasked: isHidden }, isExact);
 }
 
 /**
@@ -54,7 +67,7 @@ export function isNews({ node, difference }: Compared): boolean {
   return !node.isImplied || difference !== 'same';
 }
 
-async function find({ tree, kindOf }: Tools, path: string): Promise<Found | null> {
+async function find({ tree, kindOf }: Tools, path: string): Promise<Omit<Found, 'isMasked'> | null> {
   try {
     const [read, list] = await Promise.all([tree.data(path).then(unlessMissing), tree.acl(path)]);
     if (read === null || list === 'NONODE') return null;
@@ -71,7 +84,7 @@ async function find({ tree, kindOf }: Tools, path: string): Promise<Found | null
 /**
  * Compares the wanted `node` with the existing one, `now`. If `isExact`, null data and empty data count as different.
  */
-export function compare(path: string, node: UploadNode, now: Found | null, isExact: boolean): Compared {
+export function compare(path: string, node: WantedNode, now: Found | null, isExact: boolean): Compared {
   const isData = now !== null && isDataSame(node, now, isExact);
   const isAcl = now !== null && isAclSame(node, now);
   const difference = (): Difference => {
@@ -93,8 +106,10 @@ function isKindSame({ kind, kindKnown, ttlMs }: UploadNode, { made }: Found): bo
  * Whether both nodes have the same data. If `isExact`, null data and empty data count as different. Only Vivarium's own
  * export format distinguishes the two.
  */
-function isDataSame(node: UploadNode, now: Found, isExact: boolean): boolean {
+function isDataSame(node: WantedNode, now: Found, isExact: boolean): boolean {
   if (node.isImplied) return true;
+  // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
+  if (now.isMasked && now.stat.dataLength > 0) return node.mzxid === now.stat.mzxid;
   const isSame = Buffer.from(now.data ?? []).equals(Buffer.from(node.data ?? []));
   return isSame && (!isExact || (now.data === null) === (node.data === null));
 }

@@ -1,5 +1,7 @@
+import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import type {
   ExportBody,
   ExportedNode,
@@ -9,6 +11,7 @@ import type {
   TextExportHead,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
+import type { Hides } from '../../../tree/masked-tree.ts';
 import type { NodeKind } from '../../../tree/node-kind.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
@@ -72,6 +75,21 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
     await write([{ end: true, nodes: job.counted('nodes'), missed }]);
   } finally {
     await file.close();
+  }
+}
+
+/** Whether an export file contains a masked value. It does if the mask was set after the export. */
+export async function containsMasked(file: string, hides: Hides): Promise<boolean> {
+  const input = createReadStream(file);
+  try {
+    for await (const line of createInterface({ input })) {
+      // Each node's line begins with its path. The rest is not parsed, because the last line may be incomplete.
+      const quoted = /^\{"path":("(?:[^"\\]|\\.)*")/.exec(line)?.[1];
+      if (quoted !== undefined && hides(JSON.parse(quoted))) return true;
+    }
+    return false;
+  } finally {
+    input.destroy();
   }
 }
 

@@ -3,6 +3,7 @@ import { movedPath, parentOrNull } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
 import { fits } from '../../../base/fits.ts';
 import { inParallel } from '../../../base/in-parallel.ts';
+import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
@@ -18,14 +19,26 @@ const IN_FLIGHT = 32;
 /** Lists what an import would do, node by node, without changing anything. */
 export async function importPlan(job: Job, tools: Tools): Promise<void> {
   job.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
-  for await (const compared of compareAll(job, tools, job.spec.body as ImportPlanBody, job.spec.target)) {
-    for (const { difference, path, node } of compared) {
+  for await (const compared of compareAll(
+    job,
+    tools,
+    job.spec.body as ImportPlanBody,
+    job.spec.target,
+    null,
+  )) {
+    for (const each of compared) {
+      const { difference, path } = each;
       job.add(difference);
-      const detail = node.isImplied ? 'PARENT' : node.kind === 'ephemeral' ? node.kind : null;
-      if (difference !== 'same') job.item(difference, path, { detail });
+      if (difference !== 'same') job.item(difference, path, { detail: detailOf(each) });
     }
   }
   job.expect(job.view.done);
+}
+
+function detailOf({ node, now, difference, isDataSame }: Compared): string | null {
+  if (node.isImplied) return 'PARENT';
+  if (node.kind === 'ephemeral') return node.kind;
+  return difference === 'change' && now?.isMasked && !isDataSame ? 'MASKED' : null;
 }
 
 /** Imports the nodes. If the job is resumed, the nodes that it wrote earlier are counted as `same` (unchanged). */
@@ -39,7 +52,7 @@ export async function importTree(job: Job, tools: Tools): Promise<void> {
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);
   try {
-    for await (const compared of compareAll(job, tools, planned, plan.target)) {
+    for await (const compared of compareAll(job, tools, planned, plan.target, ledger)) {
       await createMissing(job, compared, maker, ledger);
       await writeOver(job, tools, compared, body.overwrite, maker, ledger);
       for (const { difference } of compared) {
@@ -58,13 +71,14 @@ async function* compareAll(
   tools: Tools,
   { upload }: ImportPlanBody,
   wanted: string | null,
+  ledger: UndoLedger | null,
 ): AsyncGenerator<Compared[]> {
   const { root, source } = await tools.uploads.head(upload);
   await catchUp(job, tools);
   const target = wanted ?? root;
-  // Only Vivarium's own export format distinguishes null data from empty data. The last argument enables that check.
+  // Only Vivarium's own export format distinguishes null data from empty data.
   const compareTo = (node: UploadNode, path: string): Promise<Compared> =>
-    compareWithNow(job, tools, path, node, source === 'vivarium');
+    compareWithNow(job, tools, path, node, source === 'vivarium', ledger);
   yield (await inParallel(ancestorsOf(target), IN_FLIGHT, (node) => compareTo(node, node.path))).filter(
     isNews,
   );

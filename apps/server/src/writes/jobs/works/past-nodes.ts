@@ -2,11 +2,11 @@ import { parentOrNull } from '@vivarium/jute';
 import type { PastTree, ReplicaReader } from '@vivarium/observe';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { ReplicaNode } from '../../../tree/replica.ts';
-import type { UploadNode } from '../../transfer/upload-file.ts';
 import { withoutMark } from '../unfinished-mark.ts';
+import type { WantedNode } from './compare-nodes.ts';
 
 /** A znode as it was at an earlier time. If the dashboard may not read the znode, its data and ACL are null. */
-export interface PastNode extends UploadNode {
+export interface PastNode extends WantedNode {
   readonly isHidden: boolean;
 }
 
@@ -44,6 +44,7 @@ function nodeOf(reader: ReplicaReader, { path, stat, data, isReadable }: Replica
   return {
     path,
     data: data ?? null,
+    mzxid: stat.mzxid,
     acl: acl === null ? null : withoutMark(acl),
     kind,
     ttlMs,

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
+import type { Hides } from '../../../tree/masked-tree.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { Replica } from '../../../tree/replica.ts';
 import { orRefusal } from '../../../tree/tree-reader.ts';
@@ -19,6 +20,7 @@ export async function planRestore(
   now: Replica,
   path: string,
   isWhole: boolean,
+  hides: Hides,
 ): Promise<RestorePlan> {
   const counts = { create: 0, change: 0, same: 0, kept: 0, ephemeral: 0, hidden: 0 };
   const list: RestorePlan['list'] = [];
@@ -26,7 +28,7 @@ export async function planRestore(
   let bytes = 0;
   for await (const chunk of pastNodes(past, path, isWhole)) {
     for (const node of chunk) {
-      const found = await find(now, node.path);
+      const found = await find(now, node.path, hides);
       const step = stepOf(node, found);
       // Ancestors of `path` (`isImplied`) are restored only if they no longer exist.
       if (node.isImplied && step !== 'create') continue;
@@ -48,10 +50,10 @@ function stepOf(node: PastNode, now: Found | null): RestoreStep {
 }
 
 /** Reads the replica itself, because a `TreeReader` would mask the digest ids that the plan compares. */
-async function find(now: Replica, path: string): Promise<Found | null> {
+async function find(now: Replica, path: string, hides: Hides): Promise<Found | null> {
   const node = await orRefusal(() => now.node(path));
   if (typeof node === 'string') return null;
   const { data = null, stat } = node;
   const acl = now.acl(path)?.map(({ scheme, id, perms }) => ({ scheme, id, perms })) ?? null;
-  return { data, stat, made: kindIn(now, path, stat), acl, isUnfinished: false };
+  return { data, stat, made: kindIn(now, path, stat), acl, isUnfinished: false, isMasked: hides(path) };
 }

@@ -27,7 +27,7 @@ export async function restoreTree(job: Job, tools: Tools): Promise<void> {
   if (!tools.undo.has(job.id)) {
     const now = await upToDate(job, tools, '/');
     if (now === null) throw refuse('CONNECTIONLOSS');
-    const plan = await planRestore(past, now, path, below);
+    const plan = await planRestore(past, now, path, below, (each) => tools.hides(job.author, each));
     if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
   }
   await catchUp(job, tools);
@@ -38,7 +38,7 @@ export async function restoreTree(job: Job, tools: Tools): Promise<void> {
       for (let from = 0; from < chunk.length; from += WRITES_AT_ONCE) {
         const nodes = readableOf(job, chunk.slice(from, from + WRITES_AT_ONCE));
         const all = await inParallel(nodes, IN_FLIGHT, (node) =>
-          compareWithNow(job, tools, node.path, node, true),
+          compareWithNow(job, tools, node.path, node, true, ledger),
         );
         const compared = all.filter(isNews);
         await createMissing(job, compared, maker, ledger);

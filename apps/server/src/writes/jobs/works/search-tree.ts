@@ -60,9 +60,9 @@ async function searchReplica(
     under: body.under,
     isCaseSensitive: body.matchCase,
     limit: HITS_MAX,
+    isMasked: isHidden,
   } as const;
   const onHit = ({ where: place, path, excerpt, bytes }: TextHit): void => {
-    if (place !== 'name' && isHidden(path)) return;
     job.add(place === 'name' ? 'names' : 'data');
     const detail = place === 'name' ? {} : { detail: Buffer.from(excerpt).toString('utf8') };
     job.item(place, path, { ...detail, bytes });

@@ -17,6 +17,7 @@ export const en = {
   memberBack: ({ name }) => `${name} is answering again`,
   'memberBack.away': ({ took }) => `did not answer for ${took}`,
   roleTaken: ({ name, path }) => `Client ${name} won the election at ${path}`,
+  'roleTaken.masked': ({ path }) => `A client (name masked) won the election at ${path}`,
   'roleTaken.expired': 'the previous winner’s session expired',
   'roleTaken.closed': 'the previous winner closed its session',
   'roleTaken.deleted': 'the previous winner’s znode was deleted',

@@ -32,7 +32,10 @@ export function noticeSentence(
         et('memberBack.away', { took: formatTook(facts.awayMs, t) }),
       ];
     case 'roleTaken': {
-      const text = et('roleTaken', { name: visible(facts.name), path: shortened(facts.path) });
+      const text = et(facts.isMasked ? 'roleTaken.masked' : 'roleTaken', {
+        name: visible(facts.name),
+        path: shortened(facts.path),
+      });
       return [text, facts.how === null ? '' : et(`roleTaken.${facts.how}`)];
     }
     case 'joined':

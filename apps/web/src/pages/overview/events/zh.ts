@@ -17,6 +17,7 @@ export const zh: Record<keyof typeof en, Message> = {
   memberBack: ({ name }) => `${name} 恢复应答`,
   'memberBack.away': ({ took }) => `无应答持续了 ${took}`,
   roleTaken: ({ name, path }) => `客户端 ${name} 在 ${path} 的选举中当选`,
+  'roleTaken.masked': ({ path }) => `一个客户端（名称已隐藏）在 ${path} 的选举中当选`,
   'roleTaken.expired': '上一任当选者的会话已过期',
   'roleTaken.closed': '上一任当选者已关闭会话',
   'roleTaken.deleted': '上一任当选者的 znode 已被删除',

@@ -9,19 +9,25 @@ import { useNodeTexts } from '../en.ts';
 import { DataPart, type DataPartProps } from './data-part.tsx';
 import css from './node.module.css';
 
+interface MaskedPartProps extends DataPartProps {
+  /** Zxid of the past moment that `node` is from. Default: the present. */
+  readonly at?: string | null;
+}
+
 /** Hides the data of a masked znode until an authorised user reveals it. Each reveal is recorded. */
-export function MaskedPart({ node, canWrite }: DataPartProps) {
+export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
   const { submit: reveal, data: shown, fault } = useSubmit(revealNodeMutation);
   // Show revealed data only until the znode changes; the new version is masked again.
-  if (shown?.stat.mzxid === node.stat.mzxid) return <DataPart node={shown} canWrite={canWrite} />;
+  if (shown?.stat.mzxid === node.stat.mzxid)
+    return <DataPart node={shown} canWrite={canWrite} isPast={at !== null} />;
   return (
     <div className={css.inset} data-testid="masked">
       <div className={css.masked}>
         <span aria-hidden="true">{'• '.repeat(16)}</span>
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
-        <Button onClick={() => void reveal(node.path)}>
+        <Button onClick={() => void reveal({ path: node.path, at })}>
           <EyeOff size={14} strokeWidth={1.75} aria-hidden="true" />
           {nt('masked.reveal')}
         </Button>

@@ -33,6 +33,7 @@ export const en = {
   'now.gone': 'Does not exist',
   'now.deleted': ({ time, session }) => `Deleted at ${time} by session ${session}.`,
   'now.changed': ({ version, time }) => `Version ${version}, set at ${time}`,
+  'now.masked': 'The value is masked, so it is not compared.',
   'now.binary': 'The data has changed. No diff is shown for binary data.',
   'restore.one': 'Restore this version…',
   'restore.below': ({ n }) => `Restore with ${many(n, 'descendant', 'descendants')}…`,

@@ -79,7 +79,8 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
 function Present({ then, now }: { readonly then: NodeView; readonly now: NodeView }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
-  if (then.data === now.data) {
+  const isMasked = then.isMasked === true || now.isMasked === true;
+  if (isMasked ? then.stat.mzxid === now.stat.mzxid : then.data === now.data) {
     const isAclSame =
       now.aclFault !== null || JSON.stringify(maskedAcl(then)) === JSON.stringify(maskedAcl(now));
     return (
@@ -93,7 +94,9 @@ function Present({ then, now }: { readonly then: NodeView; readonly now: NodeVie
   return (
     <>
       <p>{t('now.changed', { version, time: formatTime(mtimeMs, language) })}</p>
-      {before === null || after === null ? (
+      {isMasked ? (
+        <p>{t('now.masked')}</p>
+      ) : before === null || after === null ? (
         <p>{t('now.binary')}</p>
       ) : (
         <Diff before={before} after={after} beforeLabel={t('dialog.then')} afterLabel={t('dialog.now')} />

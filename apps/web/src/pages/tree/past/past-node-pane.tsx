@@ -14,6 +14,7 @@ import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclTable } from '../node/acl-table.tsx';
 import { DataPart } from '../node/data-part.tsx';
+import { MaskedPart } from '../node/masked-part.tsx';
 import nodeCss from '../node/node.module.css';
 import { StatTable } from '../node/stat-table.tsx';
 import { usePastTreeTexts } from './en.ts';
@@ -74,7 +75,11 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
           </div>
           <h3 className={css.heading}>{t('node.then', { time })}</h3>
           <div className={css.then}>
-            {part === 'data' ? <DataPart key={path} node={then} canWrite={false} isPast /> : null}
+            {part !== 'data' ? null : then.isMasked === true ? (
+              <MaskedPart key={path} node={then} canWrite={false} at={moment.zxid} />
+            ) : (
+              <DataPart key={path} node={then} canWrite={false} isPast />
+            )}
             {part === 'stat' ? <StatTable stat={then.stat} /> : null}
             {part === 'acl' ? <AclTable node={then} /> : null}
           </div>

@@ -155,7 +155,9 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
       <p className={nodeCss.warn}>
         {t('dialog.changedSince', { version, time: formatTime(mtimeMs, language) })}
       </p>
-      {before === null || after === null ? (
+      {then.isMasked === true || now.isMasked === true ? (
+        <p>{t('now.masked')}</p>
+      ) : before === null || after === null ? (
         <p>{t('now.binary')}</p>
       ) : (
         <Diff before={before} after={after} beforeLabel={t('dialog.now')} afterLabel={t('dialog.then')} />

@@ -1,0 +1,21 @@
+import type { TreeReader } from './tree-reader.ts';
+
+/** Whether the value of the znode at `path` is masked. Ask at each read: the answer changes with the configuration. */
+export type Hides = (path: string) => boolean;
+
+export const HIDES_NOTHING: Hides = () => false;
+
+/** Returns a reader that withholds the data of masked znodes. Their names, stats and ACLs stay readable. */
+export function maskedTree(tree: TreeReader, hides: Hides): TreeReader {
+  return {
+    stat: (path) => tree.stat(path),
+    async data(path) {
+      const read = await tree.data(path);
+      return typeof read === 'string' || !hides(path)
+        ? read
+        : { data: null, stat: read.stat, isMasked: true };
+    },
+    children: (path) => tree.children(path),
+    acl: (path) => tree.acl(path),
+  };
+}

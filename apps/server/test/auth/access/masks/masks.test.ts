@@ -1,0 +1,305 @@
+import { once } from 'node:events';
+import {
+  type ApplicationList,
+  type AuditPage,
+  type Change,
+  type ChildrenPage,
+  type Fault,
+  type JobView,
+  type NodeView,
+  type PastChanges,
+  RECIPE_KINDS,
+  type RecipeView,
+  type RestorePlan,
+  type ServerMessage,
+  type Since,
+  type TicketResult,
+  type UploadResult,
+} from '@vivarium/contract';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { WebSocket } from 'ws';
+import { grants } from '../../../../src/auth/access/roles.ts';
+import type { Asker } from '../../../asker.ts';
+import { MARKER, MASKS, MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
+import { type MaskedTeam, PATIENTLY, startMaskedTeam, type Who } from './masked-team.ts';
+import type { Schema } from './route-requests.ts';
+import { ALL_ROUTES, Sweep } from './sweep.ts';
+
+const UNPRIVILEGED = ['viewer', 'editor'] as const;
+const guard = { reviewed: true };
+
+let team: MaskedTeam;
+let tree: MarkedTree;
+/** A past moment with only the recipes, which is small enough for the outline to name them, and one with everything. */
+const moments: string[] = [];
+/** What people got or began before the masks were set. */
+let before: { routes: string[]; applications: string[]; jobs: JobView[]; pages: Page[]; since: Since };
+
+/** A page that shows everything that the stream offers. */
+class Page {
+  readonly messages: ServerMessage[] = [];
+
+  static async open(who: Who, since?: Since): Promise<Page> {
+    const asker = team.as(who);
+    const page = new Page();
+    const socket = new WebSocket(`${asker.base.replace('http', 'ws')}/api/stream`, {
+      headers: asker.headers,
+    });
+    socket.on('message', (data) => page.messages.push(JSON.parse(String(data))));
+    await once(socket, 'open');
+    const { ticket } = (await asker.post('/api/ticket', {})).json<TicketResult>();
+    const recipes = RECIPES.map((path) => ({ path, as: null }));
+    const look = {
+      type: 'look',
+      open: ['/', ...RECIPES],
+      focus: SECRET,
+      recipes,
+      plant: true,
+      outline: true,
+    };
+    socket.send(JSON.stringify({ type: 'hello', ticket, since }));
+    socket.send(JSON.stringify(look));
+    return page;
+  }
+
+  get changes(): Change[] {
+    return this.messages.flatMap((message) => (message.type === 'batch' ? message.changes : []));
+  }
+
+  /** Returns the kinds of changes that contain the marker. */
+  get marked(): string[] {
+    const marked = this.changes.filter((change) => tree.traceIn(JSON.stringify(change)) !== null);
+    return [...new Set(marked.map(({ kind }) => kind))].sort();
+  }
+}
+
+const hasField = (name: string) =>
+  ALL_ROUTES.filter(([, { query, body }]) => ((query ?? body) as Schema | undefined)?.properties?.[name]);
+const markedRoutes = ({ answers }: Sweep): string[] =>
+  [...new Set(answers.filter(({ text }) => tree.traceIn(text) !== null).map(({ route }) => route))].sort();
+const applications = async () =>
+  (await team.as('viewer').get('/api/applications')).json<ApplicationList>().applications;
+const rewrite = () => team.zk.setData(SECRET, MARKER);
+
+beforeAll(async () => {
+  team = await startMaskedTeam({ what: 'roleTaken', path: '/svc/election', name: MARKER, how: null });
+  tree = new MarkedTree(team.zk);
+  await tree.plantRecipes();
+  moments.push(await team.now());
+  await tree.plantApplications();
+  moments.push(await team.now());
+
+  // Read everything once without masks. That fills the caches, and shows that the requests reach the marker.
+  const sweep = new Sweep(team, tree, 'viewer', moments);
+  for (const [key, route] of hasField('at')) if (route.right === 'view') await sweep.route(key, route);
+  const pages = await Promise.all(UNPRIVILEGED.map((who) => Page.open(who)));
+  await vi.waitFor(async () => {
+    await rewrite();
+    for (const page of pages) expect(page.marked).toEqual(['notices', 'outline', 'recipe', 'znode']);
+  }, PATIENTLY);
+  const editor = team.as('editor');
+  const search = { under: '/vault', query: 'sek', in: ['data'], as: 'text', matchCase: true };
+  const named = (await applications()).filter(({ facts }) => JSON.stringify(facts).includes(MARKER));
+  const reset = pages[0]?.messages[0];
+  before = {
+    routes: markedRoutes(sweep),
+    applications: named.map(({ facts }) => facts.kind).sort(),
+    jobs: [
+      await editor.run('/api/bulk/search', search),
+      await editor.run('/api/transfer/export', { path: '/vault' }),
+    ],
+    pages,
+    since: {
+      stream: reset?.type === 'reset' ? reset.stream : '',
+      seq: reset?.type === 'reset' ? reset.seq : 0,
+    },
+  };
+  team.mask(MASKS);
+});
+afterAll(() => team.close());
+
+describe('a marker in masked znodes', () => {
+  it('is visible before the masks are set', () => {
+    expect(before.routes).toEqual(
+      expect.arrayContaining([
+        'GET /api/applications',
+        'GET /api/past/outline',
+        'GET /api/recipes',
+        'GET /api/recipes/found',
+        'GET /api/tree/node',
+        'POST /api/tree/data',
+      ]),
+    );
+    expect(before.applications).toEqual(['druid', 'flink', 'hbase', 'hdfs', 'kafka', 'pulsar', 'solr']);
+  });
+
+  it('is in no message of an open, a new or a resumed stream', async () => {
+    const pages = [await Page.open('viewer'), await Page.open('editor', before.since), ...before.pages];
+    // Messages that were on their way when the masks changed come before the reset.
+    for (const { messages } of before.pages) {
+      await vi.waitUntil(() => messages.findLastIndex(({ type }) => type === 'reset') > 0, PATIENTLY);
+      messages.splice(
+        0,
+        messages.findLastIndex(({ type }) => type === 'reset'),
+      );
+    }
+    const kinds = ['attention', 'notices', 'outline', 'plant', 'recipe', 'txns', 'znode'];
+    await vi.waitFor(async () => {
+      await rewrite();
+      for (const { changes } of pages) {
+        expect(changes.map(({ kind }) => kind)).toEqual(expect.arrayContaining(kinds));
+        expect(changes).toContainEqual(expect.objectContaining({ change: 'stat', path: SECRET }));
+        expect(JSON.stringify(changes)).toContain('"holder":"');
+      }
+    }, PATIENTLY);
+    for (const { messages, changes } of pages) {
+      expect(tree.traceIn(JSON.stringify(messages))).toBeNull();
+      const notices = changes.flatMap((change) => (change.kind === 'notices' ? change.notices : []));
+      expect(notices.find(({ facts }) => facts.what === 'roleTaken')?.facts).toMatchObject({
+        isMasked: true,
+      });
+    }
+  });
+
+  it('is shown as masked in znodes, recipes and applications', async () => {
+    const viewer = team.as('viewer');
+    for (const at of ['', `&at=${moments[0]}`]) {
+      const node = (await viewer.get(`/api/tree/node?path=${SECRET}${at}`)).json<NodeView>();
+      expect(node).toMatchObject({ data: '', isMasked: true, stat: { dataLength: MARKER.length } });
+      const kinds: string[] = [];
+      for (const path of RECIPES) {
+        const sent = await viewer.get(`/api/recipes?path=${path}${at}`);
+        kinds.push(sent.json<RecipeView>().facts.kind);
+        expect(sent.text).toContain('"isMasked":true');
+      }
+      expect(kinds).toEqual(RECIPE_KINDS);
+    }
+    const data = await viewer.post('/api/tree/data', { paths: [SECRET, '/', '/absent'] });
+    expect(data.json()).toEqual({ data: [null, '', null], masked: [SECRET] });
+    const masked = (await applications()).filter(({ facts }) =>
+      JSON.stringify(facts).includes('"isMasked":true'),
+    );
+    expect(masked.map(({ facts }) => facts.kind).sort()).toEqual([...before.applications, 'yarn']);
+  });
+
+  it.each(UNPRIVILEGED)('is in no answer of any route to the %s', async (who) => {
+    const sweep = new Sweep(team, tree, who, moments);
+    await sweep.run();
+    const leaks = sweep.answers.flatMap(({ route, fields, text }) => {
+      const trace = tree.traceIn(text);
+      return trace === null ? [] : [[route, `${JSON.stringify(fields)}: ${trace}`] as const];
+    });
+    expect(Object.fromEntries(leaks)).toEqual({});
+
+    const isAnswered = (key: string, isReal: (status: number) => boolean): boolean =>
+      sweep.answers.some(({ route, status }) => route === key && isReal(status));
+    const routes = ALL_ROUTES.filter(([, { websocket }]) => !websocket);
+    const unanswered = routes.filter(
+      ([key]) => !isAnswered(key, (status) => [200, 403, 404, 409].includes(status)),
+    );
+    expect(unanswered.map(([key]) => key)).toEqual([]);
+    const reads = routes.filter(
+      ([key, { right }]) => key.startsWith('GET') && right !== 'open' && grants(who, right),
+    );
+    // The ensemble has had no failover, and a viewer has nothing to undo.
+    expect(reads.flatMap(([key]) => (isAnswered(key, (status) => status === 200) ? [] : key))).toEqual([
+      'GET /api/ensemble/failover',
+      ...(who === 'viewer' ? ['GET /api/undo'] : []),
+    ]);
+    for (const { messages } of before.pages) expect(tree.traceIn(JSON.stringify(messages))).toBeNull();
+  });
+
+  it('is not in the results of jobs that ran before the masks were set', async () => {
+    const editor = team.as('editor');
+    const [search, exported] = before.jobs;
+    const { ticket } = (await editor.post('/api/ticket', {})).json<TicketResult>();
+    for (const url of [
+      `/api/jobs/items?id=${search?.id}`,
+      `/api/jobs/file?id=${exported?.id}&ticket=${ticket}`,
+    ])
+      expect((await editor.get(url)).json<Fault>()).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
+  });
+
+  it('is found by an admin who reveals it', async () => {
+    const sweep = new Sweep(team, tree, 'admin', moments);
+    const routes = [...hasField('reveal'), ...ALL_ROUTES.filter(([key]) => key === 'GET /api/audit')];
+    for (const [key, route] of routes) await sweep.route(key, route);
+    expect(markedRoutes(sweep)).toEqual(['GET /api/audit', 'GET /api/history', 'GET /api/tree/node']);
+  });
+});
+
+describe('a guess of a masked value', () => {
+  const outcomeOf = async (asker: Asker, { id, counts }: JobView) => ({
+    counts,
+    items: await asker.items(id),
+  });
+  async function planOf(asker: Asker, pin: string): Promise<JobView> {
+    const { upload } = (await asker.upload(`pin: ${pin}\n`)).json<UploadResult>();
+    return asker.run('/api/transfer/import-plan', { upload, target: '/vault' });
+  }
+
+  it('gets the same import plan and import, whether it is right or wrong', async () => {
+    const editor = team.as('editor');
+    const outcomes = [];
+    for (const guess of [MARKER, 'sekret-x8']) {
+      const plan = await planOf(editor, guess);
+      const run = await editor.run('/api/transfer/import', { plan: plan.id, overwrite: false, guard });
+      outcomes.push([await outcomeOf(editor, plan), await outcomeOf(editor, run)]);
+    }
+    expect(outcomes[0]).toEqual(outcomes[1]);
+    expect(outcomes[0]?.[0]?.items).toMatchObject([{ what: 'change', path: SECRET, detail: 'MASKED' }]);
+  });
+
+  it('is compared for an admin, and that is recorded', async () => {
+    const admin = team.as('admin');
+    expect(await admin.items((await planOf(admin, MARKER)).id)).toEqual([]);
+    const { records } = (await admin.get('/api/audit?op=reveal')).json<AuditPage>();
+    expect(records[0]).toMatchObject({ who: 'admin', path: '/vault' });
+  });
+
+  it('counts as a change in a comparison and a restore plan, even if it is right', async () => {
+    await Promise.all([tree.plant('/vault/past/guessed'), tree.plant('/vault/past/untouched')]);
+    const at = await team.now();
+    await team.zk.setData('/vault/past/guessed', MARKER);
+    const query = `path=/vault/past&at=${at}`;
+    const later = `${query}&with=${await team.now()}`;
+    const editor = team.as('editor');
+    expect((await editor.get(`/api/past/changes?${later}`)).json<PastChanges>().changed).toBe(1);
+    const { rows } = (await editor.get(`/api/past/children?${later}`)).json<ChildrenPage>();
+    expect(rows.map(({ since }) => since?.what)).toEqual(['changed', 'same']);
+    const { list, digest } = (
+      await editor.get(`/api/past/restore-plan?${query}&below=true`)
+    ).json<RestorePlan>();
+    expect(list).toEqual([{ path: '/vault/past/guessed', step: 'change' }]);
+    const { counts } = await editor.run('/api/past/restore', {
+      path: '/vault/past',
+      at,
+      below: true,
+      digest,
+      guard,
+    });
+    expect(Object.fromEntries(counts)).toMatchObject({ changed: 1, same: 2, failed: 0 });
+  });
+
+  it("cannot be tested against the digest of the tree, or the hashes in one's audit records", async () => {
+    const editor = team.as('editor');
+    expect((await editor.get('/api/words?member=1&word=hash')).json<Fault>()).toMatchObject({
+      about: 'reveal',
+    });
+    const { records } = (await editor.get('/api/audit?op=setData&path=/vault/past')).json<AuditPage>();
+    expect(records).toMatchObject([{ oldSha256: null, newSha256: null, isMasked: true }]);
+  });
+});
+
+it('shows values again when their mask is removed', async () => {
+  team.mask(['/vault']);
+  const viewer = team.as('viewer');
+  for (const url of [
+    '/api/recipes?path=/conf/app.json',
+    `/api/applications?at=${moments[1]}`,
+    '/api/applications',
+  ]) {
+    const { text } = await viewer.get(url);
+    expect([url, text.includes(MARKER), text.includes('isMasked')]).toEqual([url, true, false]);
+  }
+});

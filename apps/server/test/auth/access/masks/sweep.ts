@@ -1,0 +1,154 @@
+import { type JobView, ROUTES, type Route, type ShellResult, type TicketResult } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import { grants } from '../../../../src/auth/access/roles.ts';
+import type { Asker } from '../../../asker.ts';
+import { SHELL_LINES } from '../../../http/routes/shell-lines.ts';
+import type { Sent } from '../../../send.ts';
+import { type MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
+import type { MaskedTeam, Who } from './masked-team.ts';
+import { type Fields, requestsFor, type Samples, type Schema } from './route-requests.ts';
+
+export const ALL_ROUTES = Object.values(ROUTES).flatMap((table) => Object.entries<Route>(table));
+const PATHS = ['/', SECRET, ...RECIPES];
+const IMPORTED = 'imported: guess\n';
+const GUARD = { reviewed: true };
+const LINES = [
+  ...Object.values(SHELL_LINES).map(([, line]) => line),
+  'get -s -w /seen',
+  // zkCli.sh's old syntax drops the first path.
+  'get -s /open /seen',
+  'redo 0',
+];
+/** Fields of answers whose values later requests need, and the name under which they need them. */
+const LEARNED: Readonly<Record<string, string>> = {
+  id: 'id',
+  undo: 'id',
+  upload: 'upload',
+  alias: 'alias',
+  digest: 'digest',
+};
+
+export interface Answer extends Pick<Sent, 'status' | 'text'> {
+  readonly route: string;
+  readonly fields: Fields;
+}
+
+/** Sends requests to all routes of the route tables as one person, and collects the answers. */
+export class Sweep {
+  readonly answers: Answer[] = [];
+  readonly #team: MaskedTeam;
+  readonly #tree: MarkedTree;
+  readonly #who: Who;
+  readonly #moments: readonly string[];
+  readonly #learned: Record<string, string[]> = {};
+  #victims = 0;
+
+  constructor(team: MaskedTeam, tree: MarkedTree, who: Who, moments: readonly string[]) {
+    this.#team = team;
+    this.#tree = tree;
+    this.#who = who;
+    this.#moments = moments;
+  }
+
+  /** Starts jobs and writes first, then sends what needs their ids, and then reads what they have left. */
+  async run(): Promise<void> {
+    const rankOf = ([key, { body }]: [string, Route]): number => {
+      const fields = (body as Schema | undefined)?.required ?? [];
+      if (key.startsWith('GET')) return 3;
+      if (fields.includes('plan') || fields.includes('id')) return 2;
+      return Number(fields.includes('upload'));
+    };
+    // A viewer cannot upload a file, but can ask for the import plan of somebody else's.
+    const editor = this.#team.as('editor');
+    await this.#learn(editor, await editor.upload(IMPORTED));
+    const routes = ALL_ROUTES.filter(([, { websocket }]) => !websocket);
+    for (const [key, route] of routes.toSorted((a, b) => rankOf(a) - rankOf(b))) await this.route(key, route);
+  }
+
+  async route(key: string, route: Route): Promise<void> {
+    const asker = this.#team.as(this.#who);
+    const isAllowed = route.right === 'open' || grants(this.#who, route.right);
+    const schema = (route.query ?? route.body) as Schema | undefined;
+    const requests = requestsFor(schema, isAllowed ? await this.#samples(key, route) : {}, ['at']);
+    const done = new Set<string>();
+    for (const request of isAllowed ? requests : requests.slice(0, 1)) {
+      const fields = await this.#completed(asker, route, schema, request);
+      if (done.has(JSON.stringify(fields))) continue;
+      done.add(JSON.stringify(fields));
+      const sent = await send(asker, key, route, fields);
+      this.answers.push({ route: key, fields, status: sent.status, text: sent.text });
+      if (key.startsWith('POST') && sent.status === 200) await this.#learn(asker, sent);
+      else if (key === 'GET /api/sessions') await this.#learn(asker, sent);
+    }
+  }
+
+  async #samples(key: string, { right, body }: Route): Promise<Samples> {
+    const samples = {
+      ...this.#learned,
+      path: key.startsWith('GET') ? PATHS : ['/', SECRET],
+      paths: [PATHS],
+      under: ['/'],
+      at: this.#moments,
+      with: this.#moments.slice(-1),
+      from: ['0'],
+      to: [String(Date.now() + 60_000)],
+      query: ['sek'],
+      name: ['pin'],
+      text: [`get ${SECRET}`],
+      data: [''],
+      guard: [GUARD],
+      acl: [[{ scheme: 'world', id: 'anyone', perms: 31 }]],
+      target: [`/copy-${this.#who}`, '/vault'],
+    };
+    const isRead = (right === 'view' || right === 'export') && !/shell$|delete-plan/.test(key);
+    if (isRead || key.startsWith('GET')) return samples;
+    // Aim writes at a znode of their own, so that the others keep the marker.
+    const victim = `/vault/${this.#who}-${this.#victims++}`;
+    await this.#tree.plant(victim);
+    const { stat } = await this.#team.zk.getData(victim);
+    const at = (body as Schema | undefined)?.required?.includes('at') ? [await this.#team.now()] : [];
+    const lines = LINES.map((line) => line.replace('/seen', /^(get|ls|stat)/.test(line) ? SECRET : victim));
+    // Try a wrong version first, because the answer to a conflict contains the znode.
+    const versions = { version: [7, 0], aversion: [7, 0], czxid: ['0x1', hex64(stat.czxid)] };
+    return { ...samples, ...versions, path: [victim], at, line: lines };
+  }
+
+  /** Adds what cannot be generated: confirmations, tickets, and a shell session that has a watch event. */
+  async #completed(asker: Asker, route: Route, schema: Schema | undefined, fields: Fields): Promise<Fields> {
+    if (route.proof === 'ticket')
+      return { ...fields, ticket: (await asker.post('/api/ticket', {})).json<TicketResult>().ticket };
+    if (schema?.required?.join() === 'session') {
+      const { session } = (
+        await asker.post('/api/shell', { session: null, line: `addWatch ${SECRET}` })
+      ).json<ShellResult>();
+      await this.#team.zk.setData(SECRET, (await this.#team.zk.getData(SECRET)).data);
+      return { session };
+    }
+    const shell = 'line' in fields ? { session: this.#learned.shell?.[0] ?? null } : {};
+    return schema?.properties?.guard === undefined ? fields : { ...fields, ...shell, guard: GUARD };
+  }
+
+  async #learn(asker: Asker, sent: Sent): Promise<void> {
+    const answer = sent.json<{ job?: JobView | string | null; session?: string; lines?: unknown }>();
+    if (answer.lines !== undefined && answer.session !== undefined) this.#learned.shell = [answer.session];
+    const id = typeof answer.job === 'string' ? answer.job : answer.job?.id;
+    const job = id === undefined ? null : await asker.until(id);
+    if (job?.kind.endsWith('Plan')) this.#keep('plan', job.id);
+    JSON.stringify(job ?? answer, (field, value) => {
+      const name = LEARNED[field];
+      if (name !== undefined && typeof value === 'string') this.#keep(name, value);
+      return value;
+    });
+  }
+
+  #keep(name: string, value: string): void {
+    this.#learned[name] = [...new Set([...(this.#learned[name] ?? []), value])];
+  }
+}
+
+function send(asker: Asker, key: string, { takes }: Route, fields: Fields): Promise<Sent> {
+  const [method, url = ''] = key.split(' ');
+  if (takes !== undefined) return asker.upload(IMPORTED);
+  if (method === 'POST') return asker.post(url, fields);
+  return asker.get(`${url}?${new URLSearchParams(fields as Record<string, string>)}`);
+}
