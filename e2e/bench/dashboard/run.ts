@@ -1,6 +1,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { fillSeen, measureActivity } from './activity-case.ts';
 import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
+import { measureImports } from './import-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
 import { measurePast } from './past-case.ts';
@@ -52,7 +53,7 @@ const LIVE_CASES = [
   'past',
   'outage',
 ];
-const ALL_CASES = ['start', 'rest', 'team', ...LIVE_CASES, 'sessions', 'memory'];
+const ALL_CASES = ['start', 'rest', 'team', 'import', ...LIVE_CASES, 'sessions', 'memory'];
 
 /**
  * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
@@ -73,6 +74,7 @@ export async function measureDashboard(
     if (wanted('start')) await measureStart(browser, sizes.repetitions, outcomes);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
+    if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     const onStage = async (measure: (stage: Stage) => Promise<void>): Promise<void> => {
       const stage = await Stage.open(browser);
       try {

@@ -150,10 +150,14 @@ export class Stage {
   }
 }
 
-/** Returns the CPU time of a process in seconds. Source: utime and stime in /proc. */
-export function cpuSeconds(pid: number | undefined): number {
+/**
+ * Returns the CPU time of a process in seconds. Source: utime and stime in /proc.
+ * @param of `children` selects the time of the child processes that have ended
+ */
+export function cpuSeconds(pid: number | undefined, of: 'self' | 'children' = 'self'): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   // The process name, in parentheses, may contain spaces.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
+  const at = of === 'self' ? 11 : 13;
+  return (Number(fields[at]) + Number(fields[at + 1])) / TICKS_PER_SECOND;
 }
