@@ -125,7 +125,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
           {t('import.overwrite')}
         </label>
       ) : null}
-      {isPlanned && writes === 0 && changes === 0 ? <p>{t('import.nothing')}</p> : null}
+      {isPlanned && writes + changes + countOf(plan, 'failed') === 0 ? <p>{t('import.nothing')}</p> : null}
       {isPlanned ? <GuardFields draft={guard} /> : null}
       {fault === null ? null : <FaultNote fault={fault} />}
       {fileFault === null ? null : <p className={css.note}>{fileFault}</p>}
