@@ -85,7 +85,11 @@ function epochIn(text: string | null, file: keyof Epochs): number | null {
   if (text === null) return null;
   const epoch = parsed(text);
   if (epoch !== null) return epoch;
-  throw new EpochError(file, `holds ${JSON.stringify(text.slice(0, 40))}, which is not an epoch`);
+  throw new EpochError(
+    file,
+    `holds ${JSON.stringify(text.slice(0, 40))}, which is not an epoch: if the other members have the data, ` +
+      "move this member's version-2 folders away, and it copies the data from the leader",
+  );
 }
 
 /** Parses the content of an epoch file; null if it is missing or invalid, for example incomplete after a crash. */
