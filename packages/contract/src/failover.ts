@@ -17,6 +17,8 @@ export const failoverCause = Type.Object(
       /** The leader failed, and no action in the dashboard caused the failure. */
       Type.Literal('leaderLost'),
       Type.Literal('handedOver'),
+      /** Vivarium did not run just before the election; see `suspendedMs`. */
+      Type.Literal('suspended'),
     ]),
     /** Id of the affected member; null if the cause concerns the whole ensemble. */
     member: orNull(Type.Integer()),
@@ -80,6 +82,8 @@ export const failoverSummary = Type.Object(
       ]),
     ),
     gapResolutionMs: orNull(Type.Number()),
+    /** How long Vivarium did not run just before or during the election. For its own members, `gapMs` includes that. */
+    suspendedMs: Type.Optional(Type.Number()),
     /** Number of events (marks) in this election so far, including those dropped because of FAILOVER_MARKS_MAX. */
     marks: Type.Integer(),
   },

@@ -18,6 +18,8 @@ export const noticeFacts = Type.Union([
     closed,
   ),
   Type.Object({ what: Type.Literal('quorumLost') }, closed),
+  /** Vivarium did not run. `hasSlept`: only the wall clock advanced, so the machine slept or its clock was set forward. */
+  Type.Object({ what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() }, closed),
   Type.Object(
     {
       what: Type.Literal('memberDown'),

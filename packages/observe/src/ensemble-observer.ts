@@ -12,6 +12,7 @@ import { type Clock, systemClock } from './clock.ts';
 import { type Answer, type Ask, askFourLetterWord } from './four-letter-word.ts';
 import { MemberLinks, type MemberLinksOptions } from './member-links.ts';
 import { type PolledMember, StatusPoller } from './status-poller.ts';
+import { SuspensionWatch } from './suspension-watch.ts';
 
 export interface EnsembleObserverOptions {
   readonly members: readonly PolledMember[];
@@ -61,6 +62,7 @@ export class EnsembleObserver {
   private readonly history: History;
   private readonly listeners = new Set<EnsembleListener>();
   private current: EnsembleView;
+  private suspensions: SuspensionWatch | null = null;
 
   constructor(options: EnsembleObserverOptions) {
     this.options = options;
@@ -116,6 +118,9 @@ export class EnsembleObserver {
   }
 
   start(): void {
+    this.suspensions ??= new SuspensionWatch(this.options.clock ?? systemClock, (event) =>
+      this.accept(event),
+    );
     this.poller.start();
   }
 
@@ -125,6 +130,8 @@ export class EnsembleObserver {
 
   /** Like `stop`, but resolves once the sessions held at members have ended. */
   async close(): Promise<void> {
+    this.suspensions?.stop();
+    this.suspensions = null;
     this.poller.stop();
     await this.links?.stop();
   }
@@ -163,6 +170,7 @@ export class EnsembleObserver {
 
   /** Applies an event from any data source to the view and notifies the subscribers. */
   accept(event: TimelineEvent): void {
+    this.suspensions?.check();
     const entry = this.history.append(event);
     this.current = foldEvent(this.current, event);
     const { verdict } = this.current;

@@ -93,3 +93,42 @@ describe('EnsembleObserver', () => {
     expect(observer().ensemble.view).toEqual(EMPTY_VIEW);
   });
 });
+
+describe('a time in which the observer did not run', () => {
+  it.each([
+    ['a stopped process', 60_000, 60_000, false],
+    ['a sleeping machine', 0, 60_000, true],
+    ['a stopped process whose clock was set back', 60_000, -60_000, false],
+  ])('is reported before the first event after it: %s', (_, monotonicMs, wallMs, hasSlept) => {
+    const { clock, ensemble } = observer();
+    ensemble.start();
+    const types: string[] = [];
+    ensemble.subscribe(({ event }) => types.push(event.type));
+    clock.jump(monotonicMs, wallMs);
+    ensemble.accept({
+      seq: 1,
+      atMs: clock.nowMs(),
+      wallMs: clock.wallMs(),
+      member: 1,
+      type: 'zxidSeen',
+      zxid: 1,
+    });
+    expect(types).toEqual(['suspended', 'zxidSeen']);
+    expect(ensemble.view).toMatchObject({ suspension: { forMs: 60_000, hasSlept }, members: [{ id: 1 }] });
+    ensemble.stop();
+  });
+
+  it('is reported without any other event, but not for a busy machine or a clock that is set back', () => {
+    const { clock, ensemble } = observer();
+    ensemble.start();
+    clock.jump(25_000, 25_000);
+    clock.pass(120_000);
+    clock.jump(0, -3_600_000);
+    clock.pass(1_000);
+    expect(ensemble.view.suspension).toBeUndefined();
+    clock.jump(0, 3_600_000);
+    clock.pass(1_000);
+    expect(ensemble.view.suspension?.forMs).toBe(3_601_000);
+    ensemble.stop();
+  });
+});

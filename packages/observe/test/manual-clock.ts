@@ -3,6 +3,7 @@ import type { Clock } from '../src/index.ts';
 /** A clock that advances only when the test says so. */
 export class ManualClock implements Clock {
   private now = 0;
+  private wallOffsetMs = 1_000_000;
   private timers: { intervalMs: number; nextMs: number; call: () => void }[] = [];
 
   nowMs(): number {
@@ -10,7 +11,7 @@ export class ManualClock implements Clock {
   }
 
   wallMs(): number {
-    return 1_000_000 + this.now;
+    return this.wallOffsetMs + this.now;
   }
 
   every(intervalMs: number, call: () => void): () => void {
@@ -41,6 +42,13 @@ export class ManualClock implements Clock {
   /** Number of active timers. */
   get waiting(): number {
     return this.timers.length;
+  }
+
+  /** Advances the clocks without running any timer, as for a stopped process. */
+  jump(monotonicMs: number, wallMs: number): void {
+    this.now += monotonicMs;
+    this.wallOffsetMs += wallMs - monotonicMs;
+    for (const timer of this.timers) timer.nextMs = Math.max(timer.nextMs, this.now);
   }
 
   pass(ms: number): void {

@@ -8,7 +8,7 @@ import type {
   ThreadState,
   VoteFacts,
 } from './event.ts';
-import type { FailoverRecord } from './failover.ts';
+import type { FailoverRecord, Suspension } from './failover.ts';
 import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
 import type { Verdict } from './verdict.ts';
@@ -109,6 +109,8 @@ export interface EnsembleView {
   /** Time of the last commit or acknowledged write, by the monotonic clock. */
   readonly lastWriteAtMs: number | null;
   readonly canary: CanaryView | null;
+  /** The latest time in which the observing process did not run, if there was one. */
+  readonly suspension?: Suspension;
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */
   readonly failovers: readonly FailoverRecord[];
 }

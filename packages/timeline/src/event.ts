@@ -158,6 +158,11 @@ export type EventBody =
       readonly role?: 'voter' | 'observer';
     }
   | ({ readonly type: 'memberUnlisted' } & Caused)
+  /**
+   * The observing process did not run for `forMs` before this event. `hasSlept` is true if the monotonic clock stood
+   * still meanwhile, as in a suspended machine.
+   */
+  | { readonly type: 'suspended'; readonly forMs: number; readonly hasSlept: boolean }
   /** The state of a data source changed, for the whole ensemble or for one member. */
   | { readonly type: 'meansChanged'; readonly means: DataSourceName; readonly state: DataSourceState };
 

@@ -16,10 +16,22 @@ export interface FailoverCause {
     | 'linkCut'
     | 'restarted'
     | 'leaderLost'
-    | 'handedOver';
+    | 'handedOver'
+    /** The election followed a time in which the observing process did not run. */
+    | 'suspended';
   /** Id of the affected member; null if the cause concerns the whole ensemble. */
   readonly member: number | null;
   readonly text: string;
+}
+
+/** A time in which the observing process did not run. */
+export interface Suspension {
+  /** Start by the wall clock, and end by the monotonic clock, ms. */
+  readonly sinceMs: number;
+  readonly untilAtMs: number;
+  readonly forMs: number;
+  /** Whether the monotonic clock stood still meanwhile. */
+  readonly hasSlept: boolean;
 }
 
 /** A mark is an event at one member during an election. It is drawn on that member's row of the election chart. */
@@ -139,6 +151,8 @@ export interface FailoverRecord {
    * is as precise as the interval of the status polls or of the dashboard's periodic test writes.
    */
   readonly gapResolutionMs: number | null;
+  /** Set if the observing process did not run just before or during the election. */
+  readonly suspension?: Suspension;
   readonly lanes: readonly Lane[];
   readonly marks: readonly FailoverMark[];
   /** Total number of events in this election, including those that `marks` omits because of `FAILOVER_MARKS_MAX`. */

@@ -50,6 +50,10 @@ function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
       return { ...view, means: { ...view.means, [event.means]: event.state } };
     case 'linksChanged':
       return { ...view, cuts: event.cuts, verdict: verdictOf(view.members, event.cuts) };
+    case 'suspended': {
+      const { forMs, hasSlept, wallMs, atMs } = event;
+      return { ...view, suspension: { sinceMs: wallMs - forMs, untilAtMs: atMs, forMs, hasSlept } };
+    }
     case 'canaryChanged': {
       const { enabled, path } = event;
       return { ...view, canary: { enabled, path, lastAckMs: null, latencyMs: null } };

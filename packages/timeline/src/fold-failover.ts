@@ -11,6 +11,7 @@ import {
   type LanePhase,
 } from './failover.ts';
 import { marksOf } from './failover-marks.ts';
+import { blameSuspension, gapLengthMs, gapStartMs, withSuspension } from './fold-suspension.ts';
 import { isVoter } from './reach.ts';
 import { isSilent } from './verdict.ts';
 
@@ -57,7 +58,8 @@ export function foldFailovers(
     return next === last ? records : [...records.slice(0, -1), next];
   }
   if (!begins(before, after, event)) return records;
-  const record = advance(begin((last?.id ?? 0) + 1, before, after, event), before, after, event);
+  const begun = blameSuspension(begin((last?.id ?? 0) + 1, before, after, event), after);
+  const record = advance(begun, before, after, event);
   return [...records, record].slice(-FAILOVERS_KEPT);
 }
 
@@ -151,6 +153,7 @@ function advance(
   after: EnsembleView,
   event: TimelineEvent,
 ): FailoverRecord {
+  if (event.type === 'suspended') return withSuspension(record, after);
   const tMs = event.atMs - record.startedAtMs;
   let next = withMarks(record, before, event, tMs);
   next = withLanes(next, after, Math.max(0, (event.sinceAtMs ?? event.atMs) - record.startedAtMs));
@@ -276,14 +279,19 @@ function withGap(
 ): FailoverRecord {
   if (before.gap === after.gap) return record;
   if (after.gap !== null) {
-    const gap = { gapSinceMs: after.gap.sinceMs, gapMs: null, gapBy: null, gapResolutionMs: null };
+    const gap = {
+      gapSinceMs: gapStartMs(record, after, after.gap),
+      gapMs: null,
+      gapBy: null,
+      gapResolutionMs: null,
+    };
     if (before.gap !== null) return { ...record, ...gap };
     return addMark({ ...record, ...gap }, { kind: 'gapOpened', tMs, member: 0 });
   }
   if (before.gap === null) return record;
-  const gapMs = Math.max(0, (event.sinceAtMs ?? event.atMs) - before.gap.sinceAtMs);
+  const gapMs = gapLengthMs(record, after, before.gap, event);
   const gapBy = GAP_ENDS[event.type] ?? 'poll';
-  const gapSinceMs = before.gap.sinceMs;
+  const gapSinceMs = gapStartMs(record, after, before.gap);
   const { resolutionMs: sinceMs } = before.gap;
   // Sum the uncertainties of the outage's start and end. Events reported by members are exact (no `resolutionMs`).
   const gapResolutionMs =

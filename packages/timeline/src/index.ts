@@ -47,6 +47,7 @@ export {
   type Lane,
   type LaneBand,
   type LanePhase,
+  type Suspension,
 } from './failover.ts';
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
 export { History, type HistoryEntry } from './history.ts';

@@ -17,11 +17,13 @@ const EPOCH = 2 ** 32;
 /** Builds the events of an ensemble with three voters and an observer. zk-3 leads epoch 1 from time 100 on. */
 class Timeline {
   view: EnsembleView = EMPTY_VIEW;
+  /** Time in which only the wall clock advanced. */
+  sleptMs = 0;
   private seq = 0;
 
   at(atMs: number, member: number, body: EventBody, since: Partial<EventStamp> = {}): this {
     this.seq += 1;
-    const stamp = { seq: this.seq, atMs, wallMs: 1_000_000 + atMs, member, ...since };
+    const stamp = { seq: this.seq, atMs, wallMs: 1_000_000 + atMs + this.sleptMs, member, ...since };
     this.view = foldEvent(this.view, { ...stamp, ...body });
     return this;
   }
@@ -366,5 +368,50 @@ describe('members that are only polled', () => {
       gapMs: 1_000,
       gapBy: 'poll',
     });
+  });
+});
+
+describe.each([
+  { how: 'the process was stopped', hasSlept: false, wokeAtMs: 61_000 },
+  { how: 'the machine slept', hasSlept: true, wokeAtMs: 1_000 },
+])('the record of an election after $how for 60 s', ({ hasSlept, wokeAtMs }) => {
+  /** Applies the suspension, which began at 1,000 ms. */
+  function wake(timeline: Timeline): Timeline {
+    timeline.sleptMs = hasSlept ? 60_000 : 0;
+    return timeline.at(wokeAtMs, 0, { type: 'suspended', forMs: 60_000, hasSlept });
+  }
+  const elect = (timeline: Timeline, atMs: number, epoch: number): Timeline =>
+    timeline
+      .look(atMs, 3, epoch)
+      .establish(atMs + 300, epoch, 3, [1, 2], [4])
+      .commit(atMs + 347, 3, epoch * EPOCH + 1);
+
+  it('names the suspension as its cause, and its gap includes it', () => {
+    const timeline = elect(wake(Timeline.serving()), wokeAtMs + 10, 2);
+    expect(timeline.last).toMatchObject({
+      cause: { kind: 'suspended', member: null, text: 'Vivarium did not run for 60 s' },
+      gapSinceMs: 1_001_000,
+      gapMs: 60_357,
+    });
+    expect(elect(timeline, wokeAtMs + 1_000, 3).last).toMatchObject({
+      cause: { kind: 'leaderLost' },
+      gapMs: 347,
+    });
+  });
+
+  it('keeps its own cause if it began before, and its gap includes the suspension', () => {
+    const timeline = wake(Timeline.serving().thread(900, 3, 'killed'));
+    timeline.establish(wokeAtMs + 100, 2, 2, [1], [4]).commit(wokeAtMs + 200, 2, 2 * EPOCH + 1);
+    expect(timeline.last).toMatchObject({
+      cause: { kind: 'killed' },
+      suspension: { forMs: 60_000 },
+      gapMs: 60_300,
+    });
+  });
+
+  it('does not blame the suspension for a later loss, or for a kill', () => {
+    const later = elect(wake(Timeline.serving()), wokeAtMs + 20_000, 2);
+    expect(later.last).toMatchObject({ cause: { kind: 'leaderLost' }, gapMs: 347 });
+    expect(wake(Timeline.serving()).thread(wokeAtMs + 10, 3, 'killed').last?.cause.kind).toBe('killed');
   });
 });

@@ -1,4 +1,5 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
+import type { Suspension } from '@vivarium/timeline';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Outages } from './outages.ts';
@@ -9,7 +10,7 @@ const QUORUM = '';
 /** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
 export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
 
-/** Follows the ensemble's state and reports elections, lost quorums, and members that go down or come back. */
+/** Follows the ensemble's state and reports elections, lost quorums, suspensions, and members that go down or come back. */
 export class MemberNotices {
   readonly #viewModel: EnsembleViewModel;
   readonly #listeners = new Set<MemberListener>();
@@ -20,6 +21,8 @@ export class MemberNotices {
   #running: FailoverSummary | null = null;
   /** Whether the ensemble has had a leader yet. Until it has, a missing leader is not reported as a lost quorum. */
   #wasLed: boolean;
+  /** The latest suspension that was reported. */
+  #suspension: Suspension | undefined;
   readonly #outages = new Outages();
   readonly #unfollow: () => void;
 
@@ -27,6 +30,7 @@ export class MemberNotices {
     this.#viewModel = viewModel;
     this.#wasLed = viewModel.standing().verdict.kind === 'led';
     this.#unfollow = hub.follow((changes) => {
+      this.#suspended(viewModel.current.suspension);
       for (const change of changes ?? []) this.#apply(change, hub.nowMs);
     });
   }
@@ -52,6 +56,13 @@ export class MemberNotices {
     if (change.kind === 'event') this.#member(change.event);
     else if (change.kind === 'failover') this.#election(change.failover, nowMs);
     else if (change.kind === 'standing') this.#quorum(change.standing.verdict.kind, nowMs);
+  }
+
+  #suspended(suspension: Suspension | undefined): void {
+    if (suspension === undefined || suspension === this.#suspension) return;
+    this.#suspension = suspension;
+    const { sinceMs, forMs, hasSlept } = suspension;
+    this.#notify({ what: 'suspended', forMs, hasSlept }, sinceMs + forMs);
   }
 
   #quorum(verdict: StandingView['verdict']['kind'], nowMs: number): void {

@@ -31,7 +31,8 @@ function keyOf(facts: NoticeFacts): string {
       // Include the epoch, so that separate elections are not merged into one line.
       return `elected ${facts.epoch ?? ''} ${facts.name}`;
     case 'quorumLost':
-      return 'quorumLost';
+    case 'suspended':
+      return facts.what;
     case 'memberDown':
     case 'memberBack':
       return `${facts.what} ${facts.name}`;

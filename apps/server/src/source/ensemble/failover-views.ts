@@ -26,6 +26,7 @@ export function failoverSummaryOf(record: FailoverRecord): FailoverSummary {
     gapSinceMs: record.gapSinceMs,
     gapBy,
     gapResolutionMs: gapBy === null ? null : (record.gapResolutionMs ?? RESOLUTION_MS[gapBy]),
+    ...(record.suspension === undefined ? {} : { suspendedMs: record.suspension.forMs }),
     marks: record.markCount,
   };
 }

@@ -22,6 +22,7 @@ function watchMembers() {
     hub.publish({ kind: 'standing', standing: { verdict: { kind } } } as Change);
   return {
     members,
+    viewModel,
     told,
     /** Advances the clock by `ms`, then reports that member zk-1 is up or down. */
     async after(ms: number, what: EventView['what']): Promise<void> {
@@ -114,4 +115,13 @@ it('reports an election that has a leader but is not over also if Vivarium stops
   expect(told).toEqual([]);
   members.close();
   expect(told).toEqual([['elected', 300]]);
+});
+
+it('reports once that Vivarium did not run, at the time at which it ran again', async () => {
+  const { told, viewModel, quorum } = watchMembers();
+  const suspension = { sinceMs: START_MS - 60_000, untilAtMs: 0, forMs: 60_000, hasSlept: true };
+  viewModel.update({ ...viewModel.current, suspension });
+  await quorum('led', 1_000);
+  await quorum('led', 1_000);
+  expect(told).toEqual([['suspended', 0]]);
 });

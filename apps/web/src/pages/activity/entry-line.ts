@@ -135,6 +135,11 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
         at('event.away', { took: formatTook(facts.awayMs, t) }),
         at,
       );
+    case 'suspended': {
+      const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
+      const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
+      return { text, name: '', look: 'plain', detail, doer: at('vivarium'), from: '' };
+    }
     case 'written': {
       const op = facts.effect === undefined ? facts.op : `${facts.op}.${facts.effect}`;
       const key = `${job === null ? 'event' : 'job'}.${op}`;

@@ -10,7 +10,10 @@ import { formatMs, type NameOf } from './mark-sentence.ts';
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   const name = summary.cause.member === null ? '' : nameOf(summary.cause.member);
-  const began = t(`cause.${summary.cause.kind}`, { name });
+  const took = formatTook(summary.suspendedMs ?? 0, t);
+  const cause = t(`cause.${summary.cause.kind}`, { name, took });
+  const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
+  const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;
   if (summary.toLeader === null) return began;
   if (summary.toLeader === summary.cause.member && summary.cause.kind !== 'started')
     return t('cause.again', { began });

@@ -250,6 +250,10 @@ export const en = {
   'cause.leaderLost': ({ name }) => `${name} stopped answering`,
   'cause.again': ({ began }) => `${began}, and was elected again`,
   'cause.handedOver': ({ name }) => `${name} handed over leadership`,
+  'cause.suspended': ({ took }) => `Vivarium did not run for ${took}`,
+  'cause.meanwhile': ({ began, took }) => `${began} (Vivarium then did not run for ${took})`,
+  'suspended.slept': 'the machine slept, or its clock was set forward',
+  'suspended.stopped': 'the process was stopped or got no CPU time',
   'cause.then': ({ began, leader }) => `${began}, ${leader} became leader`,
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.voteSent': ({ member, to, vote, round }) =>

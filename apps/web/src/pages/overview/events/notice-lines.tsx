@@ -3,6 +3,7 @@ import type { NoticeFacts, NoticeView } from '@vivarium/contract';
 import {
   Crown,
   type LucideIcon,
+  Moon,
   Pencil,
   Plug,
   Settings2,
@@ -23,6 +24,7 @@ import { useNotices } from './use-notices.ts';
 
 const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon>> = {
   quorumLost: TriangleAlert,
+  suspended: Moon,
   memberDown: Unplug,
   memberBack: Plug,
   roleTaken: Crown,

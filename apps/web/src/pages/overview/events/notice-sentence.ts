@@ -24,6 +24,11 @@ export function noticeSentence(
     }
     case 'quorumLost':
       return [et('quorumLost'), ''];
+    case 'suspended':
+      return [
+        t('cause.suspended', { took: formatTook(facts.forMs, t) }),
+        t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped'),
+      ];
     case 'memberDown':
       return [et('memberDown', { name: facts.name }), explain(facts)];
     case 'memberBack':
