@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,4 +14,12 @@ export function unpack<Facts>(commit: string): { readonly folder: string; readon
   execFileSync('tar', ['-xzf', archive, '-C', parent]);
   const folder = join(parent, `data-${commit}`);
   return { folder, facts: JSON.parse(readFileSync(join(folder, 'facts.json'), 'utf8')) };
+}
+
+/** Returns the notices about stored files in each `vivarium.log` below a folder. A notice begins with its file's path. */
+export function fileNotices(folder: string): string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('vivarium.log'))
+    .flatMap((name) => readFileSync(join(folder, name), 'utf8').split('\n'))
+    .filter((line) => line.startsWith(folder));
 }

@@ -18,7 +18,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { readRecording } from '../../apps/web/src/pages/failover/recording-file.ts';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
-import { unpack } from './archive.ts';
+import { fileNotices, unpack } from './archive.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 
@@ -138,4 +138,8 @@ it('opens the recording of a failover', () => {
   expect(marks.filter((mark) => 'cause' in mark)).toContainEqual(
     expect.objectContaining({ reason: { code: 'leaderLinkClosed', why: { code: 'closedByOther' } } }),
   );
+});
+
+it('finds no problem in any stored file', () => {
+  expect(fileNotices(join(folder, 'data'))).toEqual([]);
 });

@@ -25,7 +25,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePorts } from '../harness/free-port.ts';
 import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
-import { unpack } from './archive.ts';
+import { fileNotices, unpack } from './archive.ts';
 
 type Job = 'gone' | 'export' | 'copy' | 'search' | 'sizes' | 'interrupted' | 'exportTeam';
 type Undo = 'undoSet' | 'undoAdded' | 'undoTeam';
@@ -315,5 +315,9 @@ function writes(): void {
   it('stops cleanly', async () => {
     await vivarium.stop();
     expect(vivarium.process.exitCode).toBe(0);
+  });
+
+  it('has found no problem in any stored file', () => {
+    expect(fileNotices(folder)).toEqual([]);
   });
 }

@@ -40,7 +40,7 @@ const STORES: Record<string, (dir: string) => Promise<unknown>> = {
   },
 };
 
-it('reads the stored files of release 48787fe without a problem, and writes the same bytes', async () => {
+it('reads the stored files of release 48787fe without a problem, and writes the same bytes but for the count of undo steps', async () => {
   const { folder } = unpack('48787fe');
   onTestFinished(() => rmSync(dirname(folder), { recursive: true }));
   const problems: string[] = [];
@@ -52,5 +52,7 @@ it('reads the stored files of release 48787fe without a problem, and writes the 
   expect(paths.map((path) => basename(path))).toEqual(expect.arrayContaining(Object.keys(STORES)));
   for (const path of paths) await STORES[basename(path)]?.(dirname(path));
   expect(problems).toEqual([]);
-  expect(texts()).toEqual(before);
+  const counted = (text: string): string =>
+    text.replace(/^(\{"format":"vivarium-undo","version":2)/, `$1,"lines":${text.split('\n').length - 2}`);
+  expect(texts()).toEqual(before.map(counted));
 });

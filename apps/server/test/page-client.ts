@@ -1,5 +1,12 @@
 import { once } from 'node:events';
-import type { Change, ControlBody, EnsembleView, ServerMessage, TicketResult } from '@vivarium/contract';
+import type {
+  Change,
+  ControlBody,
+  EnsembleView,
+  FileProblem,
+  ServerMessage,
+  TicketResult,
+} from '@vivarium/contract';
 import { serverMessage } from '@vivarium/contract';
 import { Value } from 'typebox/value';
 import { WebSocket } from 'ws';
@@ -13,6 +20,7 @@ export class PageClient {
   readonly changes: Change[] = [];
   readonly socket: WebSocket;
   ensemble: EnsembleView | null = null;
+  fileProblems: readonly FileProblem[] = [];
   private seen = 0;
   private wake: () => void = () => {};
 
@@ -98,6 +106,9 @@ export class PageClient {
   private received(message: unknown): void {
     if (!Value.Check(serverMessage, message))
       throw new Error(`not of the contract: ${JSON.stringify(message)}`);
+    if (message.type === 'reset') this.fileProblems = message.fileProblems ?? [];
+    for (const change of message.type === 'batch' ? message.changes : [])
+      if (change.kind === 'fileProblems') this.fileProblems = change.fileProblems;
     this.take(message);
     this.wake();
   }

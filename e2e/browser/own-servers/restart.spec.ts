@@ -1,4 +1,4 @@
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../harness/index.ts';
@@ -52,7 +52,9 @@ test('after a server restart an open page keeps its draft and shows the changes 
   }
 });
 
-test('a page requested while the server is down loads when it returns', async ({ page }) => {
+test('a page requested while the server is down loads when it returns, and names a damaged file', async ({
+  page,
+}) => {
   const first = await start();
   let second: Vivarium | null = null;
   try {
@@ -65,12 +67,16 @@ test('a page requested while the server is down loads when it returns', async ({
     await expect(alert).toBeVisible();
     await expect(page.getByTestId('verdict')).toBeVisible();
 
+    writeFileSync(join(first.dataDir, 'ensembles/local/guard.json'), '{"version":2,"mo');
     second = await Vivarium.on(Number(new URL(first.origin).port), first.dataDir, ['--no-demo']);
     const tab = await page.context().newPage();
     await second.open(tab);
     await expect(tab.getByTestId('verdict')).toContainText('Standalone server, running.');
     await tab.close();
     await expect(row(page, '/zookeeper')).toBeVisible();
+    const problems = page.getByTestId('file-problems');
+    await expect(problems).toContainText(/ensembles\/local\/guard\.json is damaged.*writes are locked/);
+    await problems.getByRole('button', { name: 'Dismiss' }).click();
     await expect(page.getByRole('alert')).toHaveCount(0);
   } finally {
     await second?.stop();

@@ -100,6 +100,8 @@ export const auditCheck = Type.Object(
     firstBrokenLine: orNull(Type.Integer()),
     /** File that contains `firstBrokenLine`, and the line number within that file. */
     brokenIn: Type.Optional(Type.Object({ file: Type.String(), line: Type.Integer() }, closed)),
+    /** Set if the newest record that Vivarium wrote is not in the log. `firstBrokenLine` is then the line after the last. */
+    isEndMissing: Type.Optional(Type.Literal(true)),
     lastHash: Type.String(),
   },
   closed,

@@ -249,6 +249,10 @@ export const FAULT_TEXTS = {
     meaning: 'This belongs to another ensemble: {about}. Nothing was written.',
     next: 'Start Vivarium for that ensemble, and do it there.',
   },
+  FILE_DAMAGED: {
+    meaning: 'The file {about} in Vivarium’s data folder is damaged or cannot be read, so it is not used.',
+    next: 'Restore the file from a backup. vivarium.log in the data folder says what else can be done.',
+  },
   NEWER_FORMAT: {
     meaning:
       'This was written by a newer version of Vivarium, and this version cannot read it. Nothing was changed.',

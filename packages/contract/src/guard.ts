@@ -75,6 +75,8 @@ export const guardView = Type.Object(
     prefixes: Type.Array(znodePath),
     /** Present only while the znode tree differs from its stored fingerprint, so this may be a different ensemble. */
     doubt: Type.Optional(treeDoubt),
+    /** Set if the stored safe mode and protected paths were damaged, until a user chooses a mode. The mode is `locked`. */
+    isFileDamaged: Type.Optional(Type.Literal(true)),
     /** Tag of the ensemble, such as PROD. */
     tag: Type.Optional(Type.String()),
     /**

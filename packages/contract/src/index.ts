@@ -211,6 +211,8 @@ export {
 } from './failover.ts';
 export { type Fault, fault } from './fault.ts';
 export { FAULT_TEXTS, type FaultCode, type FaultText } from './fault-text.ts';
+export type { FileProblem } from './file-problem.ts';
+export { FILE_PROBLEM_TEXTS, STORE_TEXTS, type StoreKind, type StoreText } from './file-problem-text.ts';
 export {
   type AccessHere,
   accessHere,

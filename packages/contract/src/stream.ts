@@ -13,6 +13,7 @@ import {
 } from './ensemble.ts';
 import { failoverMark, failoverSummary } from './failover.ts';
 import { fault } from './fault.ts';
+import { fileProblem } from './file-problem.ts';
 import { guardView } from './guard.ts';
 import { jobView } from './job.ts';
 import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX } from './limits.ts';
@@ -113,6 +114,8 @@ export const change = Type.Union([
   /** A job began, changed or ended. This state replaces any earlier state of the job with the same id. */
   Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
   Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
+  /** All stored files that could not be read whole, after another one was found. */
+  Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, closed),
   /**
    * The znodes drawn in the background of the Overview page. Sent to pages that draw them, at most 4 times a second.
    */
@@ -147,6 +150,8 @@ export const resetMessage = Type.Object(
     guard: guardView,
     /** State of each data source. Later updates arrive as changes of kind `means`. */
     means: Type.Optional(Type.Array(dataSourceView)),
+    /** Stored files of this ensemble or of the whole server that could not be read whole. */
+    fileProblems: Type.Optional(Type.Array(fileProblem)),
   },
   closed,
 );

@@ -8,6 +8,7 @@ import {
   limitText,
   type NodeView,
 } from '@vivarium/contract';
+import { StartError } from '@vivarium/host';
 
 /** An error with its HTTP status and the body that explains it. */
 export class FaultError extends Error {
@@ -18,6 +19,16 @@ export class FaultError extends Error {
     super(`${fault.code}: ${fault.meaning}`);
     this.fault = fault;
     this.status = status;
+  }
+}
+
+/** A stored file cannot be used. The message is for the operator; the response to a request is `refusal`. */
+export class StoredFileError extends StartError {
+  readonly refusal: FaultError;
+
+  constructor(message: string, refusal: FaultError, cause: unknown) {
+    super(message, { cause });
+    this.refusal = refusal;
   }
 }
 
@@ -133,6 +144,7 @@ export function isPassing(error: unknown): boolean {
 /** Converts any error to a `FaultError`. Unknown errors count as internal bugs, and their message is not shown. */
 export function asFaultError(error: unknown): FaultError {
   if (error instanceof FaultError) return error;
+  if (error instanceof StoredFileError) return error.refusal;
   if (error instanceof ZooKeeperError) return ofZooKeeper(error);
   return refuse('INTERNAL');
 }

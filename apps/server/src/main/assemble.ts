@@ -97,12 +97,17 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     new EnsembleSummary({ name, title, tag: rules().tag, viewModel, applications, series, alerts, wallMs }),
   );
   const { clients } = writer;
+  const fileProblems = () => shared.fileNotices.shownAt(state.dir);
+  stack.defer(
+    shared.fileNotices.follow(() => hub.publish({ kind: 'fileProblems', fileProblems: fileProblems() })),
+  );
   const pageState = (): PageState => ({
     ensemble: { ...viewModel.view(), capabilities: capabilitiesOf(source) },
     strata: viewModel.txnBuckets(TXN_BUCKETS_KEPT),
     jobs: jobs.jobs.list(),
     guard: writes.safeMode.view,
     means: status.dataSources(),
+    fileProblems: fileProblems(),
   });
   return {
     ...shared,

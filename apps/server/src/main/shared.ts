@@ -11,6 +11,7 @@ import type { LogEvent } from '../base/log-event.ts';
 import { type May, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
+import { FileNotices } from '../storage/files/file-notices.ts';
 import { SessionAliases } from '../storage/session-aliases.ts';
 
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
@@ -26,6 +27,7 @@ export interface Shared extends Served {
   readonly people: People | null;
   readonly audit: AuditLog;
   readonly aliases: SessionAliases;
+  readonly fileNotices: FileNotices;
   /** Prints a new sign-in URL for the operator, after somebody tried an already used one. */
   readonly printNewUrl: () => void;
   /** The proxies whose forwarded client addresses are accepted, as configured at the start. */
@@ -53,6 +55,10 @@ export async function openShared(
   stack: CloseStack,
 ): Promise<Shared> {
   const wallMs = Date.now;
+  const fileNotices = stack.use(new FileNotices(dataDir, wallMs));
+  fileNotices.follow(({ file, problem, message }) =>
+    logEvent?.('file-problem', { file, problem, text: message }),
+  );
   const login = team === undefined ? null : openTeamLogin(dataDir, team, wallMs);
   const secrets = new Secrets(wallMs, login?.secrets);
   const people = team === undefined ? null : stack.use(await People.open(dataDir, wallMs));
@@ -64,6 +70,7 @@ export async function openShared(
     team: team ?? null,
     login,
     people,
+    fileNotices,
     audit: stack.use(await AuditLog.open(join(dataDir, 'audit.jsonl'), wallMs)),
     aliases: await SessionAliases.open(join(dataDir, 'alias.key')),
     printNewUrl: newUrlPrinter(

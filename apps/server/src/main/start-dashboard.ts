@@ -80,6 +80,8 @@ async function start(
       print(`Warning: ${line}`);
   await listen(server, options, taken);
   server.added?.start();
+  // Not earlier: a file that stops the start is named by the error.
+  server.shared.fileNotices.follow(({ message }) => print(message));
   await lock.serves(`http://127.0.0.1:${server.port}`);
   const url = server.newUrl();
   const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);

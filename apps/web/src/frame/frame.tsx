@@ -26,6 +26,10 @@ const ProblemNote = lazy(async () => ({
   default: (await fetched(() => import('../shared/connection/problem-note.tsx'))).ProblemNote,
 }));
 
+const FileProblems = lazy(async () => ({
+  default: (await fetched(() => import('./file-problems/file-problems.tsx'))).FileProblems,
+}));
+
 const PastView = lazy(async () => ({
   default: (await fetched(() => import('../shared/past/past-view.tsx'))).PastView,
 }));
@@ -42,6 +46,7 @@ export function Frame() {
   const isLost = useStore(live, isQuorumLost);
   const isDark = useStore(live, isLeaderless);
   const hasProblem = useStore(live, isUnreached);
+  const hasFileProblems = useStore(live, (now) => now.fileProblems.length > 0);
   const isMissing = useStore(live, ({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
   const isLoud = useStore(live, (now) => now.guard?.tag === LOUD_TAG);
@@ -70,6 +75,11 @@ export function Frame() {
         {hasProblem ? (
           <Suspense fallback={null}>
             <ProblemNote />
+          </Suspense>
+        ) : null}
+        {hasFileProblems ? (
+          <Suspense fallback={null}>
+            <FileProblems />
           </Suspense>
         ) : null}
         <VersionNote />

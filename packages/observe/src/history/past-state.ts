@@ -11,7 +11,7 @@ import {
 } from '@vivarium/engine';
 import { ByteReader, type SessionId, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { readChunks } from './read-chunks.ts';
-import { newestSnapshot } from './recover-history.ts';
+import { newestSnapshot, type OnDamaged } from './recover-history.ts';
 
 /** Offsets in a TxnHeader, which begins with the session id and the cxid. */
 const ZXID_OFFSET = 12;
@@ -36,12 +36,17 @@ export interface PastState {
  * files do not cover `zxid`: it is before the first snapshot, or in the gap between the end of a log and a later full
  * sync (SNAP). Throws LogError and SnapshotError.
  */
-export async function stateAt(directory: string, zxid: Zxid, hashSeed: number): Promise<PastState | null> {
+export async function stateAt(
+  directory: string,
+  zxid: Zxid,
+  hashSeed: number,
+  onDamaged?: OnDamaged,
+): Promise<PastState | null> {
   const names = await readdir(directory);
   const { snapshots, logs } = planRecovery(names, names);
   const before = snapshots.filter((each) => each.zxid <= zxid);
   if (before.length === 0) return null;
-  const base = await newestSnapshot(directory, before, hashSeed);
+  const base = await newestSnapshot(directory, before, hashSeed, onDamaged);
   const { tree, sessions } = base;
   const replay = new Replay(tree, sessions, base.zxid);
   let isOver = false;

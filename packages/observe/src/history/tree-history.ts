@@ -57,6 +57,8 @@ export interface TreeHistoryOptions extends Partial<RetentionLimits> {
   readonly segmentBytes?: number;
   /** Called once, with the reason, if the history stops recording. */
   readonly onFault: (cause: string, reason: Reason) => void;
+  /** Called with the path of each snapshot or log that could not be read whole. */
+  readonly onDamaged?: (file: string) => void;
 }
 
 const LIMITS: RetentionLimits = { bytesMax: 512 * 1024 * 1024, ageMaxMs: 7 * 24 * 3_600_000 };
@@ -117,7 +119,7 @@ export class TreeHistory {
     const copied = Number(await readFile(join(options.directory, LAST_COPY), 'utf8').catch(() => '0'));
     const lastCopyMs = Number.isFinite(copied) ? copied : 0;
     try {
-      const recovered = await recoverHistory(directory, options.hashSeed);
+      const recovered = await recoverHistory(directory, options.hashSeed, options.onDamaged);
       const hasSnapshot = snapshotFiles(await readdir(directory)).length > 0;
       return new TreeHistory(options, recovered, null, lastCopyMs, hasSnapshot);
     } catch (error) {
@@ -188,7 +190,7 @@ export class TreeHistory {
    */
   async stateAt(zxid: Zxid, hashSeed = this.options.hashSeed): Promise<PastState | null> {
     await this.tail;
-    return stateAt(this.directory, zxid, hashSeed);
+    return stateAt(this.directory, zxid, hashSeed, this.options.onDamaged);
   }
 
   /** Returns the oldest zxid that `stateAt` accepts; null if there is none. */

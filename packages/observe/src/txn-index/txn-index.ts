@@ -14,6 +14,8 @@ export interface TxnIndexOptions {
   readonly ageMaxMs?: number;
   /** Called if a segment cannot be written or read, with the reason. */
   readonly onFault: (cause: string) => void;
+  /** Called with the path of each damaged segment that `open` deletes. */
+  readonly onDamaged?: (file: string) => void;
 }
 
 /** A full segment of the index. `rows` is null if the rows are only on disk. */
@@ -73,6 +75,7 @@ export class TxnIndex {
       // Only the newest segment may be incomplete. Load its rows, because new rows will be appended to it.
       const rows = found === null || isWhole ? null : await readRows(directory, name, true);
       if (found === null || (!isWhole && (rows === null || name !== names.at(-1)))) {
+        options.onDamaged?.(join(directory, name));
         await rm(join(directory, name), { force: true });
         continue;
       }

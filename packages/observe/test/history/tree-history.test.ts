@@ -8,13 +8,21 @@ import { findTxns, nodeChanges, TreeHistory, TreeReplica } from '../../src/index
 import { CLOSED, Entries, OPEN } from '../entries.ts';
 
 let directory: string;
+let damaged: string[];
 beforeEach(() => {
+  damaged = [];
   directory = mkdtempSync(join(tmpdir(), 'history-'));
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
 const open = () =>
-  TreeHistory.open({ directory, hashSeed: 1, wallMs: () => 0, onFault: (cause) => expect.fail(cause) });
+  TreeHistory.open({
+    directory,
+    hashSeed: 1,
+    wallMs: () => 0,
+    onFault: (cause) => expect.fail(cause),
+    onDamaged: (file) => damaged.push(file),
+  });
 const files = () => readdirSync(join(directory, 'version-2'));
 
 /** Opens a history together with the replica whose transactions it stores. */
@@ -59,7 +67,7 @@ describe('TreeHistory', () => {
     truncateSync(file, readFileSync(file).length - 5);
     const again = await open();
     expect(again.recovered.lastZxid).toBe(2 ** 32 + 3);
-    expect(again.setAside).toBeNull();
+    expect([again.setAside, damaged]).toEqual([null, []]);
   });
 
   it('moves damaged files aside, reports them and starts with an empty history', async () => {
@@ -72,6 +80,7 @@ describe('TreeHistory', () => {
     writeFileSync(file, bytes);
     const again = await open();
     expect(again.setAside).toMatch(/offset/);
+    expect(damaged).toEqual([file]);
     expect(again.recovered.lastZxid).toBe(ZERO_ZXID);
     expect(readdirSync(join(directory, 'unreadable'))).toContain(log);
   });
@@ -92,6 +101,19 @@ describe('TreeHistory', () => {
     expect(again.recovered.lastZxid).toBe(next.zxid);
     expect(treeDigest(again.recovered.tree)).toBe(treeDigest(other.tree));
     expect(again.lastCopyMs).toBe(77);
+  });
+
+  it('names a snapshot that was cut', async () => {
+    const { history } = await someTxns();
+    history.replace(
+      { tree: new DataTree(1), sessions: new Map(), lastZxid: new Entries(4).create('/a').zxid },
+      false,
+    );
+    await history.close();
+    const file = join(directory, 'version-2', files().findLast((name) => name.startsWith('snapshot.')) ?? '');
+    truncateSync(file, 40);
+    await open();
+    expect(damaged).toEqual([file]);
   });
 
   it('deletes everything on `clear`', async () => {

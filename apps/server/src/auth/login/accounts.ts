@@ -35,6 +35,11 @@ export class Accounts {
     this.#nowMs = nowMs;
   }
 
+  /** Returns the accounts; none if the file cannot be used, which is then reported. */
+  usable(): readonly Account[] {
+    return this.#file.usableEntries();
+  }
+
   list(): readonly Account[] {
     return this.#file.entries();
   }

@@ -33,6 +33,11 @@ export class ApiTokens {
     this.#nowMs = nowMs;
   }
 
+  /** Returns the tokens; none if the file cannot be used, which is then reported. */
+  usable(): readonly ApiToken[] {
+    return this.#file.usableEntries();
+  }
+
   list(): readonly ApiToken[] {
     return this.#file.entries();
   }
@@ -63,11 +68,11 @@ export class ApiTokens {
 
   /** Returns the entry of a token; null if it is unknown or has expired. */
   find(token: string): ApiToken | null {
-    return this.#withDigest(digest(token));
+    return this.#withDigest(digest(token), this.list());
   }
 
-  #withDigest(wanted: string): ApiToken | null {
-    const found = this.list().find((each) => each.digest === wanted);
+  #withDigest(wanted: string, tokens: readonly ApiToken[]): ApiToken | null {
+    const found = tokens.find((each) => each.digest === wanted);
     return found === undefined || Date.parse(found.until) <= this.#nowMs() ? null : found;
   }
 
@@ -76,7 +81,7 @@ export class ApiTokens {
     const found = this.find(token);
     if (found === null) return null;
     const id = `token:${found.name}`;
-    const isWelcome = (): boolean => this.#withDigest(found.digest) !== null;
+    const isWelcome = (): boolean => this.#withDigest(found.digest, this.usable()) !== null;
     return { who: id, rights: [], person: { id, name: found.name, groups: [] }, isWelcome };
   };
 }

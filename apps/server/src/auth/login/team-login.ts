@@ -16,8 +16,12 @@ export interface TeamLogin {
 
 export function openTeamLogin(dataDir: string, team: TeamSettings, nowMs: () => number): TeamLogin {
   const tokens = new ApiTokens(dataDir, nowMs);
+  const accounts = new Accounts(dataDir, nowMs);
+  // Read both files, so that damage is reported at the start and not at the first sign-in.
+  accounts.usable();
+  tokens.usable();
   return {
-    accounts: new Accounts(dataDir, nowMs),
+    accounts,
     tokens,
     attempts: new AttemptLimit(nowMs),
     provider: new OidcProvider(team, nowMs),

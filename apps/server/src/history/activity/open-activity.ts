@@ -12,6 +12,7 @@ import type { CloseStack } from '../../base/close-stack.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { Writer } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { reportProblem } from '../../storage/files/data-file.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { ActivityReader } from './activity-reader.ts';
 import { followAuditLogs } from './audit-addresses.ts';
@@ -49,7 +50,10 @@ export async function openActivity(deps: ActivityDeps, stack: CloseStack): Promi
   const log = stack.use(await EventLog.open(dir, wallMs));
   const isOwn = (session: bigint): boolean => deps.writer.clients.hasOpened(session);
   const clients = new ClientRegistry({ log, aliases, applications, isOwn });
-  const index = stack.use(await TxnIndex.open({ directory: join(dir, 'activity'), wallMs, onFault }));
+  const onDamaged = (file: string): void => void reportProblem(file, 'damaged');
+  const index = stack.use(
+    await TxnIndex.open({ directory: join(dir, 'activity'), wallMs, onFault, onDamaged }),
+  );
   stack.defer(feedIndex(transactions, index, onFault));
   stack.defer(followAuditLogs(deps.auditLogs, clients, print));
   stack.defer(watchEvents(deps, log, clients));

@@ -86,11 +86,9 @@ export class Recorder {
   }
 
   async #open(name: string): Promise<RingFile | null> {
-    const { dir, wallMs, log } = this.#options;
+    const { dir, wallMs } = this.#options;
     try {
-      return await RingFile.open(join(dir, fileName(name)), wallMs(), (file) =>
-        log(`The metrics of ${name} could not be read. They are kept as ${file}, and recording starts again`),
-      );
+      return await RingFile.open(join(dir, fileName(name)), wallMs());
     } catch (error) {
       this.#complain(error);
       // Forget the failed attempt, so that the next sample tries to open the file again.

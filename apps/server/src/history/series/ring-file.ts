@@ -1,6 +1,6 @@
 import { type FileHandle, open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { asidePath } from '../../storage/files/data-file.ts';
+import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
 import type { SampleValues } from './member-sample.ts';
 import {
@@ -57,11 +57,10 @@ export class RingFile {
   }
 
   /**
-   * Opens or creates a ring file. If an existing file has an unknown format, renames it and passes the new name to
-   * `onSetAside`.
+   * Opens or creates a ring file. If an existing file has an unknown format, reports and renames it.
    * @throws if the file can neither be read nor created
    */
-  static async open(file: string, nowMs: number, onSetAside: (file: string) => void): Promise<RingFile> {
+  static async open(file: string, nowMs: number): Promise<RingFile> {
     await makeFolder(dirname(file));
     const found = await open(file, 'r+').catch((error: NodeJS.ErrnoException) => {
       if (error.code === 'ENOENT') return null;
@@ -71,9 +70,8 @@ export class RingFile {
       const sinceMs = sinceOf((await found.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer);
       if (sinceMs !== null) return await new RingFile(found, sinceMs).#resume(nowMs);
       await found.close();
-      const aside = asidePath(file);
-      await rename(file, aside);
-      onSetAside(aside);
+      reportProblem(file, 'damaged');
+      await rename(file, asidePath(file));
     }
     const handle = await open(file, 'wx+', 0o600);
     await handle.write(headerOf(nowMs), 0, HEADER_BYTES, 0);

@@ -32,7 +32,7 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
       const hides = hiddenFrom(deps, principal);
       return { ...page, records: records.map((record) => withoutMaskedHashes(record, hides)) };
     },
-    'GET /api/audit/check': () => checkAudit(deps.audit.path),
+    'GET /api/audit/check': async () => checkAudit(deps.audit.path, await deps.audit.syncEnd()),
   });
 
 /** Removes the hashes of a masked value. They are not salted, so guesses could be tested against them. */

@@ -1,16 +1,15 @@
 import { createReadStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
 import { type JobView, ROUTES } from '@vivarium/contract';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { Approvals } from '../../writes/guard/approvals.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
+import { wholeExport } from '../../writes/jobs/export-file.ts';
 import { mayManageJob, maySeeJob } from '../../writes/jobs/job-access.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
-import { containsMasked, EXPORT_FILE } from '../../writes/jobs/works/export-tree.ts';
+import { containsMasked } from '../../writes/jobs/works/export-tree.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -37,9 +36,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
     'GET /api/jobs/file': async ({ principal, query: { id } }, reply) => {
       permitResults(deps, principal, id);
-      if (deps.jobs.view(id).fileBytes === null) throw refuse('NOT_FOUND');
-      const path = join(deps.jobs.folder(id), EXPORT_FILE);
-      const { size } = await stat(path);
+      const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
       const mayContain = deps.rules().hidesBelow(deps.jobs.view(id).path) && !deps.may(principal, 'reveal');
       if (mayContain && (await containsMasked(path, deps.rules().hides)))
         throw refuse('NO_RIGHT', { about: 'reveal' });

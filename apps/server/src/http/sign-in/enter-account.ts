@@ -15,7 +15,10 @@ export async function enterAccount(
   to: string,
 ): Promise<FastifyReply> {
   const person: Person = { id: `local:${name}`, name, groups: [] };
-  const isWelcome = () => accounts.find(name)?.since === since && deps.team?.current().signIn.local === true;
+  // Timers call this too, so a damaged file must end the session and not throw.
+  const isWelcome = () =>
+    accounts.usable().some((each) => each.name === name && each.since === since) &&
+    deps.team?.current().signIn.local === true;
   const entry = deps.secrets.open({
     principal: { who: person.id, rights: [], person, isWelcome },
     how: 'password',

@@ -47,12 +47,12 @@ export class AddedEnsembles {
 
   constructor(options: AddedEnsemblesOptions) {
     this.#options = options;
-    this.#file = new SharedList(join(options.dataDir, 'added-ensembles.json'), storedEnsemble);
+    this.#file = new SharedList(join(options.dataDir, 'added-ensembles.json'), storedEnsemble, false);
   }
 
   /** Opens all stored ensembles, without waiting for those that cannot be reached. */
   start(): void {
-    for (const each of this.#file.entries()) void this.#reopen(each);
+    for (const each of this.#file.usableEntries()) void this.#reopen(each);
   }
 
   close(): void {
@@ -60,7 +60,7 @@ export class AddedEnsembles {
   }
 
   has(name: string): boolean {
-    return this.#file.entries().some((each) => each.name === name);
+    return this.#file.usableEntries().some((each) => each.name === name);
   }
 
   /** Tests each server and adds the ensemble if at least one passes. Otherwise the result's `name` is null. */
@@ -70,7 +70,12 @@ export class AddedEnsembles {
     const { hosts } = await test(pinned);
     if (!hosts.some(({ steps }) => steps.every(({ ok }) => ok))) return { name: null, hosts };
     await this.#open(wanted, pinned);
-    await this.#file.change((entries) => [...entries.filter(({ name }) => name !== wanted.name), wanted]);
+    try {
+      await this.#file.change((entries) => [...entries.filter(({ name }) => name !== wanted.name), wanted]);
+    } catch (error) {
+      await this.#options.server.remove(wanted.name);
+      throw error;
+    }
     return { name: wanted.name, hosts };
   }
 
@@ -107,7 +112,7 @@ export class AddedEnsembles {
     const base = plain === '' || plain === 'local' ? 'ensemble' : plain;
     const taken = new Set([
       ...this.#options.server.ensembles.map(({ name }) => name),
-      ...this.#file.entries().map(({ name }) => name),
+      ...this.#file.usableEntries().map(({ name }) => name),
     ]);
     for (let number = 1; ; number += 1) {
       const name = number === 1 ? base : `${base}-${number}`;

@@ -15,6 +15,7 @@ import {
   type TxnListener,
 } from '@vivarium/observe';
 import { because, type EnsembleView, type Reason, type TimelineEvent } from '@vivarium/timeline';
+import { reportProblem } from '../../storage/files/data-file.ts';
 import type { AgedReplica, Replica } from '../../tree/replica.ts';
 
 /**
@@ -134,7 +135,7 @@ export class QuorumObserver {
    */
   async #open(options: TreeHistoryOptions): Promise<TreeHistory | null> {
     try {
-      return await TreeHistory.open(options);
+      return await TreeHistory.open({ ...options, onDamaged: (file) => reportProblem(file, 'damaged') });
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       const state = {

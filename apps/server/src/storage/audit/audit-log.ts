@@ -1,17 +1,21 @@
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import type { JobKind } from '@vivarium/contract';
 import type { JsonObject } from '../../base/json.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
 import { type Chained, chained, FIRST_HASH } from './chain-check.ts';
+import { ChainEndFile } from './chain-end.ts';
 import { KnownLabels } from './known-labels.ts';
 
 export { firstBrokenLine } from './chain-check.ts';
 
 /** Version of new records. Records of the first version have no version field. */
 export const AUDIT_VERSION = 2;
+/** Delay before the newest record is noted in `ChainEndFile`, ms. No write waits for that. */
+const NOTE_END_MS = 1_000;
 
 /**
  * A write that is about to be sent. It contains hashes instead of data, so that the log does not store
@@ -112,6 +116,11 @@ export class AuditLog {
     return this.#writer.path;
   }
 
+  /** Syncs the records so far. Returns the newest one on disk, which an intact log must contain. */
+  syncEnd(): Promise<Chained> {
+    return this.#writer.syncEnd();
+  }
+
   of(ensemble: string): AuditLog {
     return new AuditLog(this.#writer, this.labels, ensemble);
   }
@@ -198,6 +207,10 @@ class AuditWriter {
   #file: AppendFile | null = null;
   #last: string;
   #seq: number;
+  readonly #endFile: ChainEndFile;
+  /** The newest record that is known to be on disk. */
+  #end: Chained;
+  #endTimer: ReturnType<typeof setTimeout> | undefined;
   /**
    * Whether the next record is the first that this process writes. That record gets the flag `opens`. The flag tells
    * readers of the log that actions begun before it will never get an outcome record.
@@ -209,7 +222,15 @@ class AuditWriter {
   /** Promise chain that runs appends one at a time, because each line contains the hash of the previous line. */
   #turn: Promise<unknown> = Promise.resolve();
 
-  private constructor(path: string, month: string | null, end: Chained, wallMs: () => number) {
+  private constructor(
+    path: string,
+    month: string | null,
+    endFile: ChainEndFile,
+    end: Chained,
+    wallMs: () => number,
+  ) {
+    this.#endFile = endFile;
+    this.#end = end;
     this.path = path;
     this.#month = month;
     this.#last = end.hash;
@@ -222,7 +243,10 @@ class AuditWriter {
     const files = await auditFiles(path);
     const newest = files.at(-1);
     const month = newest === undefined ? null : monthOf(path, newest);
-    return new AuditWriter(path, month, await chainEnd(files), wallMs);
+    const endFile = new ChainEndFile(path);
+    const { end, isStored } = await endFile.compare(await chainEnd(files));
+    if (!isStored) await endFile.save({ seq: end.seq, hash: end.hash, file: basename(newest ?? path) });
+    return new AuditWriter(path, month, endFile, end, wallMs);
   }
 
   /** Calls the listener after each action that succeeded. Returns a function that unsubscribes. */
@@ -260,8 +284,30 @@ class AuditWriter {
     return this.#begun.has(seq);
   }
 
+  syncEnd(): Promise<Chained> {
+    clearTimeout(this.#endTimer);
+    const isDue = this.#endTimer !== undefined;
+    this.#endTimer = undefined;
+    return this.#inTurn(async () => {
+      const file = this.#file;
+      if (file === null || !isDue) return this.#end;
+      try {
+        await file.append('');
+        this.#end = { seq: this.#seq, hash: this.#last };
+      } catch {
+        // The next record reports why the log cannot be written.
+      }
+      const { seq, hash } = this.#end;
+      // Storing would recreate a deleted data folder, and so allow writes with an empty log.
+      if (existsSync(dirname(this.path))) void this.#endFile.save({ seq, hash, file: basename(file.path) });
+      return this.#end;
+    });
+  }
+
   async close(): Promise<void> {
     await this.#turn;
+    await this.syncEnd();
+    await this.#endFile.settled();
     await this.#file?.close();
   }
 
@@ -272,6 +318,7 @@ class AuditWriter {
       const lines = this.#chain(entries.map((entry) => ({ ...entry })));
       await file.append(lines.text);
       this.#move(lines);
+      this.#end = { seq: lines.seq, hash: lines.hash };
       this.#isFirst = false;
       for (const [at, entry] of entries.entries()) this.#begun.set(first + at, entry);
       return first;
@@ -319,6 +366,7 @@ class AuditWriter {
   #move({ seq, hash }: Chained): void {
     this.#seq = seq;
     this.#last = hash;
+    this.#endTimer ??= setTimeout(() => void this.syncEnd(), NOTE_END_MS).unref();
   }
 
   #inTurn<T>(act: () => Promise<T>): Promise<T> {

@@ -8,12 +8,13 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { type JsonObject, parseObject } from '../../base/json.ts';
+import { reportProblem } from '../files/data-file.ts';
 import { readBack, readOn } from '../files/whole-lines.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
 import { type Ending, findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
-import { ChainCheck } from './chain-check.ts';
+import { ChainCheck, type Chained } from './chain-check.ts';
 
 /** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
 const PART_BYTES = 33_554_432;
@@ -71,17 +72,23 @@ export async function searchAudit(
   return pageTo();
 }
 
-/** Checks the hash chain from the first line to the last, over all files. */
-export async function checkAudit(base: string): Promise<AuditCheck> {
-  const check = new ChainCheck();
+/** Checks the hash chain from the first line to the last, over all files. The chain must reach `end`. */
+export async function checkAudit(base: string, end?: Chained): Promise<AuditCheck> {
+  const check = new ChainCheck(end?.hash);
   let brokenIn: AuditCheck['brokenIn'];
   for (const file of await auditFiles(base)) {
     const before = check.lines;
     for await (const { bytes } of readOn(file)) check.addAll(bytes);
     if (check.firstBrokenLine === null || brokenIn !== undefined) continue;
+    reportProblem(file, 'damaged');
     brokenIn = { file: basename(file), line: check.firstBrokenLine - before };
   }
   const { lines, torn, firstBrokenLine, lastHash } = check;
+  if (firstBrokenLine === null && check.awaited !== null) {
+    const newest = (await auditFiles(base)).at(-1);
+    reportProblem(newest ?? base, newest === undefined ? 'missing' : 'cut');
+    return { lines, torn, firstBrokenLine: lines + 1, lastHash, isEndMissing: true };
+  }
   return { lines, torn, firstBrokenLine, lastHash, ...(brokenIn === undefined ? {} : { brokenIn }) };
 }
 

@@ -36,6 +36,12 @@ export class ChainCheck {
   lastHash = FIRST_HASH;
   /** Number of the first unparsable line after the last parsed record; null if there is no such line. */
   #tornLine: number | null = null;
+  /** Hash of a record that the log must contain; null once that record was seen. */
+  awaited: string | null;
+
+  constructor(awaited = FIRST_HASH) {
+    this.awaited = awaited === FIRST_HASH ? null : awaited;
+  }
 
   /** Verifies each line in `bytes`. The buffer must hold whole lines, but the last line feed may be missing. */
   addAll(bytes: Buffer): void {
@@ -59,8 +65,13 @@ export class ChainCheck {
     const { hash: own, ...body } = record;
     if (body.prev !== this.lastHash) this.firstBrokenLine ??= this.#tornLine ?? this.lines;
     if (hash('sha256', JSON.stringify(body)) !== own) this.firstBrokenLine ??= this.lines;
+    this.#advance(own);
+  }
+
+  #advance(own: string): void {
     this.#tornLine = null;
     this.lastHash = own;
+    if (own === this.awaited) this.awaited = null;
   }
 
   /** Fast path: verifies a record's hashes without parsing its JSON. On false, fall back to `add`. */
@@ -75,8 +86,7 @@ export class ChainCheck {
     line[closes] = comma;
     if (!isRight) return false;
     this.lines += 1;
-    this.#tornLine = null;
-    this.lastHash = own;
+    this.#advance(own);
     return true;
   }
 }

@@ -1,42 +1,61 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { resolve, sep } from 'node:path';
-import { StartError } from '@vivarium/host';
+import { basename, resolve, sep } from 'node:path';
+import { FILE_PROBLEM_TEXTS, type FileProblem, STORE_TEXTS } from '@vivarium/contract';
+import { refuse, StoredFileError } from '../../base/faults.ts';
 import { replaceFile } from './replace-file.ts';
+import { REWRITTEN, storeKindOf } from './store-kinds.ts';
 
-/** Why a file, or a part of it, cannot be used. `cut`: only its last line is incomplete. */
-export type ReadProblem = 'unreadable' | 'newer' | 'damaged' | 'cut';
+/** Why a file, or a part of it, cannot be used. `cut`: only its end is missing. */
+export type ReadProblem = FileProblem['problem'];
 
 export interface FileReport {
   readonly path: string;
   readonly problem: ReadProblem | 'unwritable';
+  /** Names the file, what is lost and what to do. */
   readonly message: string;
 }
 
 const listeners = new Set<(report: FileReport) => void>();
 
-/** Calls `listener` for each problem of a stored file below `folder`. Returns a function that unsubscribes. */
+/**
+ * Calls `listener` for the problems of stored files below `folder`: once for each file that cannot be read whole, and
+ * whenever writes to a file begin to fail. Returns a function that unsubscribes.
+ */
 export function onFileProblem(folder: string, listener: (report: FileReport) => void): () => void {
+  const reported = new Set<string>();
   const filtered = (report: FileReport): void => {
-    if (resolve(report.path).startsWith(resolve(folder) + sep)) listener(report);
+    const path = resolve(report.path);
+    const key = `${report.problem} ${path}`;
+    if (!path.startsWith(resolve(folder) + sep) || reported.has(key)) return;
+    if (report.problem !== 'unwritable') reported.add(key);
+    listener(report);
   };
   listeners.add(filtered);
   return () => listeners.delete(filtered);
 }
 
-/** Reports a problem to the listeners of the file's folder, and returns it as an error for the operator. */
-export function reportProblem(path: string, problem: FileReport['problem'], cause?: unknown): StartError {
-  const code = (cause as NodeJS.ErrnoException | undefined)?.code ?? cause;
-  const text = {
-    unreadable: `cannot be read (${code}). Check its owner and permissions, or move it away`,
-    newer: 'was written by a newer Vivarium, and this one cannot read it',
-    damaged: `is damaged. Restore it from a backup, or move it away. If Vivarium rewrites it, the damaged content is kept as ${asidePath(path)}`,
-    cut: 'ends in an incomplete line, which is ignored',
-    unwritable: `cannot be written (${code})`,
-  }[problem];
-  const message = `${path} ${text}`;
+/** Reports a problem to the listeners of the file's folder, and returns it as an error. */
+export function reportProblem(
+  path: string,
+  problem: FileReport['problem'],
+  cause?: unknown,
+): StoredFileError {
+  const message = `${path} ${describe(path, problem, cause)}`;
   for (const listener of listeners) listener({ path, problem, message });
-  return new StartError(message, { cause });
+  const refusal =
+    problem === 'newer' ? refuse('NEWER_FORMAT') : refuse('FILE_DAMAGED', { about: basename(path) });
+  return new StoredFileError(message, refusal, cause);
+}
+
+function describe(path: string, problem: FileReport['problem'], cause: unknown): string {
+  const why = cause === undefined ? '' : ` (${(cause as NodeJS.ErrnoException).code ?? cause})`;
+  if (problem === 'unwritable') return `cannot be written${why}`;
+  const { is, fix } = FILE_PROBLEM_TEXTS[problem];
+  const kind = storeKindOf(path);
+  const text = `${is}${why}. ${STORE_TEXTS[kind].lost} ${fix ?? STORE_TEXTS[kind].fix}`;
+  if (fix !== null || !REWRITTEN.includes(kind)) return text;
+  return `${text} When Vivarium rewrites it, the damaged content is kept as ${basename(asidePath(path))}.`;
 }
 
 /** Whether a stored format version is higher than the one that this release writes. */
@@ -58,7 +77,7 @@ export function asidePath(path: string): string {
 export abstract class DataFile {
   readonly path: string;
   #problem: ReadProblem | null = null;
-  #error: StartError | null = null;
+  #error: StoredFileError | null = null;
   #isFailing = false;
   #writing: Promise<unknown> = Promise.resolve();
 
@@ -81,12 +100,12 @@ export abstract class DataFile {
     this.#problem = problem;
   }
 
-  /** @throws StartError if the last read found a problem */
+  /** @throws StoredFileError if the last read found a problem */
   protected throwProblem(): void {
     if (this.#error !== null) throw this.#error;
   }
 
-  /** Returns null if the file does not exist. @throws StartError if it cannot be read */
+  /** Returns null if the file does not exist. @throws StoredFileError if it cannot be read */
   protected readText(): Promise<string | null> {
     return readFile(this.path, 'utf8').catch((error) => this.readFailed(error));
   }

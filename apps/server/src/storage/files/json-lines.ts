@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import type { Static, TSchema } from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { type JsonObject, parseObject } from '../../base/json.ts';
-import { DataFile, isNewer } from './data-file.ts';
+import { DataFile, isNewer, type ReadProblem } from './data-file.ts';
 import { makeFolder } from './make-folder.ts';
 
 export interface LinesFormat<Schema extends TSchema> {
@@ -11,6 +11,8 @@ export interface LinesFormat<Schema extends TSchema> {
   readonly version?: number;
   /** Name of the format in the header line. A file without that line is read as an older version. */
   readonly header?: string;
+  /** Whether a rewrite stores the number of lines in the header, so that a cut between two lines is noticed. */
+  readonly isCounted?: boolean;
   /** Schema of one line. */
   readonly schema: Schema;
   /** Converts a stored line before it is checked against the schema. */
@@ -34,8 +36,7 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   constructor(path: string, format: LinesFormat<Schema>) {
     super(path);
     this.#format = format;
-    const { header, version } = format;
-    this.#header = header === undefined ? '' : `${JSON.stringify({ format: header, version })}\n`;
+    this.#header = headerOf(format);
   }
 
   /** Size of the file without its newer lines, which no rewrite can remove. */
@@ -48,11 +49,18 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     return entriesOf(await this.#readLines());
   }
 
-  /** Appends entries without syncing them to disk. Returns false if they exceed `maxBytes`. */
+  /**
+   * Appends entries without syncing them to disk. Returns false if they exceed `maxBytes`. Damaged lines are set aside
+   * first; otherwise every start would report them again.
+   */
   append(entries: readonly Static<Schema>[]): Promise<boolean> {
     const lines = this.#encode(entries);
     return this.enqueue(async () => {
       if (this.#header !== '' && this.problem === 'newer') this.throwProblem();
+      if (this.problem === 'damaged' || this.problem === 'cut') {
+        const stored = await this.#readLines();
+        await this.#rewrite(stored, new Set(entriesOf(stored)), '');
+      }
       const header = this.#bytes === 0 ? this.#header : '';
       const text = (header || (this.#isLineOpen ? '\n' : '')) + lines;
       const bytes = this.#bytes + Buffer.byteLength(text);
@@ -92,14 +100,16 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     const staying = lines.filter((line) =>
       line.kind === 'valid' ? selected.has(line.entry) : line.kind === 'newer',
     );
-    const text = this.#header + textOf(staying) + added;
+    const count = staying.length + added.split('\n').length - 1;
+    const text = headerOf(this.#format, count) + textOf(staying) + added;
     await this.replaceText(text, textOf(lines.filter(({ kind }) => kind === 'damaged' || kind === 'cut')));
     this.#track(text, staying);
   }
 
   async #readLines(): Promise<Line<Static<Schema>>[]> {
     this.#isLineOpen = true;
-    const text = (await this.readText()) ?? '';
+    const stored = await this.readText();
+    const text = stored ?? '';
     const { header, version = Number.POSITIVE_INFINITY, schema, migrate } = this.#format;
     const texts = text.split('\n');
     const head = parseObject(texts[0] ?? '');
@@ -112,23 +122,35 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
       if (fits(schema, entry)) return [{ kind: 'valid', text, entry }];
       return [{ kind: at === texts.length - 1 ? 'cut' : 'damaged', text }];
     });
-    this.#track(text, lines);
+    const isShort = hasHeader && entriesOf(lines).length < Number(head.lines ?? 0);
+    const isEmptied = header !== undefined && stored === '';
+    this.#track(
+      text,
+      lines,
+      isShort && !isNewer(head.version, version) ? 'damaged' : isEmptied ? 'cut' : null,
+    );
     return lines;
   }
 
-  /** Records the state of the file after it was read or rewritten. */
-  #track(text: string, lines: readonly Line<unknown>[]): void {
+  /** Records the state of the file after it was read or rewritten. `found` is a problem that no line shows. */
+  #track(text: string, lines: readonly Line<unknown>[], found: ReadProblem | null = null): void {
     const newer = lines.filter(({ kind }) => kind === 'newer');
     this.#bytes = Math.max(0, Buffer.byteLength(text) - Buffer.byteLength(textOf(newer)));
     this.#isLineOpen = text !== '' && !text.endsWith('\n');
     const problems = ['damaged', 'cut', 'newer'] as const;
-    this.setProblem(problems.find((problem) => lines.some(({ kind }) => kind === problem)) ?? null);
+    this.setProblem(found ?? problems.find((problem) => lines.some(({ kind }) => kind === problem)) ?? null);
   }
 
   #encode(entries: readonly Static<Schema>[]): string {
     const v = this.#header === '' ? this.#format.version : undefined;
     return entries.map((entry) => `${JSON.stringify({ v, ...(entry as object) })}\n`).join('');
   }
+}
+
+/** Returns the header line of a file with `count` further lines; empty if the format has no header. */
+function headerOf({ header, version, isCounted }: LinesFormat<TSchema>, count?: number): string {
+  if (header === undefined) return '';
+  return `${JSON.stringify({ format: header, version, lines: isCounted ? count : undefined })}\n`;
 }
 
 function entriesOf<Entry>(lines: readonly Line<Entry>[]): Entry[] {

@@ -1,12 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { FILE_PROBLEM_TEXTS } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { auditFiles } from '../audit/audit-files.ts';
 import { AUDIT_VERSION, newestRecord } from '../audit/audit-log.ts';
 import { ENSEMBLES, ensembleFolder } from '../state/ensemble-state.ts';
 import { GuardFile } from '../state/guard-file.ts';
 import { ensembleFile } from '../state/known-ensembles.ts';
-import { isNewer, reportProblem } from './data-file.ts';
+import { isNewer } from './data-file.ts';
 
 /**
  * Refuses a data folder whose audit log, ensembles or guards were written by a newer release. Runs before anything in
@@ -27,8 +28,7 @@ export async function refuseNewer(dataDir: string): Promise<void> {
 }
 
 function refuse(path: string): never {
-  const { message } = reportProblem(path, 'newer');
   throw new StartError(
-    `${message}. Nothing was changed: start the newer one, or choose another folder with --data`,
+    `${path} ${FILE_PROBLEM_TEXTS.newer.is}. Nothing was changed: start the newer one, or choose another folder with --data`,
   );
 }

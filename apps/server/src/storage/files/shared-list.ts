@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
 import Type, { type Static, type TSchema } from 'typebox';
+import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from './json-file.ts';
 
 /** Minimum time between two reads of the file, ms. */
@@ -21,9 +22,10 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
   #entries: readonly Entry[] = [];
   #readAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(path: string, entry: Schema) {
+  /** @param isRequired if false, a damaged file counts as empty, and the next change sets it aside */
+  constructor(path: string, entry: Schema, isRequired = true) {
     const schema = Type.Unsafe<{ entries: readonly Entry[] }>(Type.Object({ entries: Type.Array(entry) }));
-    this.#file = new JsonFile(path, { version: 1, schema, indent: 1, isRequired: true });
+    this.#file = new JsonFile(path, { version: 1, schema, indent: 1, isRequired });
   }
 
   /** Returns the list, which may be up to a second out of date. @throws StartError if the file cannot be used */
@@ -34,6 +36,16 @@ export class SharedList<Schema extends TSchema, Entry = Static<Schema>> {
       this.#readAtMs = nowMs;
     }
     return this.#entries;
+  }
+
+  /** Like `entries`, but a file that cannot be used is only reported, and counts as empty. */
+  usableEntries(): readonly Entry[] {
+    try {
+      return this.entries();
+    } catch (error) {
+      if (error instanceof StoredFileError) return [];
+      throw error;
+    }
   }
 
   /** Calls `change` with the current list and stores the list that it returns. */

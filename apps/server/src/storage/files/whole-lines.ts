@@ -71,6 +71,18 @@ export async function* readBack(path: string, end?: number): AsyncGenerator<Piec
   }
 }
 
+/** Whether a file is empty or ends inside a line. False if it cannot be opened: its reader reports that. */
+export async function endsEarly(path: string): Promise<boolean> {
+  const file = await open(path, 'r').catch(() => null);
+  if (file === null) return false;
+  try {
+    const found = await file.stat();
+    return found.isFile() && (found.size === 0 || (await readAt(file, found.size - 1, 1))[0] !== NEWLINE);
+  } finally {
+    await file.close();
+  }
+}
+
 async function readAt(file: FileHandle, from: number, length: number): Promise<Buffer> {
   const buffer = Buffer.allocUnsafe(length);
   const { bytesRead } = await file.read(buffer, 0, length, from);

@@ -44,16 +44,18 @@ export class SafeMode {
   readonly #file: GuardFile;
   readonly #unlocks: Unlocks;
   #choice: GuardChoice;
+  #isFileDamaged: boolean;
 
   private constructor(options: SafeModeOptions, file: GuardFile, choice: GuardChoice) {
     this.#options = options;
     this.#file = file;
     this.#choice = choice;
+    this.#isFileDamaged = file.problem !== null;
     this.check = options.check ?? null;
     this.#unlocks = new Unlocks({
       isPersonal: () => options.rules?.().isPersonal === true,
       wallMs: options.wallMs,
-      onEnd: () => options.onChange(this.view),
+      onChange: () => options.onChange(this.view),
     });
     if (this.check !== null) this.check.onChange = () => options.onChange(this.view);
   }
@@ -97,6 +99,7 @@ export class SafeMode {
       mode: this.#mode,
       unlockedUntilMs: unlock?.untilMs ?? null,
       prefixes: [...this.#prefixes],
+      ...(this.#isFileDamaged ? { isFileDamaged: true } : {}),
       ...(doubt === null ? {} : { doubt }),
       ...(rules === undefined || rules.tag === null ? {} : { tag: rules.tag }),
       ...(rules?.isPersonal === true
@@ -145,6 +148,7 @@ export class SafeMode {
     const least = this.#least;
     if (strictest([mode, least]) !== mode) throw refuse('SET_AT_START', { about: `--safe-mode ${least}` });
     this.#choice = { ...this.#choice, mode };
+    this.#isFileDamaged = false;
     this.#unlocks.endAll();
     await this.#changed();
   }

@@ -1,8 +1,9 @@
 import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UNDO_BYTES_MAX, UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
+import { endsEarly } from '../../storage/files/whole-lines.ts';
 import { type Inverse, inverse } from './inverse.ts';
 import { UndoLedger } from './undo-ledger.ts';
 
@@ -13,9 +14,11 @@ const STORE_BYTES_MAX = 268_435_456;
  * paths and ACLs need space too.
  */
 const BYTES_MAX = 2 * UNDO_BYTES_MAX;
+/** Number of the newest files whose end is checked at the start. Older ones are checked when they are used. */
+const CHECKED_AT_START = 500;
 const FILE = /^([a-z0-9-]{1,40})\.jsonl$/;
 /** Version 1 files differ only in having no header line. */
-const FORMAT = { header: 'vivarium-undo', version: 2, schema: inverse, maxBytes: BYTES_MAX };
+const FORMAT = { header: 'vivarium-undo', version: 2, schema: inverse, maxBytes: BYTES_MAX, isCounted: true };
 type UndoFile = JsonLines<typeof inverse>;
 
 /** Stores undo steps on disk, keyed by job id or, for a single write, by `w` plus its audit sequence number. */
@@ -25,6 +28,8 @@ export class UndoStore {
   readonly #missing: (id: string) => FaultError;
   /** File size in bytes for each undo id, oldest first. */
   readonly #sizes: Map<string, number>;
+  /** Jobs that were interrupted while they appended steps. Only their files may end inside a line. */
+  readonly #interrupted = new Set<string>();
   #bytes = 0;
 
   private constructor(
@@ -55,7 +60,13 @@ export class UndoStore {
       found.push({ id, bytes: size, atMs: mtimeMs });
     }
     found.sort((a, b) => a.atMs - b.atMs);
-    return new UndoStore(dir, new Map(found.map(({ id, bytes }) => [id, bytes])), wallMs, missing);
+    const store = new UndoStore(dir, new Map(found.map(({ id, bytes }) => [id, bytes])), wallMs, missing);
+    for (const { id } of found.slice(-CHECKED_AT_START)) {
+      const file = store.#file(id);
+      // Reading reports the problem.
+      if (await endsEarly(file.path)) await file.read().catch(() => null);
+    }
+    return store;
   }
 
   has(id: string): boolean {
@@ -82,7 +93,7 @@ export class UndoStore {
     const earlier = this.has(id) ? await file.read() : [];
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
     // A rewrite would remove the damaged lines, and the remaining steps would then look complete.
-    if (file.problem === 'damaged') return new UndoLedger(null);
+    if (this.#hasLostSteps(id, file)) return new UndoLedger(null);
     // Remove a line that a crash left incomplete. Its write was never sent.
     if (file.problem === 'cut') await file.replace(earlier);
     return new UndoLedger({
@@ -105,6 +116,10 @@ export class UndoStore {
     return this.offer(id, steps.length);
   }
 
+  #hasLostSteps(id: string, { problem }: UndoFile): boolean {
+    return problem === 'damaged' || (problem === 'cut' && !this.#interrupted.has(id));
+  }
+
   #setSize(id: string, bytes: number): void {
     this.#bytes += bytes - (this.#sizes.get(id) ?? 0);
     this.#sizes.set(id, bytes);
@@ -119,29 +134,31 @@ export class UndoStore {
   }
 
   /**
-   * Describes the undo that is available for a job or write; null if no undo steps can be read, for example after a
+   * Describes the undo that is available for an interrupted job; null if no undo steps can be read, for example after a
    * crash before the first one was stored.
    */
   async offerOf(id: string): Promise<UndoOffer | null> {
     if (!this.has(id)) return null;
+    this.#interrupted.add(id);
     try {
       return this.offer(id, (await this.read(id)).length);
     } catch (error) {
-      if (error instanceof FaultError) return null;
+      if (error instanceof FaultError || error instanceof StoredFileError) return null;
       throw error;
     }
   }
 
   /**
    * Returns the writes that undo a job or a single write, in the order in which to send them.
-   * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT
+   * @throws NOT_UNDOABLE, OTHER_ENSEMBLE, NEWER_FORMAT, FILE_DAMAGED
    */
   async read(id: string): Promise<Inverse[]> {
     if (!this.#sizes.has(id)) throw this.#missing(id);
     const file = this.#file(id);
     const steps = await file.read();
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
-    if (file.problem === 'damaged' || steps.length === 0) throw refuse('NOT_UNDOABLE');
+    if (this.#hasLostSteps(id, file)) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
+    if (steps.length === 0) throw refuse('NOT_UNDOABLE');
     // A retried write stores its undo step twice, so drop duplicates.
     return [...new Map(steps.reverse().map((step) => [JSON.stringify(step), step])).values()];
   }
@@ -150,6 +167,7 @@ export class UndoStore {
   async forget(id: string): Promise<void> {
     this.#bytes -= this.#sizes.get(id) ?? 0;
     this.#sizes.delete(id);
+    this.#interrupted.delete(id);
     await rm(this.#file(id).path, { force: true });
   }
 

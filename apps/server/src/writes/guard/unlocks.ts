@@ -1,6 +1,9 @@
 import { UNLOCKED_MS } from '@vivarium/contract';
 import { idOf, type Principal } from '../../base/principal.ts';
 
+/** Interval at which running unlocks are compared with the clocks, and the difference that is ignored, ms. */
+const CHECK_MS = 1_000;
+
 /** The user behind a request; undefined if Vivarium itself is acting. */
 export type Asker = Pick<Principal, 'who' | 'person'> | undefined;
 
@@ -10,19 +13,28 @@ export interface Unlock {
   readonly ticket: string;
 }
 
+interface Running {
+  unlock: Unlock;
+  /** End by the monotonic clock. */
+  readonly untilAtMs: number;
+  readonly timer: ReturnType<typeof setInterval>;
+}
+
 export interface UnlocksOptions {
   /** Whether unlocking writes applies only to the user who unlocked them. If false, it applies to all users. */
   readonly isPersonal: () => boolean;
   readonly wallMs: () => number;
-  /** Called when an unlock expires. */
-  readonly onEnd: () => void;
+  /** Called when an unlock expires, or when its end has moved because the clock was set back. */
+  readonly onChange: () => void;
 }
 
-/** Tracks who has temporarily unlocked writes to a write-locked ensemble, and until when. */
+/**
+ * Tracks who has temporarily unlocked writes to a write-locked ensemble, and until when. An unlock ends by whichever
+ * clock is first: the wall clock may be set back, and the monotonic clock stands still while the machine sleeps.
+ */
 export class Unlocks {
   readonly #options: UnlocksOptions;
-  readonly #byId = new Map<string, Unlock>();
-  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
+  readonly #byId = new Map<string, Running>();
 
   constructor(options: UnlocksOptions) {
     this.#options = options;
@@ -30,20 +42,25 @@ export class Unlocks {
 
   of(asker: Asker): Unlock | null {
     const found = this.#byId.get(this.#keyOf(asker));
-    return found !== undefined && this.#options.wallMs() < found.untilMs ? found : null;
+    return found === undefined ? null : this.#current(found);
   }
 
   /** Unlocks for 15 minutes from now. */
   begin(asker: Asker, reason: string, ticket: string): void {
     this.end(asker);
     const key = this.#keyOf(asker);
-    this.#byId.set(key, { untilMs: this.#options.wallMs() + UNLOCKED_MS, reason, ticket });
-    const timer = setTimeout(() => {
-      this.#forget(key);
-      this.#options.onEnd();
-    }, UNLOCKED_MS);
-    timer.unref();
-    this.#timers.set(key, timer);
+    const running: Running = {
+      unlock: { untilMs: this.#options.wallMs() + UNLOCKED_MS, reason, ticket },
+      untilAtMs: performance.now() + UNLOCKED_MS,
+      timer: setInterval(() => {
+        const unlock = this.#current(running);
+        if (unlock === running.unlock) return;
+        if (unlock === null) this.#forget(key);
+        else running.unlock = unlock;
+        this.#options.onChange();
+      }, CHECK_MS).unref(),
+    };
+    this.#byId.set(key, running);
   }
 
   end(asker: Asker): void {
@@ -54,13 +71,20 @@ export class Unlocks {
     for (const key of [...this.#byId.keys()]) this.#forget(key);
   }
 
+  /** Returns the unlock with its end by today's wall clock; null if it has ended. */
+  #current({ unlock, untilAtMs }: Running): Unlock | null {
+    const nowMs = this.#options.wallMs();
+    const untilMs = Math.round(nowMs + untilAtMs - performance.now());
+    if (nowMs >= Math.min(untilMs, unlock.untilMs)) return null;
+    return unlock.untilMs - untilMs > CHECK_MS ? { ...unlock, untilMs } : unlock;
+  }
+
   #keyOf(asker: Asker): string {
     return asker === undefined || !this.#options.isPersonal() ? '' : idOf(asker);
   }
 
   #forget(key: string): void {
-    clearTimeout(this.#timers.get(key));
-    this.#timers.delete(key);
+    clearInterval(this.#byId.get(key)?.timer);
     this.#byId.delete(key);
   }
 }

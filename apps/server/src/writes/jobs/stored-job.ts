@@ -1,11 +1,14 @@
 import { join } from 'node:path';
 import { type JobItem, type JobView, jobItem, jobView } from '@vivarium/contract';
 import Type, { type TSchema } from 'typebox';
-import { faultOf } from '../../base/faults.ts';
+import { asFaultError, faultOf } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import type { JsonObject } from '../../base/json.ts';
+import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
+import { endsEarly } from '../../storage/files/whole-lines.ts';
+import { wholeExport } from './export-file.ts';
 import type { Job, JobSpec } from './job.ts';
 
 /** A job as it is stored on disk, so that it survives a server restart. */
@@ -65,11 +68,23 @@ export async function writeStoredJob(dir: string, job: Job): Promise<void> {
   await jobFile(dir).write({ view: job.view, spec: job.spec });
 }
 
-/** Reads the job stored in `dir`; null if none can be read, or if this release does not know the job's kind. */
-export function readStoredJob(dir: string): Promise<StoredJob | null> {
-  return jobFile(dir)
+/**
+ * Reads the job stored in `dir`, and checks its files. Returns null if none can be read, or if this release does not
+ * know the job's kind.
+ */
+export async function readStoredJob(dir: string): Promise<StoredJob | null> {
+  const stored = await jobFile(dir)
     .read()
     .catch(() => null);
+  if (stored === null) return null;
+  const { view } = stored;
+  const { path } = itemsFile(dir);
+  if (view.endedAtMs !== null && view.items > 0 && (await endsEarly(path))) reportProblem(path, 'cut');
+  if (view.fileBytes === null) return stored;
+  return wholeExport(dir, view).then(
+    () => stored,
+    (error) => ({ ...stored, view: { ...view, fileBytes: null, fault: asFaultError(error).fault } }),
+  );
 }
 
 /** Reads the results of a job, without damaged lines. */

@@ -6,9 +6,10 @@ import { UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
 import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { makeFolder } from '../../storage/files/make-folder.ts';
-import { readOn } from '../../storage/files/whole-lines.ts';
+import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
-import { headOf, type UploadHead, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
+import { checkedHead } from '../transfer/stored-upload.ts';
+import { type UploadHead, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import { newId } from './job-runner.ts';
 
 const UPLOADS_KEPT = 20;
@@ -38,6 +39,8 @@ export class Uploads {
     // Remove partial files that were left because the server was killed while receiving or converting an upload.
     const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl'));
     await Promise.all(names.map((name) => rm(join(dir, name), { force: true })));
+    for (const name of await readdir(dir))
+      if (await endsEarly(join(dir, name))) await checkedHead(join(dir, name)).catch(() => null);
     return new Uploads(dir, wallMs, missing);
   }
 
@@ -68,18 +71,14 @@ export class Uploads {
    * Returns the header line of an uploaded file.
    *
    * @throws OTHER_ENSEMBLE if the upload belongs to another ensemble; BAD_UPLOAD if it is missing or invalid;
-   * NEWER_FORMAT
+   * NEWER_FORMAT, FILE_DAMAGED
    */
   async head(id: string): Promise<UploadHead> {
     if (!ID.test(id)) throw refuse('BAD_UPLOAD');
     const path = this.#path(id);
     if (!existsSync(path)) throw this.#missing(id);
-    for await (const { bytes } of readOn(path)) {
-      const head = headOf(path, bytes.toString('utf8', 0, bytes.indexOf('\n') + 1));
-      // Convert a file that has no header line: the first release stored uploads unconverted.
-      return head ?? (await this.#convert(id, path));
-    }
-    throw refuse('BAD_UPLOAD');
+    // Convert a file that has no header line: the first release stored uploads unconverted.
+    return (await checkedHead(path)) ?? (await this.#convert(id, path));
   }
 
   /** Returns the nodes of an upload in chunks, parents first, and the entries that could not be read. */

@@ -159,15 +159,13 @@ function lineOf(value: object): string {
 
 /**
  * Parses the first line of the stored upload at `path`; null if the upload is not converted yet.
- * @throws NEWER_FORMAT, BAD_UPLOAD
+ * @throws NEWER_FORMAT, FILE_DAMAGED
  */
 export function headOf(path: string, line: string): UploadHead | null {
   const head = parseObject(line);
   if (head !== null && head.format !== 'vivarium-upload') return null;
   if (fits(uploadHead, head)) return head;
-  const problem = isNewer(head?.version, VERSION) ? 'newer' : 'damaged';
-  reportProblem(path, problem);
-  throw refuse(problem === 'newer' ? 'NEWER_FORMAT' : 'BAD_UPLOAD');
+  throw reportProblem(path, isNewer(head?.version, VERSION) ? 'newer' : 'damaged').refusal;
 }
 
 /** Parses a line after the header of a converted upload, which `convertUpload` has already checked. */

@@ -1,8 +1,9 @@
-import { readdir, readFile, stat } from 'node:fs/promises';
+import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Me } from '@vivarium/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Accounts } from '../../../src/auth/login/accounts.ts';
+import { API_TOKEN_BEGIN } from '../../../src/auth/secrets.ts';
 import { type Sent, send } from '../../send.ts';
 import { startTeamServer, type TeamServer } from '../../team.ts';
 
@@ -66,4 +67,18 @@ describe('local accounts', () => {
     await new Promise((resolve) => setTimeout(resolve, 1_000));
     expect((await me(second)).status).toBe(401);
   });
+});
+
+it('ends sessions and names the file in refusals once the files of the logins are damaged', async () => {
+  await accounts.setPassword('ada', PASSWORD);
+  // The server reads the file again after a second, and the wrong password would count as an attempt.
+  await new Promise((resolve) => setTimeout(resolve, 1_000));
+  const headers = pageOf(await signIn('ada', PASSWORD));
+  expect((await me(headers)).status).toBe(200);
+  for (const name of ['accounts.json', 'api-tokens.json']) await writeFile(join(page.dataDir, name), '');
+  await vi.waitFor(async () => expect((await me(headers)).status).toBe(401), 30_000);
+  const refused = await signIn('ada', PASSWORD);
+  expect([refused.status, refused.text]).toEqual([409, expect.stringContaining('accounts.json')]);
+  const token = await me({ authorization: `Bearer ${API_TOKEN_BEGIN}${'a'.repeat(43)}` });
+  expect(token.json()).toMatchObject({ code: 'FILE_DAMAGED', about: 'api-tokens.json' });
 });

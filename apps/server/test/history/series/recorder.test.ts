@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { SERIES } from '../../../src/history/series/member-sample.ts';
 import { dropUnused, Recorder } from '../../../src/history/series/recorder.ts';
+import { onFileProblem } from '../../../src/storage/files/data-file.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -123,6 +124,7 @@ describe('Recorder', () => {
     await record(START_MS + MINUTE_MS, 10_000);
     await recorder.close();
     await damage(join(dir, 'zk-1.ring'));
+    onTestFinished(onFileProblem(dir, ({ message }) => logged.push(message)));
     recorder = openRecorder();
     await record(nowMs + MINUTE_MS, 10_000);
     expect(logged).toEqual([expect.stringContaining('zk-1.ring.unreadable')]);

@@ -122,14 +122,18 @@ describe('monthly files of the audit log', () => {
     await log.end([[last, 'ok']]);
     await log.begin([entry('/january')]);
     await log.close();
-    expect((await readdir(dir)).sort()).toEqual(['audit-2026-12.jsonl', 'audit-2027-01.jsonl']);
+    expect((await readdir(dir)).sort()).toEqual([
+      'audit-2026-12.jsonl',
+      'audit-2027-01.jsonl',
+      'chain-end.json',
+    ]);
     expect(await checkAudit(path)).toMatchObject({ lines: 3, firstBrokenLine: null });
   });
 
   it('stay in order when the clock is set back', async () => {
     await write(JANUARY, '/a');
     expect(await write(DECEMBER, '/b')).toEqual([2]);
-    expect(await readdir(dir)).toEqual(['audit-2027-01.jsonl']);
+    expect((await readdir(dir)).sort()).toEqual(['audit-2027-01.jsonl', 'chain-end.json']);
     expect((await checkAudit(path)).firstBrokenLine).toBeNull();
   });
 
@@ -143,4 +147,39 @@ describe('monthly files of the audit log', () => {
     await rm(december);
     expect((await checkAudit(path)).firstBrokenLine).toBe(1);
   });
+});
+
+describe.each([
+  ['emptied', () => writeFile(december, '')],
+  ['deleted', () => rm(december)],
+  ['cut between two lines', async () => writeFile(december, (await auditText(dir)).replace(/[^\n]*\n$/, ''))],
+  ['cut inside a line', async () => writeFile(december, (await auditText(dir)).slice(0, -20))],
+])('an audit log that was %s', (_, damage) => {
+  const check = async (log: AuditLog) => checkAudit(path, await log.syncEnd());
+
+  it('fails its check while the server runs, and after a restart', async () => {
+    const log = await AuditLog.open(path, () => DECEMBER);
+    await log.begin([entry('/a'), entry('/b')]);
+    await damage();
+    expect(await check(log)).toMatchObject({ firstBrokenLine: expect.any(Number), isEndMissing: true });
+    await log.close();
+    const again = await AuditLog.open(path, () => DECEMBER);
+    expect(await check(again)).toMatchObject({ firstBrokenLine: expect.any(Number), isEndMissing: true });
+    await again.close();
+  });
+
+  it('still fails after new records, which do not reuse the lost numbers', async () => {
+    await write(DECEMBER, '/a', '/b');
+    await damage();
+    expect(await write(DECEMBER, '/c')).toEqual([3]);
+    expect((await checkAudit(path)).firstBrokenLine).not.toBeNull();
+  });
+});
+
+it('notices the loss of a released audit log that it has only read', async () => {
+  await writeFile(path, releasedLines([{ kind: 'write', path: '/old' }]).text);
+  await write(DECEMBER);
+  await writeFile(path, '');
+  await write(DECEMBER, '/new');
+  expect((await checkAudit(path)).firstBrokenLine).toBe(1);
 });

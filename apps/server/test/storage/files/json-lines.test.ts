@@ -31,19 +31,26 @@ describe('JsonLines', () => {
   it('reads an empty file, older lines and a missing header without a report', async () => {
     const { path, problems } = await storedFolder();
     await writeFile(path, '');
-    expect(await new JsonLines(path, WITH_HEADER).read()).toEqual([]);
+    expect(await new JsonLines(path, FORMAT).read()).toEqual([]);
     await writeFile(path, '{"v":1,"count":1}\n\n{"n":2}');
     const file = new JsonLines(path, { ...WITH_HEADER, migrate: (line) => ({ n: line.count, ...line }) });
     expect([await numbers(file), problems]).toEqual([[1, 2], []]);
   });
 
-  it('skips a cut last line, and appends on a new line', async () => {
+  it('reports an empty file if its format has a header', async () => {
+    const { path, problems } = await storedFolder();
+    await writeFile(path, '');
+    expect([await new JsonLines(path, WITH_HEADER).read(), problems]).toEqual([[], ['cut']]);
+  });
+
+  it('skips a cut last line, and sets it aside before it appends', async () => {
     const { path, problems } = await storedFolder();
     await writeFile(path, '{"v":2,"n":1}\n{"v":2,"n');
     const file = new JsonLines(path, FORMAT);
     expect([await numbers(file), problems]).toEqual([[1], ['cut']]);
     await file.append([{ n: 2 }]);
-    expect(await readFile(path, 'utf8')).toBe('{"v":2,"n":1}\n{"v":2,"n\n{"v":2,"n":2}\n');
+    expect(await readFile(path, 'utf8')).toBe('{"v":2,"n":1}\n{"v":2,"n":2}\n');
+    expect(await readFile(`${path}.unreadable`, 'utf8')).toBe('{"v":2,"n\n');
   });
 
   it('keeps newer lines and unknown fields when it compacts, and sets damaged lines aside', async () => {

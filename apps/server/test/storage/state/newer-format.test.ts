@@ -73,7 +73,7 @@ it('refuses an undo record of a newer format and keeps its file', async () => {
 
 it.each([
   ['NEWER_FORMAT', '{"format":"vivarium-upload","version":99}\n{"path":"/a"}\n'],
-  ['BAD_UPLOAD', '{"format":"vivarium-upload","vers\n{"path":"/a"}\n'],
+  ['FILE_DAMAGED', '{"format":"vivarium-upload","vers\n{"path":"/a"}\n'],
 ])('refuses an upload with %s if its header is newer or damaged, and keeps its file', async (code, text) => {
   const file = await write('uploads/u1.jsonl', text);
   const uploads = await Uploads.open(join(dataDir, 'uploads'), () => 0);

@@ -1,4 +1,4 @@
-import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UNDO_BYTES_MAX } from '@vivarium/contract';
@@ -57,11 +57,31 @@ describe('stored inverses of a job', () => {
     expect(await paths(store, 'job')).toEqual(['/c', '/b', '/a']);
   });
 
-  it('are read without a line that a crash cut off', async () => {
+  it('are read without a line that a crash cut off in an interrupted job', async () => {
     const store = await open();
-    await store.keep('w1', [taken('/a')]);
-    await appendFile(join(dir, 'w1.jsonl'), '{"op":"del');
-    expect(await paths(await open(), 'w1')).toEqual(['/a']);
+    await store.keep('job', [taken('/a')]);
+    await appendFile(join(dir, 'job.jsonl'), '{"op":"del');
+    const after = await open();
+    expect(await after.offerOf('job')).toMatchObject({ writes: 1 });
+    expect(await paths(after, 'job')).toEqual(['/a']);
+  });
+
+  it.each([
+    ['inside a line', (text: string) => text.slice(0, -9)],
+    ['between two lines', (text: string) => text.replace(/[^\n]*\n$/, '')],
+    ['to nothing', () => ''],
+    ['and has no count, as released', (text: string) => text.replace(',"lines":3', '').slice(0, -9)],
+  ])('are refused if the file of an ended job was cut %s, also after the job is resumed', async (_, cut) => {
+    await (await open()).keep('job', [taken('/a'), taken('/b'), taken('/c')]);
+    const file = join(dir, 'job.jsonl');
+    await writeFile(file, cut(await readFile(file, 'utf8')));
+    const store = await open();
+    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
+    const ledger = await store.begin('job');
+    await ledger.plan([taken('/d')]);
+    ledger.did(taken('/d'));
+    expect(await ledger.close()).toBeNull();
+    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
   });
 
   it.each(['', '{"format":"vivarium-un', '{"format":"vivarium-undo","version":2}\n{"op":"del'])(
@@ -85,7 +105,7 @@ describe('stored inverses of a job', () => {
     await ledger.plan([taken('/d')]);
     ledger.did(taken('/d'));
     expect(await ledger.close()).toBeNull();
-    await expect(store.read('job')).rejects.toThrow('NOT_UNDOABLE');
+    await expect(store.read('job')).rejects.toThrow('FILE_DAMAGED');
   });
 
   it('are deleted if no write happened, or if they are too large', async () => {

@@ -43,16 +43,18 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
 function CheckDialog({ check, onClose }: { readonly check: AuditCheck; readonly onClose: () => void }) {
   const t = useTranslate();
   const at = useAuditTexts();
-  const { lines, torn, firstBrokenLine, brokenIn, lastHash } = check;
+  const { lines, torn, firstBrokenLine, brokenIn, isEndMissing, lastHash } = check;
   const isBroken = firstBrokenLine !== null;
   return (
     <Dialog title={at('check')} danger={isBroken} onClose={onClose}>
       <p data-testid="chain" data-broken={isBroken}>
-        {isBroken
-          ? at('broken', { line: brokenIn?.line ?? firstBrokenLine, file: brokenIn?.file ?? 'audit.jsonl' })
-          : at('checked', { lines })}
+        {isEndMissing
+          ? at('endMissing', { lines })
+          : isBroken
+            ? at('broken', { line: brokenIn?.line ?? firstBrokenLine, file: brokenIn?.file ?? 'audit.jsonl' })
+            : at('checked', { lines })}
       </p>
-      {torn === 0 ? null : <p className={dialogCss.note}>{at('torn', { n: torn })}</p>}
+      {torn === 0 || isBroken ? null : <p className={dialogCss.note}>{at('torn', { n: torn })}</p>}
       <p className={`mono ${dialogCss.op}`}>{lastHash}</p>
       <div className={dialogCss.actions}>
         <Button onClick={onClose} autoFocus>

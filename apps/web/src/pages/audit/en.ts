@@ -38,6 +38,8 @@ export const en = {
   checked: ({ lines }) => `The log is intact: ${lines} lines verified.`,
   torn: ({ n }) =>
     `${many(n, 'log line was', 'log lines were')} cut short by a crash. Nothing else is damaged.`,
+  endMissing: ({ lines }) =>
+    `The newest records are missing: the log was cut, emptied or deleted. It has ${many(lines, 'line', 'lines')} left. Restore it from a backup.`,
   broken: ({ line, file }) => `Line ${line} of ${file} was changed, or lines before it are missing.`,
   export: 'Export',
   exporting: 'Exporting…',

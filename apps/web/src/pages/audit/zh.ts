@@ -36,6 +36,7 @@ export const zh: Record<keyof typeof en, Message> = {
   checking: '正在校验…',
   checked: ({ lines }) => `日志完整，已校验 ${lines} 行。`,
   torn: ({ n }) => `有 ${n} 行因崩溃而残缺，其他内容不受影响。`,
+  endMissing: ({ lines }) => `最新的记录已丢失：日志被截断、清空或删除，现在只剩 ${lines} 行。请从备份恢复。`,
   broken: ({ line, file }) => `${file} 的第 ${line} 行被改动，或它之前有行丢失。`,
   export: '导出',
   exporting: '正在导出…',

@@ -11,6 +11,8 @@ export const en = {
   'says.open': 'Writes are sent without asking for confirmation.',
   'says.review': 'You see the exact operation and confirm it before each write.',
   'says.locked': 'No writes. To unlock for 15 minutes, type the connection’s name.',
+  fileDamaged:
+    'Locked because guard.json in the data folder was damaged. The protected paths in it are lost: unlock, add them again, and choose a safe mode.',
   'button.writes': 'Writes: ',
   'button.open': 'direct',
   'button.review': 'confirm first',

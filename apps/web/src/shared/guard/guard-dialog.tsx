@@ -41,6 +41,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
         />
       </div>
       <p className={css.says}>{t(`says.${mode}`)}</p>
+      {guard.isFileDamaged ? <p className={css.says}>{t('fileDamaged')}</p> : null}
       {isLocked && guard.unlock !== undefined ? (
         <div className={css.row}>
           <Button

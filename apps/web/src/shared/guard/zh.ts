@@ -11,6 +11,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'says.open': '写入直接发送，无须确认。',
   'says.review': '每次写入前，先显示具体操作，由你确认。',
   'says.locked': '禁止写入。输入连接名称可解锁 15 分钟。',
+  fileDamaged:
+    '数据目录中的 guard.json 已损坏，因此写入被锁定，其中的受保护路径也已丢失。请先解锁，重新添加这些路径，再选择安全模式。',
   'button.writes': '模式：',
   'button.open': '直接写入',
   'button.review': '写前确认',

@@ -163,6 +163,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '这属于另一个集群：{about}。没有写入任何内容。',
     next: '请为那个集群启动 Vivarium，并在那里操作。',
   },
+  FILE_DAMAGED: {
+    meaning: 'Vivarium 数据目录中的文件 {about} 已损坏或无法读取，因此不会被使用。',
+    next: '请从备份恢复该文件。其他处理办法见数据目录中的 vivarium.log。',
+  },
   NEWER_FORMAT: {
     meaning: '这是由更新版本的 Vivarium 写入的，当前版本无法读取。没有更改任何内容。',
     next: '请使用更新版本的 Vivarium。',

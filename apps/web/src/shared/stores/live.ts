@@ -5,6 +5,7 @@ import type {
   EventView,
   FailoverSummary,
   Fault,
+  FileProblem,
   GuardView,
   JobView,
   MemberView,
@@ -35,6 +36,7 @@ export interface Live {
   /** Oldest first. */
   readonly jobs: readonly JobView[];
   readonly guard: GuardView | null;
+  readonly fileProblems: readonly FileProblem[];
 }
 
 const BEFORE_FIRST: Live = {
@@ -46,6 +48,7 @@ const BEFORE_FIRST: Live = {
   txnBuckets: [],
   jobs: [],
   guard: null,
+  fileProblems: [],
 };
 
 /**
@@ -86,6 +89,7 @@ export function foldMessage(state: Live, message: ServerMessage, nowMs: number):
       txnBuckets: message.strata,
       jobs: message.jobs,
       guard: message.guard,
+      fileProblems: message.fileProblems ?? [],
     };
   }
   return message.changes.reduce(foldChange, heard);
@@ -114,6 +118,8 @@ function foldChange(state: Live, change: Change): Live {
       return { ...state, jobs: withJob(state.jobs, change.job) };
     case 'guard':
       return { ...state, guard: change.guard };
+    case 'fileProblems':
+      return { ...state, fileProblems: change.fileProblems };
     case 'failover':
       return { ...state, ensemble: withFailover(state.ensemble, change.failover) };
     default:

@@ -11,6 +11,7 @@ const live = (facts: Partial<Live>): Live => ({
   events: [],
   txnBuckets: [],
   jobs: [],
+  fileProblems: [],
   guard: null,
   ...facts,
 });

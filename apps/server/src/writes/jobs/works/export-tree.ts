@@ -16,13 +16,12 @@ import type { NodeKind } from '../../../tree/node-kind.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
 import { aclText, dataField } from '../../transfer/node-line.ts';
+import { EXPORT_FILE } from '../export-file.ts';
 import type { Job } from '../job.ts';
 import { readSubtree, type Walked } from '../read-subtree.ts';
 import { base64 } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 
-/** The name of the file that an export leaves in its job's folder. */
-export const EXPORT_FILE = 'export.jsonl';
 const MISSED_MAX = 10_000;
 
 type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode | ExportTail;
