@@ -48,6 +48,11 @@ describe('the YAML examples of the manual', () => {
       await expect(readTeamFile(teamFile(block)), block).resolves.toBeDefined();
   });
 
+  it('let the editors of the example write in the ensemble tagged PROD', async () => {
+    const { ensembles } = await readTeamFile(teamFile(example('team.md', 'role: viewer')));
+    expect(ensembles[0]).toMatchObject({ name: 'prod', tag: 'PROD', writes: { mode: 'review' } });
+  });
+
   it('include a valid list of alert rules', async () => {
     const rules = example('operations.md', '[{ when:');
     const { alerts } = await readTeamFile(

@@ -1,6 +1,7 @@
 import type { DemoActorId, ScenarioId } from './demo.ts';
 import type { EnsembleState } from './ensembles.ts';
 import type { RecipeKind } from './recipes.ts';
+import type { Right, Role } from './right.ts';
 import type { CreateKind } from './write.ts';
 
 // Numbers shared by server and page. They are separate from the schemas so that the page does not load the
@@ -159,6 +160,22 @@ export const IMPORT_NOTES = [
 export const UPLOAD_TYPE = 'application/x-ndjson';
 /** Maximum number of watches listed in one response. */
 export const WATCH_ROWS_MAX = 2_000;
+/** The lowest role that grants each right. */
+export const LOWEST_ROLE: Readonly<Record<Right, Role>> = {
+  view: 'viewer',
+  export: 'editor',
+  edit: 'editor',
+  operate: 'operator',
+  maintain: 'operator',
+  inspect: 'operator',
+  unlock: 'operator',
+  reveal: 'admin',
+  audit: 'admin',
+  connections: 'admin',
+  admin: 'admin',
+};
+/** Four-letter commands that are expensive for a member, and so need the right `inspect`. */
+export const COSTLY_WORDS: readonly string[] = ['wchp', 'wchc', 'dump'];
 /** Four-letter commands that the page may send. These are all the read-only commands. */
 export const WORDS = [
   'srvr',

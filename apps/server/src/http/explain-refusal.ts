@@ -6,14 +6,14 @@ import { roleFor } from '../auth/access/roles.ts';
 import { fits } from '../base/fits.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
-/** Adds the required role, and the people who have that role, to a NO_RIGHT error. */
+/** Adds the required role, and the people who have that role, to an error that is about a missing right. */
 export function explainRefusal(
   { team, people }: { readonly team: TeamSettings | null; readonly people: People | null },
   ensemble: string | null,
   request: FastifyRequest,
   fault: Fault,
 ): Fault {
-  const isAboutRight = fault.code === 'NO_RIGHT' && fits(right, fault.about);
+  const isAboutRight = ['NO_RIGHT', 'LOCKED'].includes(fault.code) && fits(right, fault.about);
   if (!isAboutRight || team === null || people === null || request.principal?.person === undefined)
     return fault;
   const wanted = fault.about as Right;

@@ -47,6 +47,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
     root: state.root,
     otherwise: rules().tag === GUARDED_TAG ? 'locked' : source.sandbox === undefined ? 'review' : 'open',
     rules,
+    may,
     least: options.safeMode,
     prefixes: options.protectedPrefixes ?? [],
     check: options.watched.check ?? null,

@@ -7,6 +7,7 @@ import { formatStamp } from '../shared/i18n/format.ts';
 import { visible } from '../shared/path.ts';
 import { useStore } from '../shared/store.ts';
 import { live } from '../shared/stores/live.ts';
+import { useRightBlock } from '../shared/stores/write-block.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 
@@ -22,6 +23,7 @@ export function DoubtBanner() {
 function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   const t = useGuardTexts();
   const { submit, fault } = useGuardChange();
+  const block = useRightBlock('unlock');
   const accept = (ensemble: 'same' | 'new') => () => void submit({ action: 'accept', ensemble });
   const path = visible(expected.node?.path ?? '/');
   const textOf = ({ zxid, node }: TreeDoubt['found']): string => {
@@ -42,9 +44,13 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
         <dd>{textOf(found)}</dd>
       </dl>
       <div className={css.answers}>
-        <Button onClick={accept('new')}>{t('doubt.new')}</Button>
+        <Button block={block} onClick={accept('new')}>
+          {t('doubt.new')}
+        </Button>
         <span>{t('doubt.newNote')}</span>
-        <Button onClick={accept('same')}>{t('doubt.same')}</Button>
+        <Button block={block} onClick={accept('same')}>
+          {t('doubt.same')}
+        </Button>
         <span>{t('doubt.sameNote')}</span>
       </div>
       {fault === null ? null : <FaultNote fault={fault} />}

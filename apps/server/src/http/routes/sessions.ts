@@ -1,3 +1,4 @@
+import { COSTLY_WORDS } from '@vivarium/contract';
 import { permitCopy } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { refuse } from '../../base/faults.ts';
@@ -9,9 +10,6 @@ import { adminPairs, withoutAdminIds, withoutIds } from '../../source/four-lette
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
-
-/** Four-letter commands that list every watch or session, which is slow on a busy member. */
-const COSTLY_WORDS: ReadonlySet<string> = new Set(['wchp', 'wchc', 'dump']);
 
 interface SessionRouteDeps {
   readonly sessions: SessionRegistry;
@@ -35,7 +33,7 @@ export const sessionRoutes = ({ sessions, words, aliases, may, rules, wallMs }: 
     'GET /api/words': async ({ query, principal }) => {
       const { word } = query;
       const member = Number(query.member);
-      if (COSTLY_WORDS.has(word) && !may(principal, 'inspect'))
+      if (COSTLY_WORDS.includes(word) && !may(principal, 'inspect'))
         throw refuse('NO_RIGHT', { about: 'inspect' });
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
       if (word === 'hash') permitCopy({ rules, may }, '/', principal);

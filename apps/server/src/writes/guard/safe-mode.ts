@@ -2,13 +2,18 @@ import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } fr
 import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
-import { refuse } from '../../base/faults.ts';
+import { FaultError, faultOf, refuse } from '../../base/faults.ts';
+import type { MayHere } from '../../base/principal.ts';
 import { type GuardChoice, GuardFile, strictest } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { type Asker, Unlocks } from './unlocks.ts';
 
 /** Path of ZooKeeper's own nodes: quotas and configuration. */
 export const ALWAYS_PROTECTED = '/zookeeper';
+
+/** What to do about LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
+const WITHOUT_UNLOCK =
+  'Ask an operator or admin to make the change. Editors can write once vivarium.yaml has "writes: { mode: review }" for this ensemble and nobody has chosen the safe mode Locked.';
 
 export interface SafeModeOptions {
   /** File that stores the safe mode and the protected paths that users chose for this ensemble. */
@@ -30,6 +35,8 @@ export interface SafeModeOptions {
   readonly check?: TreeCheck | null;
   /** Returns the current restrictions from a team's configuration file. Missing in single-user mode. */
   readonly rules?: () => EnsembleRules;
+  /** Decides who may unlock. By default, everybody may. */
+  readonly may?: MayHere;
   readonly wallMs: () => number;
   readonly onChange: (view: GuardView) => void;
 }
@@ -113,7 +120,7 @@ export class SafeMode {
   /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
   accept(asker?: Asker): void {
     if ((this.check?.doubt ?? null) !== null) throw refuse('OTHER_TREE');
-    if (this.#isLocked(asker)) throw refuse('LOCKED');
+    if (this.#isLocked(asker)) throw this.#lockedFor(asker);
   }
 
   /**
@@ -144,7 +151,7 @@ export class SafeMode {
    * @throws SET_AT_START if `mode` is looser than the minimum given at startup
    */
   async choose(mode: Mode, asker?: Asker): Promise<void> {
-    if (mode !== 'locked' && this.#isLocked(asker)) throw refuse('LOCKED');
+    if (mode !== 'locked' && this.#isLocked(asker)) throw this.#lockedFor(asker);
     const least = this.#least;
     if (strictest([mode, least]) !== mode) throw refuse('SET_AT_START', { about: `--safe-mode ${least}` });
     this.#choice = { ...this.#choice, mode };
@@ -175,7 +182,7 @@ export class SafeMode {
   /** Replaces the protected paths. @throws LOCKED, and BAD_REQUEST for an invalid path */
   async protect(prefixes: readonly string[], asker?: Asker): Promise<void> {
     if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw refuse('BAD_REQUEST');
-    if (this.#isLocked(asker)) throw refuse('LOCKED');
+    if (this.#isLocked(asker)) throw this.#lockedFor(asker);
     const { root } = this.#options;
     const elsewhere = this.#choice.prefixes.filter((prefix) => seenFrom(root, prefix).length === 0);
     const here = prefixes.map((prefix) => (root === '/' ? prefix : prefix === '/' ? root : root + prefix));
@@ -190,6 +197,11 @@ export class SafeMode {
 
   #isLocked(asker: Asker): boolean {
     return this.#mode === 'locked' && this.#unlocks.of(asker) === null;
+  }
+
+  #lockedFor(asker: Asker): FaultError {
+    if (asker === undefined || this.#options.may?.(asker, 'unlock') !== false) return refuse('LOCKED');
+    return new FaultError({ ...faultOf('LOCKED', { about: 'unlock' }), next: WITHOUT_UNLOCK });
   }
 
   #changed(): Promise<void> {

@@ -5,7 +5,7 @@ import { idOf, type Principal } from '../../base/principal.ts';
 const CHECK_MS = 1_000;
 
 /** The user behind a request; undefined if Vivarium itself is acting. */
-export type Asker = Pick<Principal, 'who' | 'person'> | undefined;
+export type Asker = Principal | undefined;
 
 export interface Unlock {
   readonly untilMs: number;

@@ -74,6 +74,27 @@ it('an ensemble tagged PROD is locked, and unlocks for one person who says why',
   ]);
 });
 
+it('tells an editor of a locked ensemble who can write and which key lets editors write', async () => {
+  const shell = { session: null, line: 'create /eve', guard: { reviewed: true } };
+  for (const sent of [await create(eve, 'pay', '/eve'), await eve.post('/api/c/pay/shell', shell)]) {
+    const { code, next, needs } = sent.json<Fault>();
+    expect([sent.status, code, needs?.role]).toEqual([423, 'LOCKED', 'operator']);
+    expect(needs?.helpers.toSorted()).toEqual(['ada', 'olga', 'otto']);
+    expect(next).toContain('writes: { mode: review }');
+    expect(next).not.toMatch(/unlock/i);
+  }
+  const { next, needs } = (await create(otto, 'pay', '/others')).json<Fault>();
+  expect([next.startsWith('Unlock it'), needs]).toEqual([true, undefined]);
+
+  const { ensembles } = team.current();
+  const opened = declared('pay', { tag: 'PROD', writes: { ...WRITES, mode: 'review' } });
+  team.change({ ensembles: [opened, ...ensembles.slice(1)] });
+  const sent = await create(eve, 'pay', '/eve');
+  team.change({ ensembles });
+  expect(codeOf(sent)).toBe('ok');
+  await eve.post('/api/c/hidden/tree/delete', { path: '/eve', version: 0, guard: { reviewed: true } });
+});
+
 it('writes stay below the paths of the line', async () => {
   expect(codeOf(await create(eve, 'hidden', '/eve'))).toBe('ok');
   expect(codeOf(await create(eve, 'hidden', '/eve/own'))).toBe('ok');

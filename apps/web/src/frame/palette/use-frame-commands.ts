@@ -10,6 +10,7 @@ import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { live } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { say } from '../../shared/ui/toast.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
@@ -25,6 +26,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
   const ct = useControlTexts();
   const faultText = useFaultText();
   const { send } = useSendControls();
+  const block = useRightBlock('operate');
   const language = useLanguage();
   const navigate = useNavigate();
   const ensemble = useStore(live, (now) => now.ensemble);
@@ -67,8 +69,9 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       },
       { id: 'keys', text: pt('keys'), keys: '?', run: onHelp },
     ];
-    return [...pages, ...members, ...memberCommands(ensemble, ct, faultText, send), ...looks];
-  }, [ensemble, t, pt, ct, faultText, send, language, navigate, isPaused, isReduced, onHelp]);
+    const controls = memberCommands(ensemble, ct, faultText, send).map((command) => ({ ...command, block }));
+    return [...pages, ...members, ...controls, ...looks];
+  }, [ensemble, t, pt, ct, faultText, send, block, language, navigate, isPaused, isReduced, onHelp]);
 }
 
 function memberCommands(

@@ -28,7 +28,10 @@ export interface RecordPaneProps {
 /** Shows a record in full and offers to undo it. */
 export function RecordPane({ record }: RecordPaneProps) {
   const at = useAuditTexts();
-  const block = useWriteBlock();
+  const block = useWriteBlock(
+    record.op === 'setQuota' ? 'maintain' : 'edit',
+    ...(record.kind === 'write' ? [record.path] : []),
+  );
   const [isAsking, setAsking] = useState(false);
   const isData = record.kind === 'write' && (record.oldSha256 !== null || record.newSha256 !== null);
   return (
@@ -43,7 +46,7 @@ export function RecordPane({ record }: RecordPaneProps) {
           ) : null
         ) : (
           <div className={css.acts}>
-            <Button disabled={block !== null} title={block ?? undefined} onClick={() => setAsking(true)}>
+            <Button block={block} onClick={() => setAsking(true)}>
               {at('undo')}
             </Button>
             {block === null ? null : <span className={css.aside}>{block}</span>}

@@ -6,6 +6,7 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useStore } from '../../shared/store.ts';
 import { type Live, live } from '../../shared/stores/live.ts';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -18,6 +19,7 @@ import { ensembleYaml } from './ensemble-yaml.ts';
 /** Tests whether ZooKeeper answers at an address. Each host is tested up to the first step that fails. */
 export function ReachPane({ isWide }: { readonly isWide: boolean }) {
   const ct = useConnectionTexts();
+  const block = useRightBlock('connections');
   const own = useStore(live, ownServers);
   const [typed, setHosts] = useState<string | null>(null);
   const hosts = typed ?? own;
@@ -41,10 +43,11 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
             placeholder="zk-1.example:2181,zk-2.example:2181"
             onText={setHosts}
           />
-          <Button type="submit" look="primary" disabled={isPending || hosts.trim() === ''}>
+          <Button type="submit" look="primary" block={block} disabled={isPending || hosts.trim() === ''}>
             {ct(isPending ? 'testing' : 'test')}
           </Button>
         </form>
+        {block === null ? null : <p>{block}</p>}
         {fault === null ? null : <FaultNote fault={fault} />}
         <ul className={css.hosts} aria-live="polite">
           {result?.hosts.map(({ host, steps }) => (

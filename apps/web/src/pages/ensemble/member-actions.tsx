@@ -23,7 +23,7 @@ interface Action {
 export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
   const ct = useControlTexts();
   const et = useEnsembleTexts();
-  const { act, fault, isSending } = useControl(ensemble);
+  const { act, block, fault, isSending } = useControl(ensemble);
   const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
   const isLeader = leads(member, ensemble.standing);
   const actions = [
@@ -42,6 +42,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
           <Button
             key={key}
             look={needsIntent(ensemble, control) ? 'danger' : 'plain'}
+            block={block}
             disabled={isSending}
             aria-describedby={noteId}
             onFocus={() => setAimed(key)}
@@ -53,7 +54,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         ))}
       </div>
       <p id={noteId} className={css.consequence} data-testid="consequence">
-        {told === undefined ? null : effectOf(ensemble, [told.control], ct).text}
+        {block ?? (told === undefined ? null : effectOf(ensemble, [told.control], ct).text)}
       </p>
       {fault === null ? null : <FaultNote fault={fault} />}
     </div>

@@ -34,7 +34,7 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
   const ct = useControlTexts();
   const language = useLanguage();
   const { isMoving, isPaused, isReduced } = useMotion();
-  const { act, fault } = useControl(ensemble);
+  const { act, block, fault } = useControl(ensemble);
   const [isCutting, setCutting] = useState(false);
   const [crossed, setCrossed] = useState<readonly Pair[]>([]);
   const { members, standing } = ensemble;
@@ -61,7 +61,12 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
       end={
         <>
           {canCut ? (
-            <Button aria-pressed={isCutting} onClick={() => setCutting(!isCutting)} className={css.tool}>
+            <Button
+              block={block}
+              aria-pressed={isCutting}
+              onClick={() => setCutting(!isCutting)}
+              className={css.tool}
+            >
               <Scissors size={14} strokeWidth={1.75} aria-hidden="true" />
               <span className="unseen-on-phone">{t('links.tool')}</span>
             </Button>
@@ -89,13 +94,14 @@ export function RingPane({ ensemble, selected, onSelect }: RingPaneProps) {
         <div className={css.quick}>
           <Button
             look="danger"
+            block={block}
             aria-describedby="kill-leader"
             onClick={() => act({ action: 'kill', member: leader })}
           >
             {ct('killLeader')}
           </Button>
           <span id="kill-leader" data-testid="kill-leader-consequence">
-            {effectOf(ensemble, [{ action: 'kill', member: leader }], ct).text}
+            {block ?? effectOf(ensemble, [{ action: 'kill', member: leader }], ct).text}
           </span>
         </div>
       ) : null}

@@ -1,6 +1,6 @@
 import { changeMembersMutation } from '../../shared/api/members.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { GuardFields, useGuardDraft } from '../../shared/guard/guard-fields.tsx';
+import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -20,7 +20,7 @@ interface StepDialogProps {
 /** Dialog for one step of a membership change. Shows the `reconfig` request and sends it on confirmation. */
 export function StepDialog({ title, step, version, onClose }: StepDialogProps) {
   const mt = useMembersTexts();
-  const draft = useGuardDraft('/zookeeper/config');
+  const draft = useGuardDraftFor('operate', ['/zookeeper/config'], ['/zookeeper/config']);
   const { submit, isPending, fault } = useSubmit(changeMembersMutation);
   const { joining, leaving } = step;
   const send = () => submit({ joining, leaving, version, guard: draft.guard }, { onSuccess: onClose });

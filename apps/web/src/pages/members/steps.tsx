@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { CopyLines } from './copy-lines.tsx';
 import { useMembersTexts } from './en.ts';
@@ -63,12 +64,14 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   const mt = useMembersTexts();
   const missing = configuration.servers.map(({ id }) => id).filter((id) => !inSync.has(id) && id !== old);
   const unobserved = missing.filter((id) => !views.has(id));
+  const block = useRightBlock('operate', '/zookeeper/config');
   const isPossible = !seesAllVoters || step.during >= 0;
   return (
     <div className={css.act}>
-      <Button look="primary" disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
+      <Button look="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
         {mt('begin')}
       </Button>
+      {block === null ? null : <span>{block}</span>}
       {isPossible ? null : <span className={css.lost}>{mt('stopsWrites')}</span>}
       {missing.length === 0 ? null : <span>{mt('waits', { ids: missing.join(', ') })}</span>}
       {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}

@@ -55,7 +55,7 @@ interface TakeLockProps {
 /** Button that queues for the demo's lock like any other client, or leaves the queue if already in it. */
 function TakeLock({ path, onSelect }: TakeLockProps) {
   const ct = useOverviewTexts();
-  const block = useWriteBlock();
+  const block = useWriteBlock('edit', path);
   const { view } = useRecipe(path, 'lock');
   const create = useSubmit(createNodeMutation);
   const remove = useSubmit(deleteNodeMutation);

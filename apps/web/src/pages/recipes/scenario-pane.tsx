@@ -20,7 +20,7 @@ export interface ScenarioPaneProps {
 /** Describes a demo scenario, runs it and lists its events. */
 export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const dt = useDemoTexts();
-  const block = useWriteBlock();
+  const block = useWriteBlock('operate');
   const run = useScenario();
   // When the run that was started from this pane reports the path of its recipe, the pane opens the recipe.
   const { submit, data: mine, fault } = useRunScenario();

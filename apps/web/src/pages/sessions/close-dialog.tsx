@@ -1,7 +1,7 @@
 import type { BlastRadius } from '@vivarium/contract';
 import { closeSessionMutation } from '../../shared/api/sessions.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { GuardFields, useGuardDraft } from '../../shared/guard/guard-fields.tsx';
+import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
@@ -26,7 +26,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
   const name = useStore(live, (now) => now.ensemble?.members.find(({ id }) => id === session.member)?.name);
-  const draft = useGuardDraft();
+  const draft = useGuardDraftFor('operate', [], []);
   const { submit, isPending, fault } = useSubmit(closeSessionMutation);
   const close = () =>
     submit(

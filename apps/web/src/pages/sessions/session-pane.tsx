@@ -140,11 +140,11 @@ function CopyId({ id }: { readonly id: string }) {
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const st = useSessionTexts();
   const canClose = useCan('closeSessions');
-  const block = useWriteBlock();
+  const block = useWriteBlock('operate');
   if (!canClose) return <span className={css.aside}>{st('notOurs')}</span>;
   return (
     <>
-      <Button look="danger" disabled={block !== null} title={block ?? undefined} onClick={onClose}>
+      <Button look="danger" block={block} onClick={onClose}>
         {st('close')}
       </Button>
       {block === null ? null : <span className={css.aside}>{block}</span>}

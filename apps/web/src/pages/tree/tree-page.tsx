@@ -7,6 +7,7 @@ import { EventsPane } from '../../shared/member/events-pane.tsx';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { nameOf, parentOf, visible } from '../../shared/path.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
+import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Choice } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
@@ -45,6 +46,8 @@ const PastTreePage = lazy(async () => ({
   default: (await fetched(() => import('./past/past-tree-page.tsx'))).PastTreePage,
 }));
 
+const WRITING_KEYS: readonly TreeAct['act'][] = ['create', 'delete', 'rename'];
+
 type Asked =
   | { readonly what: 'create'; readonly parent: string; readonly name: string }
   | { readonly what: 'delete'; readonly node: NodeView }
@@ -62,6 +65,7 @@ function LiveTreePage() {
   const tree = useTree();
   const { path, search, go } = usePlace();
   const { data: node } = useQuery(nodeQuery(path));
+  const block = useRightBlock('edit', path);
   const [asked, setAsked] = useState<Asked | null>(null);
   // Phones show one pane at a time. A link to a znode without children opens its data.
   const [linked] = useState(path);
@@ -72,7 +76,8 @@ function LiveTreePage() {
   }, [tree, path]);
   usePageTitle(visible(nameOf(path)));
   const act = async (next: TreeAct): Promise<void> => {
-    if (next.act === 'edit') {
+    if (block !== null && WRITING_KEYS.includes(next.act)) say(block);
+    else if (next.act === 'edit') {
       await go({ tab: 'data', pane: 'node' }, true);
       document.getElementById('editor')?.focus();
     } else if (next.act === 'create') setAsked({ what: 'create', parent: next.path, name: '' });

@@ -2,6 +2,7 @@ import type { AlertsView } from '@vivarium/contract';
 import { testAlertMutation } from '../api/alerts.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useFaultText } from '../i18n/language.ts';
+import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import css from './alerts-pane.module.css';
 import { deliveryCauseText } from './delivery-cause.ts';
@@ -37,6 +38,7 @@ interface DestinationProps {
 function Destination({ to, destination: { kind, host, fault, reason } }: DestinationProps) {
   const at = useAlertTexts();
   const faultText = useFaultText();
+  const block = useRightBlock('operate');
   const test = useSubmit(testAlertMutation);
   const sent = test.data?.cause === null ? at('testSent') : null;
   const result = test.fault === null ? sent : faultText(test.fault).meaning;
@@ -45,7 +47,7 @@ function Destination({ to, destination: { kind, host, fault, reason } }: Destina
       <span>
         {at(`kind.${kind}`)} <span className="mono">{host}</span>
       </span>
-      <Button disabled={test.isPending} onClick={() => void test.submit(to)}>
+      <Button block={block} disabled={test.isPending} onClick={() => void test.submit(to)}>
         {at(test.isPending ? 'testing' : 'test')}
       </Button>
       <span role="status" className={css.result} data-failed={fault !== null}>

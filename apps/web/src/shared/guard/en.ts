@@ -13,6 +13,7 @@ export const en = {
   'says.locked': 'No writes. To unlock for 15 minutes, type the connection’s name.',
   fileDamaged:
     'Locked because guard.json in the data folder was damaged. The protected paths in it are lost: unlock, add them again, and choose a safe mode.',
+  onlyOperators: 'Only operators and admins can change these settings.',
   'button.writes': 'Writes: ',
   'button.open': 'direct',
   'button.review': 'confirm first',

@@ -1,10 +1,12 @@
 import type { GuardView, SafeMode } from '@vivarium/contract';
 import { X } from 'lucide-react';
 import { useState } from 'react';
+import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
+import { useRightBlock } from '../stores/write-block.ts';
 import { Button, Choice } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -20,12 +22,14 @@ const MODES: readonly SafeMode[] = ['open', 'review', 'locked'];
 /** Dialog for setting an ensemble's write protection mode and protected prefixes, and for unlocking it temporarily. */
 export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; readonly onClose: () => void }) {
   const t = useGuardTexts();
+  const tt = useTranslate();
   const skewMs = useStore(live, (now) => now.skewMs);
   const nowMs = useNowMs() + skewMs;
   const [name, setName] = useState('');
   const [path, setPath] = useState('');
   const { submit: ask, fault } = useGuardChange();
   const { mode, unlockedUntilMs, prefixes, connection } = guard;
+  const block = useRightBlock('unlock');
   const isLocked = mode === 'locked' && unlockedUntilMs === null;
   const protect = async (next: readonly string[]): Promise<void> => {
     if (await ask({ action: 'protect', prefixes: [...next] })) setPath('');
@@ -36,16 +40,23 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
         <Choice
           label={t('mode.label')}
           value={mode}
+          block={block}
           onChoose={(next) => void ask({ action: 'mode', mode: next })}
           options={MODES.map((value) => ({ value, text: t(`mode.${value}`) }))}
         />
       </div>
-      <p className={css.says}>{t(`says.${mode}`)}</p>
+      <p className={css.says}>
+        {isLocked && block !== null
+          ? tt('write.lockedForRole', { way: tt('fault.withoutUnlock') })
+          : t(`says.${mode}`)}
+      </p>
+      {block === null ? null : <p className={css.says}>{t('onlyOperators')}</p>}
       {guard.isFileDamaged ? <p className={css.says}>{t('fileDamaged')}</p> : null}
       {isLocked && guard.unlock !== undefined ? (
         <div className={css.row}>
           <Button
             look="primary"
+            block={block}
             onClick={() => {
               onClose();
               unlockStep.set({ next: () => undefined });
@@ -68,7 +79,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
             value={name}
             onText={setName}
           />
-          <Button type="submit" look="primary" disabled={name !== connection}>
+          <Button type="submit" look="primary" block={block} disabled={name !== connection}>
             {t('unlock')}
           </Button>
         </form>
@@ -90,6 +101,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
               {prefix === '/zookeeper' ? null : (
                 <Button
                   look="quiet"
+                  block={block}
                   disabled={isLocked}
                   aria-label={t('prefixes.drop', { path: visible(prefix) })}
                   onClick={() => void protect(prefixes.filter((each) => each !== prefix))}
@@ -108,7 +120,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
           }}
         >
           <Field className={dialogCss.field} label={t('prefixes.path')} value={path} onText={setPath} />
-          <Button type="submit" disabled={isLocked || !path.startsWith('/')}>
+          <Button type="submit" block={block} disabled={isLocked || !path.startsWith('/')}>
             {t('prefixes.add')}
           </Button>
         </form>

@@ -1,4 +1,4 @@
-import type { WriteGuard } from '@vivarium/contract';
+import type { Right, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { visible } from '../path.ts';
 import { useStore } from '../store.ts';
@@ -21,6 +21,8 @@ export interface GuardDraft {
   readonly isReady: boolean;
   /** Reason why writing is not possible now. */
   readonly block: string | null;
+  /** Opens the unlock dialog; null if unlocking would not help. */
+  readonly hold: ReturnType<typeof useHold>;
   readonly prefix: string | null;
   /** Whether reason and ticket must be filled in. */
   readonly needsReason: boolean;
@@ -40,7 +42,17 @@ interface Typed {
  * write before sending it.
  */
 export function useGuardDraft(...paths: readonly string[]): GuardDraft {
-  const block = useWriteBlock();
+  return useGuardDraftFor('edit', paths, paths);
+}
+
+/** Like `useGuardDraft`, for a write that needs `right` on `about`, and stores its result at `paths`. */
+export function useGuardDraftFor(
+  right: Right,
+  about: readonly string[],
+  paths: readonly string[],
+): GuardDraft {
+  const block = useWriteBlock(right, ...about);
+  const hold = useHold(right, ...about);
   const prefixes = useStore(live, (now) => now.guard?.prefixes);
   const needsReason = useStore(live, (now) => now.guard?.needsReason === true);
   const unlock = useStore(live, (now) => now.guard?.unlock);
@@ -69,6 +81,7 @@ export function useGuardDraft(...paths: readonly string[]): GuardDraft {
       (!needsReason || (reason !== '' && ticket !== '')),
     needsReason,
     block,
+    hold,
     prefix,
     typed,
     set: (next) => setTyped((now) => ({ ...now, ...next })),
@@ -81,8 +94,7 @@ export function useGuardDraft(...paths: readonly string[]): GuardDraft {
  */
 export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
   const t = useGuardTexts();
-  const hold = useHold();
-  const { block, prefix, typed, needsReason, set } = draft;
+  const { block, hold, prefix, typed, needsReason, set } = draft;
   return (
     <div className={css.fields} data-writes="true">
       {block === null ? null : (

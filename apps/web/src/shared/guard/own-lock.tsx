@@ -3,6 +3,7 @@ import { Lock, LockOpen } from 'lucide-react';
 import { lazy } from 'react';
 import { useFaultText } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
+import { useRightBlock, useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
@@ -33,6 +34,8 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const t = useGuardTexts();
   const faultText = useFaultText();
   const step = useStore(unlockStep, (now) => now);
+  const lacking = useRightBlock('unlock');
+  const block = useWriteBlock();
   const { unlockedUntilMs, unlock, connection } = guard;
   const leftMs = unlockedUntilMs === null ? null : unlockedUntilMs - nowMs;
   const { submit } = useGuardChange();
@@ -52,12 +55,17 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
           {leftMs === null ? null : <span className="mono">{clockOf(leftMs)}</span>}
         </Button>
         {leftMs === null ? (
-          <Button className={css.turn} onClick={() => unlockStep.set({ next: () => undefined })}>
+          <Button
+            className={css.turn}
+            block={lacking === null ? null : (block ?? lacking)}
+            onClick={() => unlockStep.set({ next: () => undefined })}
+          >
             {t('own.unlock')}
           </Button>
         ) : isEnding ? (
           <Button
             className={css.turn}
+            block={lacking}
             onClick={() => void ask({ action: 'unlock', name: connection, ...unlock })}
           >
             {t('own.longer')}

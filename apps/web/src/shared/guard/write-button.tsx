@@ -6,6 +6,8 @@ import { useHold } from './unlock-step.ts';
 
 export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly icon: LucideIcon;
+  /** The znode at or below which it writes. */
+  readonly path: string;
   readonly onWrite: () => void;
 }
 
@@ -13,16 +15,16 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
  * A button that starts a write to ZooKeeper. If the user must first unlock writes for this ensemble, a click opens the
  * unlock dialog. If writes are blocked for any other reason, the button is disabled.
  */
-export function WriteButton({ icon, onWrite, disabled, look, children, ...rest }: WriteButtonProps) {
-  const block = useWriteBlock();
-  const hold = useHold();
+export function WriteButton({ icon, path, onWrite, look, children, ...rest }: WriteButtonProps) {
+  const block = useWriteBlock('edit', path);
+  const hold = useHold('edit', path);
   const Icon = hold === null ? icon : Lock;
   return (
     <Button
       {...rest}
       {...(hold === null && look !== undefined ? { look } : {})}
       {...(hold === null ? {} : { className: css.held })}
-      disabled={disabled === true || (block !== null && hold === null)}
+      block={hold === null ? block : null}
       title={block ?? undefined}
       onClick={() => (hold === null ? onWrite() : hold(onWrite))}
     >

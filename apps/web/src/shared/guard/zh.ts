@@ -13,6 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'says.locked': '禁止写入。输入连接名称可解锁 15 分钟。',
   fileDamaged:
     '数据目录中的 guard.json 已损坏，因此写入被锁定，其中的受保护路径也已丢失。请先解锁，重新添加这些路径，再选择安全模式。',
+  onlyOperators: '只有运维和管理员可以更改这些设置。',
   'button.writes': '模式：',
   'button.open': '直接写入',
   'button.review': '写前确认',

@@ -145,6 +145,9 @@ export const en = {
 
   'aged.read': ({ time, age }) => `Last updated ${time}, ${age}.`,
   'write.locked': 'Writing is off: this ensemble is locked in Vivarium. Unlock it in the top bar.',
+  'write.lockedForRole': ({ way }) => `Writing is off: this ensemble is locked. ${way}`,
+  'write.role': ({ role }) => `Not allowed: this needs the role ${role}.`,
+  'write.below': ({ below }) => `Not allowed here: your role may write only at and below ${below}.`,
   'write.otherTree':
     'Writing is off: a different ensemble now answers at the servers’ addresses. See the notice at the top of the page.',
   'write.noServer': 'Writing is off: no connection to the Vivarium server.',
@@ -306,6 +309,9 @@ export const en = {
   'fault.next': 'What to do:',
   'fault.role': ({ role }) => `This action needs the role ${role}.`,
   'fault.helpers': ({ names }) => `People with this role: ${names}.`,
+  'fault.withoutUnlock':
+    'Ask an operator or admin to make the change. Editors can write once vivarium.yaml has “writes: { mode: review }” for this ensemble and nobody has chosen the safe mode Locked.',
+  'fault.ask': ({ names }) => `You can ask ${names}.`,
   'fault.why': 'Why is this not allowed?',
   'role.viewer': 'viewer',
   'role.editor': 'editor',

@@ -79,8 +79,13 @@ export function useTranslate(): Translate {
 
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
+  const t = useTranslate();
   const faults = useStore(speech, (now) => now.faults);
-  return (fault) => faults?.(fault) ?? fault;
+  return (fault) => {
+    const text = faults?.(fault) ?? fault;
+    const lacksUnlock = fault.code === 'LOCKED' && fault.about === 'unlock';
+    return lacksUnlock ? { meaning: text.meaning, next: t('fault.withoutUnlock') } : text;
+  };
 }
 
 /** Why something failed, as English text (`cause`) and in translatable form (`reason`); null if nothing failed. */

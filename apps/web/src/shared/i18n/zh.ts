@@ -139,6 +139,9 @@ export const zh = {
 
   'aged.read': ({ time, age }) => `更新于 ${time}（${age}）。`,
   'write.locked': '无法写入：此集群在 Vivarium 中已锁定，可在顶栏解锁。',
+  'write.lockedForRole': ({ way }) => `无法写入：此集群已锁定。${way}`,
+  'write.role': ({ role }) => `没有权限：需要“${role}”角色。`,
+  'write.below': ({ below }) => `此处没有权限：你的角色只能写入 ${below} 及其下的节点。`,
   'write.otherTree': '无法写入：这些服务器地址上现在应答的是另一个集群，见页面顶部的提示。',
   'write.noServer': '无法写入：与 Vivarium 服务的连接已断开。',
   'write.noSession': '无法写入：没有 ZooKeeper 会话。',
@@ -292,6 +295,9 @@ export const zh = {
   'fault.next': '处理方法：',
   'fault.role': ({ role }) => `此操作需要“${role}”角色。`,
   'fault.helpers': ({ names }) => `拥有该角色的人：${names}。`,
+  'fault.withoutUnlock':
+    '请运维或管理员代为修改。若要让编辑者写入，须在 vivarium.yaml 中为此集群设置“writes: { mode: review }”，且安全模式未被选为“锁定”。',
+  'fault.ask': ({ names }) => `可以联系：${names}。`,
   'fault.why': '为什么不允许此操作？',
   'role.viewer': '查看者',
   'role.editor': '编辑者',

@@ -4,13 +4,14 @@ import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
+import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
 import { Part } from '../ui/part.tsx';
 import { saveFrom } from '../ui/save-file.ts';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
-import { cancelSentence, isHeld } from './job-words.ts';
+import { cancelSentence, isHeld, neededPaths } from './job-words.ts';
 import css from './jobs.module.css';
 import { ResumeDialog } from './resume-dialog.tsx';
 import { useJobSubmit } from './use-job.ts';
@@ -30,6 +31,8 @@ export function JobActs({ job, onFault }: JobActsProps) {
   const tt = useTranslate();
   const [asked, setAsked] = useState<'undo' | 'resume' | null>(null);
   const { undo } = job;
+  const exportBlock = useRightBlock('export');
+  const editBlock = useRightBlock('edit', ...neededPaths(job));
   const cancelling = useJobSubmit(cancelJobMutation);
   const file = useSubmit(jobFileMutation);
   const cancel = (): void => {
@@ -56,13 +59,17 @@ export function JobActs({ job, onFault }: JobActsProps) {
   return (
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
-        <Button onClick={download}>{t('download', { size: formatBytes(job.fileBytes, tt) })}</Button>
+        <Button block={exportBlock} onClick={download}>
+          {t('download', { size: formatBytes(job.fileBytes, tt) })}
+        </Button>
       )}
       {undo === null ? null : (
-        <Button onClick={() => setAsked('undo')}>{t('undo', { n: undo.writes })}</Button>
+        <Button block={editBlock} onClick={() => setAsked('undo')}>
+          {t('undo', { n: undo.writes })}
+        </Button>
       )}
       {job.canResume ? (
-        <Button look="primary" onClick={() => setAsked('resume')}>
+        <Button look="primary" block={editBlock} onClick={() => setAsked('resume')}>
           {t('resume')}
         </Button>
       ) : null}

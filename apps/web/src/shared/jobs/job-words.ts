@@ -66,6 +66,11 @@ export function writtenPaths({ kind, path, target }: JobView): readonly string[]
   return kind === 'move' ? [path, target] : [target];
 }
 
+/** Returns the paths on which a job is known to need `edit`. The path of an undo may lie above all of its writes. */
+export function neededPaths(job: JobView): readonly string[] {
+  return job.kind === 'undo' ? [] : writtenPaths(job);
+}
+
 /** Explains which changes remain if the job is cancelled. */
 export function cancelSentence(job: JobView, t: TranslateJob): string {
   switch (job.kind) {

@@ -1,12 +1,12 @@
 import type { JobView } from '@vivarium/contract';
 import { resumeJobMutation } from '../api/jobs.ts';
-import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
+import { GuardFields, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useLabel } from '../stores/use-label.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useJobTexts } from './en.ts';
-import { jobTitle, writtenPaths } from './job-words.ts';
+import { jobTitle, neededPaths, writtenPaths } from './job-words.ts';
 import { useJobSubmit } from './use-job.ts';
 
 /** Asks for confirmation before resuming a job. Shows what the job does, its ensemble and its progress. */
@@ -16,7 +16,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
   const { done, total } = job;
   const connection = useLabel() ?? '';
   const written = writtenPaths(job);
-  const draft = useGuardDraft(...written);
+  const draft = useGuardDraftFor('edit', neededPaths(job), written);
   const isReading = written.length === 0;
   const resume = () =>
     submit(isReading ? { id: job.id } : { id: job.id, guard: draft.guard }, { onSuccess: onClose });

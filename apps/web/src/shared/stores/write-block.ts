@@ -1,17 +1,37 @@
-import type { EnsembleView } from '@vivarium/contract';
+import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
 import { type Key, type Translate, useTranslate } from '../i18n/language.ts';
+import { isWithin, visible } from '../path.ts';
 import { useStore } from '../store.ts';
 import { type Live, live } from './live.ts';
 
 type Block = Extract<Key, `write.${string}`>;
 
-/** Returns the translation key of the reason why writing is blocked; null if writing is allowed. */
-export function writeBlockOf({ link, ensemble, guard }: Live): Block | null {
+/** Returns what a person lacks for an action with `right` on the subtrees at `paths`; null if nothing. */
+function rightBlockOf(access: AccessHere | undefined, right: Right, paths: readonly string[]): Block | null {
+  if (access === undefined) return null;
+  const { rights, below } = access;
+  if (!rights.includes(right)) return 'write.role';
+  const isOutside = (path: string): boolean => !below.some((top) => isWithin(path, top));
+  return below.length > 0 && paths.some(isOutside) ? 'write.below' : null;
+}
+
+/**
+ * Returns the translation key of the reason why a write is blocked; null if it is allowed. A missing right comes first,
+ * because neither waiting nor unlocking helps then.
+ */
+export function writeBlockOf(
+  { link, ensemble, guard }: Live,
+  right: Right = 'edit',
+  paths: readonly string[] = [],
+): Block | null {
+  const lacking = rightBlockOf(guard?.access, right, paths);
+  if (lacking !== null) return lacking;
   if (link.state !== 'live') return 'write.noServer';
   if (guard?.doubt !== undefined) return 'write.otherTree';
   // If `unlockedUntilMs` is set, writes are temporarily unlocked. There is no need to compare it with the clock,
   // because the server sends an update as soon as that time has passed.
-  if (guard?.mode === 'locked' && guard.unlockedUntilMs === null) return 'write.locked';
+  if (guard?.mode === 'locked' && guard.unlockedUntilMs === null)
+    return rightBlockOf(guard.access, 'unlock', []) === null ? 'write.locked' : 'write.lockedForRole';
   if (ensemble === null) return 'write.noSession';
   return ofStanding(ensemble) ?? (ensemble.client.state === 'connected' ? null : 'write.noSession');
 }
@@ -34,9 +54,23 @@ export function isReadingOff({ link, ensemble }: Live): boolean {
   return link.state === 'live' && (kind === 'noQuorum' || kind === 'unreachable');
 }
 
-/** Returns why writing is blocked, as text for disabled controls; null if it is allowed. */
-export function useWriteBlock(): string | null {
+/** Returns why a write with `right` to `paths` is blocked, as text for disabled controls; null if it is allowed. */
+export function useWriteBlock(right: Right = 'edit', ...paths: readonly string[]): string | null {
+  return useBlockText(right, (now) => writeBlockOf(now, right, paths));
+}
+
+/** Like `useWriteBlock`, for an action that needs only the right, and neither a quorum nor an unlocked ensemble. */
+export function useRightBlock(right: Right, ...paths: readonly string[]): string | null {
+  return useBlockText(right, ({ guard }) => rightBlockOf(guard?.access, right, paths));
+}
+
+function useBlockText(right: Right, blockOf: (now: Live) => Block | null): string | null {
   const t: Translate = useTranslate();
-  const block = useStore(live, writeBlockOf);
-  return block === null ? null : t(block);
+  const block = useStore(live, blockOf);
+  const below = useStore(
+    live,
+    ({ guard }) => guard?.access?.below.map(visible).join(t('between.items')) ?? '',
+  );
+  if (block === null) return null;
+  return t(block, { role: t(`role.${LOWEST_ROLE[right]}`), below, way: t('fault.withoutUnlock') });
 }

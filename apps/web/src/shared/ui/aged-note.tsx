@@ -15,7 +15,8 @@ export function AgedNote({ readAtMs }: { readonly readAtMs: number | null }) {
 function Aged({ readAtMs }: { readonly readAtMs: number | null }) {
   const t = useTranslate();
   const language = useLanguage();
-  const block = useWriteBlock();
+  // The note is about the ensemble's state, so ask with the right that everybody has.
+  const block = useWriteBlock('view');
   const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
   return (
     <p className={css.note} data-testid="aged">

@@ -3,10 +3,23 @@ import css from './button.module.css';
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly look?: 'plain' | 'primary' | 'danger' | 'quiet';
+  /** Why the action is not possible. Disables the button, and replaces its tooltip. */
+  readonly block?: string | null;
 }
 
-export function Button({ look = 'plain', className, ...rest }: ButtonProps) {
-  return <button type="button" className={`${css.button} ${css[look] ?? ''} ${className ?? ''}`} {...rest} />;
+function blocked(block: string | null): { disabled?: true; title?: string } {
+  return block === null ? {} : { disabled: true, title: block };
+}
+
+export function Button({ look = 'plain', className, block = null, ...rest }: ButtonProps) {
+  return (
+    <button
+      type="button"
+      className={`${css.button} ${css[look] ?? ''} ${className ?? ''}`}
+      {...rest}
+      {...blocked(block)}
+    />
+  );
 }
 
 export interface ChoiceProps<T extends string> {
@@ -14,11 +27,13 @@ export interface ChoiceProps<T extends string> {
   /** Null if nothing is selected. */
   readonly value: T | null;
   readonly options: readonly { readonly value: T; readonly text: ReactNode; readonly name?: string }[];
+  /** Why no choice is possible. */
+  readonly block?: string | null;
   readonly onChoose: (value: T) => void;
 }
 
 /** A group of exclusive options. */
-export function Choice<T extends string>({ label, value, options, onChoose }: ChoiceProps<T>) {
+export function Choice<T extends string>({ label, value, options, block = null, onChoose }: ChoiceProps<T>) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here.
     <div role="group" aria-label={label} className={css.group}>
@@ -30,6 +45,7 @@ export function Choice<T extends string>({ label, value, options, onChoose }: Ch
           aria-pressed={option.value === value}
           aria-label={option.name}
           title={option.name}
+          {...blocked(block)}
           onClick={() => onChoose(option.value)}
         >
           {option.text}

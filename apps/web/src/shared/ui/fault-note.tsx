@@ -23,11 +23,13 @@ export function FaultNote({ fault }: { readonly fault: Fault }) {
           </>
         ) : (
           <>
-            {t('fault.role', { role: t(`role.${fault.needs.role}`) })}
+            {fault.code === 'NO_RIGHT' ? t('fault.role', { role: t(`role.${fault.needs.role}`) }) : text.next}
             {t('between.sentences')}
             {fault.needs.helpers.length === 0
               ? null
-              : t('fault.helpers', { names: fault.needs.helpers.join(', ') })}
+              : t(fault.code === 'NO_RIGHT' ? 'fault.helpers' : 'fault.ask', {
+                  names: fault.needs.helpers.join(', '),
+                })}
             {t('between.sentences')}
             <a href={pageAddress(whyAddress(fault))}>{t('fault.why')}</a>
           </>

@@ -8,6 +8,8 @@ export interface MenuItem {
   /** Keyboard shortcut for this menu item. */
   readonly keys?: string;
   readonly disabled?: boolean;
+  /** Why the action is not possible. Disables the item; the menu shows the reason below its items. */
+  readonly block?: string | null;
   readonly run: () => void;
 }
 
@@ -22,6 +24,7 @@ export interface MenuProps {
 export function Menu({ id, label, face, items }: MenuProps) {
   const root = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
+  const blocks = [...new Set(items.flatMap(({ block }) => block ?? []))];
   const entries = (): HTMLButtonElement[] => [
     ...(root.current?.querySelectorAll<HTMLButtonElement>('[role=menuitem]') ?? []),
   ];
@@ -72,7 +75,8 @@ export function Menu({ id, label, face, items }: MenuProps) {
               type="button"
               role="menuitem"
               tabIndex={-1}
-              disabled={item.disabled}
+              disabled={item.disabled === true || typeof item.block === 'string'}
+              title={item.block ?? undefined}
               className={css.item}
               onClick={() => {
                 close();
@@ -82,6 +86,12 @@ export function Menu({ id, label, face, items }: MenuProps) {
               <span>{item.text}</span>
               {item.keys === undefined ? null : <kbd className={css.keys}>{item.keys}</kbd>}
             </button>
+          ))}
+          {blocks.map((block) => (
+            // Screen readers get the reason from the title of each item.
+            <p key={block} className={css.block} aria-hidden="true">
+              {block}
+            </p>
           ))}
         </div>
       ) : null}

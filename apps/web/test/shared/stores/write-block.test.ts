@@ -1,3 +1,4 @@
+import type { AccessHere, GuardView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import type { Live } from '../../../src/shared/stores/live.ts';
 import { writeBlockOf } from '../../../src/shared/stores/write-block.ts';
@@ -29,5 +30,38 @@ describe('reason why writing is off', () => {
     const mark = { zxid: '0x1', node: null };
     const doubt = { expected: mark, found: mark };
     expect(writeBlockOf(live({ guard: { ...locked, prefixes: [], doubt } }))).toBe('write.otherTree');
+  });
+});
+
+describe('reason why a role may not act', () => {
+  const viewer: AccessHere = { role: 'viewer', rights: ['view'], below: [] };
+  const editor: AccessHere = { role: 'editor', rights: ['view', 'edit', 'export'], below: ['/pay', '/b/c'] };
+  const operator: AccessHere = { ...editor, role: 'operator', rights: [...editor.rights, 'unlock'] };
+  const as = (access: AccessHere, mode: GuardView['mode'] = 'review'): Live =>
+    live({ guard: { connection: 'a', mode, unlockedUntilMs: null, prefixes: [], access } });
+
+  it('is the missing right, even while the ensemble is locked', () => {
+    expect(writeBlockOf(as(viewer))).toBe('write.role');
+    expect(writeBlockOf(as(viewer, 'locked'))).toBe('write.role');
+    expect(writeBlockOf(as(editor), 'maintain')).toBe('write.role');
+    expect(writeBlockOf(as(editor))).toBeNull();
+  });
+
+  it.each([
+    [['/pay'], null],
+    [['/pay/x', '/b/c'], null],
+    [['/payroll'], 'write.below'],
+    [['/b'], 'write.below'],
+    [['/pay/x', '/other'], 'write.below'],
+  ])('for a write to %j is %s', (paths, block) => {
+    expect(writeBlockOf(as(editor), 'edit', paths)).toBe(block);
+    expect(writeBlockOf(as({ ...editor, below: [] }), 'edit', paths)).toBeNull();
+    expect(writeBlockOf(as({ ...editor, below: ['/'] }), 'edit', paths)).toBeNull();
+  });
+
+  it('suggests unlocking only where that would allow the write', () => {
+    expect(writeBlockOf(as(editor, 'locked'), 'edit', ['/pay'])).toBe('write.lockedForRole');
+    expect(writeBlockOf(as(operator, 'locked'), 'edit', ['/pay'])).toBe('write.locked');
+    expect(writeBlockOf(as(operator, 'locked'), 'edit', ['/other'])).toBe('write.below');
   });
 });

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type MemberView, WORDS, type Word, type WordView } from '@vivarium/contract';
+import { COSTLY_WORDS, type MemberView, WORDS, type Word, type WordView } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
 import { wordQuery } from '../../../shared/api/members.ts';
@@ -10,6 +10,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Scroller } from '../../../shared/ui/scroller.tsx';
@@ -29,6 +30,7 @@ export interface WordAnswerProps {
 export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerProps) {
   const t = useTranslate();
   const wt = useWordTexts();
+  const block = useRightBlock('inspect');
   const [filter, setFilter] = useState('');
   const skewMs = useStore(live, (now) => now.skewMs);
   const nowMs = useNowMs() + skewMs;
@@ -46,7 +48,12 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
             onChange={(event) => onGo({ word: event.target.value as Word })}
           >
             {WORDS.map((each) => (
-              <option key={each}>{each}</option>
+              <option
+                key={each}
+                {...(block !== null && COSTLY_WORDS.includes(each) ? { disabled: true, title: block } : {})}
+              >
+                {each}
+              </option>
             ))}
           </select>
         ) : null}

@@ -11,6 +11,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
+import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -26,6 +27,7 @@ const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD'];
 /** Shows a znode's ACL and the dashboard's permissions under it. The user can edit the ACL, optionally recursively. */
 export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
   const nt = useNodeTexts();
+  const block = useWriteBlock('edit', node.path);
   const [draft, setDraft] = useState<AclView[] | null>(null);
   if (draft !== null)
     return <AclEditor node={node} acl={draft} onChange={setDraft} onEnd={() => setDraft(null)} />;
@@ -38,7 +40,7 @@ export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly 
         {isMasked(node.acl) ? <p className={css.warn}>{nt('acl.masked')}</p> : null}
         <div className={css.actions}>
           <AuthButton acl={node.acl} />
-          <Button disabled={!mayEdit} onClick={() => setDraft([...node.acl])}>
+          <Button block={block} disabled={!mayEdit} onClick={() => setDraft([...node.acl])}>
             {nt('acl.edit')}
           </Button>
         </div>

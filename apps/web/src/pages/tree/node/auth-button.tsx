@@ -1,6 +1,7 @@
 import type { AclView } from '@vivarium/contract';
 import { KeyRound } from 'lucide-react';
 import { lazy, useState } from 'react';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
@@ -13,11 +14,12 @@ const AuthDialog = lazy(async () => ({
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
 export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
   const nt = useNodeTexts();
+  const block = useRightBlock('edit');
   const [isOpen, setOpen] = useState(false);
   const user = acl.find(({ scheme }) => scheme === 'digest')?.id.split(':', 1)[0] ?? '';
   return (
     <>
-      <Button onClick={() => setOpen(true)}>
+      <Button block={block} onClick={() => setOpen(true)}>
         <KeyRound size={14} strokeWidth={1.75} aria-hidden="true" />
         {nt('auth.open')}
       </Button>

@@ -1,7 +1,6 @@
 import type { NodeView } from '@vivarium/contract';
 import { type KeyboardEvent, lazy, useMemo, useRef } from 'react';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { useHold } from '../../../shared/guard/unlock-step.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { fetched } from '../../../shared/ui/fetched.ts';
@@ -56,7 +55,7 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
   const bytes = useMemo(() => charset.encode(draft.text)?.length ?? null, [charset, draft.text]);
   const isStale = state === 'conflict' || state === 'recreated';
   const isWritable = bytes !== null && bytes <= LIMIT_BYTES;
-  const hold = useHold();
+  const { block, hold } = guard;
   const mayReview = canWrite && state === 'dirty' && step === 'edit' && isWritable;
   const maySend = canWrite && state === 'dirty' && step === 'review' && guard.isReady;
   const isLarge = draft.text.length > COLOURED_MAX;
@@ -127,7 +126,7 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
           {step === 'saving'
             ? nt('editor.saving')
             : state === 'clean'
-              ? nt(hold === null ? 'editor.keys' : 'editor.locked')
+              ? nt(hold !== null ? 'editor.locked' : canWrite ? 'editor.keys' : 'editor.readOnly')
               : nt('editor.dirty')}
         </span>
         {step === 'edit' ? (
@@ -135,7 +134,7 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
             {language === 'json' && canWrite && !isStale ? <LayOut text={draft.text} onDone={type} /> : null}
             {state !== 'clean' && !isStale ? <Button onClick={discard}>{nt('editor.discard')}</Button> : null}
             {hold === null ? (
-              <Button look="primary" disabled={!mayReview} onClick={() => setStep('review')}>
+              <Button look="primary" block={block} disabled={!mayReview} onClick={() => setStep('review')}>
                 {nt('editor.review')}
               </Button>
             ) : (

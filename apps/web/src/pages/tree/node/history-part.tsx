@@ -5,6 +5,7 @@ import { dataBeforeQuery, historyQuery } from '../../../shared/api/history.ts';
 import { formatStamp } from '../../../shared/i18n/format.ts';
 import { visible } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
+import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -81,7 +82,8 @@ interface VersionProps {
 
 function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps) {
   const nt = useNodeTexts();
-  const { go } = usePlace();
+  const { path, go } = usePlace();
+  const block = useWriteBlock('edit', path);
   const { txn, change, data, withheld } = version;
   const text = data === null ? null : utf8.decode(bytesOfBase64(data));
   return (
@@ -104,8 +106,10 @@ function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps
           )}
           <div className={css.actions}>
             <Button onClick={() => void go({ at: txn.zxid })}>{nt('history.then')}</Button>
-            {text === null || onRestore === null ? null : (
-              <Button onClick={() => onRestore(text)}>{nt('history.restore')}</Button>
+            {text === null ? null : (
+              <Button block={block} disabled={onRestore === null} onClick={() => onRestore?.(text)}>
+                {nt('history.restore')}
+              </Button>
             )}
           </div>
         </div>

@@ -3,6 +3,7 @@ import { revealNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -18,6 +19,7 @@ interface MaskedPartProps extends DataPartProps {
 export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
+  const block = useRightBlock('reveal');
   const { submit: reveal, data: shown, fault } = useSubmit(revealNodeMutation);
   // Show revealed data only until the znode changes; the new version is masked again.
   if (shown?.stat.mzxid === node.stat.mzxid)
@@ -27,12 +29,16 @@ export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
       <div className={css.masked}>
         <span aria-hidden="true">{'• '.repeat(16)}</span>
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
-        <Button onClick={() => void reveal({ path: node.path, at })}>
+        <Button block={block} onClick={() => void reveal({ path: node.path, at })}>
           <EyeOff size={14} strokeWidth={1.75} aria-hidden="true" />
           {nt('masked.reveal')}
         </Button>
       </div>
-      {fault === null ? <p className={css.notice}>{nt('masked.note')}</p> : <FaultNote fault={fault} />}
+      {fault === null ? (
+        <p className={css.notice}>{nt(block === null ? 'masked.note' : 'masked.noRight')}</p>
+      ) : (
+        <FaultNote fault={fault} />
+      )}
     </div>
   );
 }

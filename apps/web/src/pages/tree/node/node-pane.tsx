@@ -3,7 +3,6 @@ import type { NodeView } from '@vivarium/contract';
 import { Plus, Trash2 } from 'lucide-react';
 import { useRef } from 'react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
-import { useHold } from '../../../shared/guard/unlock-step.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -11,7 +10,7 @@ import { decodedName, nameOf, parentOf, shortPath, visible, visibleName } from '
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
-import { useWriteBlock } from '../../../shared/stores/write-block.ts';
+import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -42,11 +41,8 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
   const nt = useNodeTexts();
   const { path, search, go } = usePlace();
   const query = useQuery(nodeQuery(path));
-  const block = useWriteBlock();
+  const block = useWriteBlock('edit', path);
   const canWrite = block === null;
-  const hold = useHold();
-  const act = (each: NodeAct): void =>
-    hold === null || each === 'export' ? onAct(each, path) : hold(() => onAct(each, path));
   const last = useLast(path, query.data);
   const node = query.data ?? last;
   const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && last !== undefined;
@@ -69,18 +65,29 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
       className={css.pane}
       end={
         <>
-          <WriteButton icon={Plus} onWrite={() => onCreate(path)} disabled={isAway || isEphemeral}>
+          <WriteButton
+            icon={Plus}
+            path={path}
+            onWrite={() => onCreate(path)}
+            disabled={isAway || isEphemeral}
+          >
             {nt('node.create')}
           </WriteButton>
           <WriteButton
             icon={Trash2}
+            path={path}
             look="danger"
             onWrite={() => node && onDelete(node)}
             disabled={isGone || !node || path === '/'}
           >
             {nt('node.delete')}
           </WriteButton>
-          <NodeActs path={path} canWrite={(canWrite || hold !== null) && !isAway} onAct={act} />
+          <NodeActs
+            path={path}
+            isAway={isAway}
+            isMasked={node?.isMasked === true}
+            onAct={(act) => onAct(act, path)}
+          />
         </>
       }
     >
@@ -90,12 +97,13 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
         </span>
         {decoded === null ? null : <span className={`mono ${css.decoded}`}>{visible(decoded)}</span>}
       </div>
+      <RoleNote path={path} />
       <AgedNote readAtMs={node?.readAtMs ?? null} />
       {query.error !== null && !isGone ? (
         <Refused
           path={path}
           fault={faultOf(query.error)}
-          canWrite={canWrite}
+          block={block}
           onGo={(next) => void go({ path: next })}
           onCreate={(name) => onCreate('/', name)}
         />
@@ -121,7 +129,7 @@ export function NodePane({ onCreate, onDelete, onAct }: NodePaneProps) {
           {tab === 'stat' ? <StatTable stat={node.stat} /> : null}
           {tab === 'acl' ? <AclPart key={node.path} node={node} canWrite={canWrite && !isGone} /> : null}
           {tab === 'watches' ? <WatchesPart node={node} /> : null}
-          {tab === 'quota' ? <QuotaPart node={node} canWrite={canWrite && !isGone} /> : null}
+          {tab === 'quota' ? <QuotaPart node={node} canWrite={!isGone} /> : null}
           {tab === 'history' ? (
             <HistoryPart
               node={node}
@@ -144,6 +152,19 @@ function useLast(path: string, node: NodeView | undefined): NodeView | undefined
   const last = useRef<NodeView | undefined>(undefined);
   if (node !== undefined) last.current = node;
   return last.current?.path === path ? last.current : undefined;
+}
+
+/** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
+function RoleNote({ path }: { readonly path: string }) {
+  const nt = useNodeTexts();
+  const kind = useStore(live, (now) => writeBlockOf(now, 'edit', [path]));
+  const block = useWriteBlock('edit', path);
+  if (kind !== 'write.role' && kind !== 'write.below' && kind !== 'write.lockedForRole') return null;
+  return (
+    <p className={css.role} data-testid="role-note">
+      {kind === 'write.role' ? nt('node.viewer') : block}
+    </p>
+  );
 }
 
 function NodeCaption({ node }: { readonly node: NodeView }) {

@@ -3,7 +3,7 @@ import type { NodeView, QuotaLimits, QuotaView } from '@vivarium/contract';
 import { type FormEvent, useState } from 'react';
 import { quotaQuery, setQuotaMutation } from '../../../shared/api/quota.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
-import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
+import { GuardFields, useGuardDraftFor } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
@@ -96,7 +96,7 @@ interface LimitsProps {
 function Limits({ quota, canWrite }: LimitsProps) {
   const nt = useNodeTexts();
   // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
-  const guard = useGuardDraft('/zookeeper/quota');
+  const guard = useGuardDraftFor('maintain', [quota.path], ['/zookeeper/quota']);
   const [typed, setTyped] = useState<Record<Limit, string>>(() => textsOf(quota.limits));
   const { submit: setQuota, fault } = useSubmit(setQuotaMutation);
   const send = (limits: QuotaLimits | null) =>
@@ -133,11 +133,11 @@ function Limits({ quota, canWrite }: LimitsProps) {
       )}
       <div className={`${css.actions} ${css.whole}`}>
         {quota.limits === null ? null : (
-          <Button look="danger" disabled={!isReady} onClick={() => void send(null)}>
+          <Button look="danger" block={guard.block} disabled={!isReady} onClick={() => void send(null)}>
             {nt('quota.remove')}
           </Button>
         )}
-        <Button type="submit" look="primary" disabled={!isReady || limits === null}>
+        <Button type="submit" look="primary" block={guard.block} disabled={!isReady || limits === null}>
           {nt('quota.save')}
         </Button>
       </div>

@@ -14,13 +14,14 @@ import { StatTable } from './stat-table.tsx';
 export interface RefusedProps {
   readonly path: string;
   readonly fault: Fault;
-  readonly canWrite: boolean;
+  /** Why the znode cannot be created. */
+  readonly block: string | null;
   readonly onGo: (path: string) => void;
   readonly onCreate: (name: string) => void;
 }
 
 /** Explains why a node could not be read and offers ways to continue. */
-export function Refused({ path, fault, canWrite, onGo, onCreate }: RefusedProps) {
+export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
   const nt = useNodeTexts();
   if (fault.code === 'NOAUTH') return <NoAccess path={path} fault={fault} />;
   const isMissing = fault.code === 'NONODE';
@@ -30,7 +31,7 @@ export function Refused({ path, fault, canWrite, onGo, onCreate }: RefusedProps)
       {isMissing || fault.code === 'BADARGUMENTS' ? (
         <div className={css.refusedActs}>
           {isMissing ? (
-            <Button disabled={!canWrite} onClick={() => onCreate(path.slice(1))}>
+            <Button block={block} onClick={() => onCreate(path.slice(1))}>
               {nt('missing.create', { name: nameOf(path) })}
             </Button>
           ) : null}

@@ -28,7 +28,7 @@ export interface RestoreActsProps {
 /** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */
 export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   const t = usePastTreeTexts();
-  const block = useWriteBlock();
+  const block = useWriteBlock('edit', node.path);
   const now = useNow(node.path);
   const { path, stat } = node;
   const { data: changes } = useQuery(pastChangesQuery(moment.zxid, null, path));
@@ -52,8 +52,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
         <Button
           key={text}
           look={at === 0 ? 'primary' : 'plain'}
-          disabled={block !== null}
-          title={block ?? undefined}
+          block={block}
           onClick={() => onRestore({ path, isWhole })}
         >
           {at === 0 ? <Undo2 size={15} strokeWidth={1.75} aria-hidden="true" /> : null}
