@@ -1,24 +1,21 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { freePort } from '../harness/free-port.ts';
 import { CLIENT_ID, CLIENT_SECRET, type MockProvider, startMockProvider } from '../harness/mock-provider.ts';
 import { expectClean, PHONE } from './page-checks.ts';
+import { LAUNCHER, serve } from './team-server.ts';
 import { expect, test } from './vivarium.ts';
 
-const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 const PASSWORD = 'correct horse battery';
 
 let folder: string;
 let config: string;
 let origin: string;
 let provider: MockProvider;
-let server: ChildProcess;
+let stop: () => Promise<void>;
 
 /** Runs `vivarium account …` with a password on standard input, and returns what it prints. */
 async function account(verb: string, name: string, password = ''): Promise<string> {
@@ -32,19 +29,7 @@ async function account(verb: string, name: string, password = ''): Promise<strin
 }
 
 async function start(): Promise<void> {
-  server = spawn(process.execPath, [LAUNCHER, 'serve', '--config', config], {
-    env: { ...process.env, OIDC_SECRET: CLIENT_SECRET },
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  if (server.stdout === null) throw new Error('the process has no output to read');
-  for await (const line of createInterface({ input: server.stdout })) if (line.includes('"listening"')) break;
-  server.stdout.resume();
-}
-
-async function stop(): Promise<void> {
-  const ended = once(server, 'exit');
-  server.kill('SIGTERM');
-  await ended;
+  stop = await serve(config, { OIDC_SECRET: CLIENT_SECRET });
 }
 
 test.beforeAll(async ({ vivarium }) => {

@@ -59,6 +59,7 @@ const heldJob: JobView = {
   fileBytes: null,
   canResume: false,
   undo: null,
+  plan: { authorId: 'ada', reason: null, ticket: null, untilMs: 0, paths: ['/b'], nodes: 1, counts: [] },
 };
 const ignore = (): void => {};
 const copyDialog = <CopyDialog way="copy" path="/a" onClose={ignore} onDone={ignore} />;
@@ -96,7 +97,6 @@ it.each([
   ['Export', '/transfer/export', <ExportDialog key="" path="/a" onClose={ignore} />],
   ['Reveal', '/tree/node', <MaskedPart key="" node={node} canWrite />],
   ['Cancel', '/jobs/cancel', <JobProgress key="" job={heldJob} />],
-  ['Approve', '/jobs/approve', <JobProgress key="" job={heldJob} />],
   ['Lock now', '/guard', <GuardDialog key="" guard={{ ...guard, unlockedUntilMs: 1 }} onClose={ignore} />],
 ])('sends one request for a double click on "%s"', async (name, route, part) => {
   show(part);
@@ -112,6 +112,14 @@ it.each([
   fireEvent.click(button(opener));
   await doubleClick(name);
   expect(sentTo(route)).toHaveLength(1);
+});
+
+it('sends one request for a double click on "Approve"', async () => {
+  show(<JobProgress job={heldJob} />);
+  fireEvent.click(button('Approve…'));
+  await expect.poll(() => button('Approve').hasAttribute('disabled'), { timeout: 60_000 }).toBe(false);
+  await doubleClick('Approve');
+  expect(sentTo('/jobs/approve')).toHaveLength(1);
 });
 
 it('accepts a new ensemble once for a double click', async () => {

@@ -51,6 +51,8 @@ export type TreeDoubt = Static<typeof treeDoubt>;
 /** A user's role and rights on one ensemble. */
 export const accessHere = Type.Object(
   {
+    /** Id of the user as written in access rules, such as `local:ada`. */
+    id: Type.Optional(Type.String()),
     /** Null if the user has no role on this ensemble. */
     role: orNull(role),
     rights: Type.Array(right),

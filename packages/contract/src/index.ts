@@ -245,6 +245,7 @@ export {
   type JobItems,
   type JobKind,
   type JobList,
+  type JobPlan,
   type JobResult,
   type JobState,
   type JobView,

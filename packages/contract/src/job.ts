@@ -2,6 +2,7 @@ import Type, { type Static } from 'typebox';
 import { fault } from './fault.ts';
 import { undoOffer, writeGuard } from './guard.ts';
 import { REASON_MIN } from './limits.ts';
+import { aclView } from './node.ts';
 import { closed, orNull, wallMs, znodePath } from './scalars.ts';
 
 export const jobKind = Type.Union([
@@ -36,6 +37,35 @@ export const jobState = Type.Union([
   Type.Literal('interrupted'),
 ]);
 export type JobState = Static<typeof jobState>;
+
+/** What a job that waits for approval will write, who asked for it, and why. */
+export const jobPlan = Type.Object(
+  {
+    /** Id of the person who asked, such as `local:ada`. This person cannot approve the job. */
+    authorId: Type.String(),
+    reason: orNull(Type.String()),
+    ticket: orNull(Type.String()),
+    /** When the request expires. */
+    untilMs: wallMs,
+    /** Roots of the subtrees that the job writes to. Approving needs the right `edit` on all of them. */
+    paths: Type.Array(znodePath),
+    /** Number of znodes that the job will write or delete. */
+    nodes: Type.Integer(),
+    /** Details as [name, value] pairs, such as `['create', 12]`. A delete and an import have those of their preview. */
+    counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
+    /** For a delete or an import: id of the `deletePlan` or `importPlan` job, whose results list the znodes. */
+    preview: Type.Optional(Type.String()),
+    /** For an import: whether it overwrites znodes that differ. */
+    overwrite: Type.Optional(Type.Boolean()),
+    /** For an `acl` job: the new ACL. Digest ids are masked as `user:x`. */
+    acl: Type.Optional(Type.Array(aclView)),
+    /** For a restore: whether it includes the descendants, and the time that it returns to (null if unknown). */
+    below: Type.Optional(Type.Boolean()),
+    pastMs: Type.Optional(orNull(wallMs)),
+  },
+  closed,
+);
+export type JobPlan = Static<typeof jobPlan>;
 
 /** State of a background job. The keys of `counts` are documented per kind in bulk.ts, search.ts and transfer.ts. */
 export const jobView = Type.Object(
@@ -76,6 +106,8 @@ export const jobView = Type.Object(
     /** Whether the job can be resumed where it stopped. */
     canResume: Type.Boolean(),
     undo: orNull(undoOffer),
+    /** Present only while the job waits for approval. */
+    plan: Type.Optional(jobPlan),
   },
   closed,
 );

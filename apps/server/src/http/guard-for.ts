@@ -20,7 +20,7 @@ export function guardFor(deps: GuardViewDeps, principal: Principal): GuardView {
   const view = deps.writes.safeMode.viewFor(principal);
   return principal.person === undefined
     ? view
-    : { ...view, access: accessHere(deps, principal, principal.person) };
+    : { ...view, access: { id: principal.person.id, ...accessHere(deps, principal, principal.person) } };
 }
 
 function accessHere({ may, team, name }: GuardViewDeps, principal: Principal, person: Person): AccessHere {

@@ -15,6 +15,8 @@ import { UnfinishedMark } from '../writes/jobs/unfinished-mark.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
 import { allWorks } from '../writes/jobs/works/all-works.ts';
 import { digestOfTree } from '../writes/jobs/works/delete-tree.ts';
+import { effectOf } from '../writes/jobs/works/job-plan.ts';
+import type { Tools } from '../writes/jobs/works/tools.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { Identity } from '../writes/znodes/identity.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
@@ -90,6 +92,7 @@ export async function openJobs(
     missing('uploads', id, 'BAD_UPLOAD'),
   );
   const unfinished = await UnfinishedMark.open(join(state.dir, 'unfinished.key'));
+  const hides: Tools['hides'] = (author, path) => hiddenFrom(context, author)(path);
   const approvals = new Approvals({
     rules,
     may,
@@ -97,11 +100,13 @@ export async function openJobs(
     connection,
     undo,
     digestOf: (job, path) => digestOfTree(job, reading, path),
+    effectOf: (job) => effectOf(job, { ...reading, jobs, undo, past: trees, hides }),
+    wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
   });
   const checks = new JobChecks({ rules, may, audit, connection, writes, approvals });
-  const jobs = await JobRunner.open({
+  const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
     works: (runner) =>
       allWorks({
@@ -115,7 +120,7 @@ export async function openJobs(
         unfinished,
         connection,
         wallMs,
-        hides: (author, path) => hiddenFrom(context, author)(path),
+        hides,
         aliasOf: (session) => aliases.of(session),
         watchesOn: (paths) => source.sessions.watchesOn(paths),
       }),

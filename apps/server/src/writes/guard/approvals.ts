@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { APPROVAL_MS } from '@vivarium/contract';
+import { APPROVAL_MS, type JobPlan } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
 import { faultOf, refuse } from '../../base/faults.ts';
@@ -7,6 +7,7 @@ import { idOf, isToken, type MayHere } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
 import { writtenPaths } from '../jobs/job-paths.ts';
+import type { JobEffect } from '../jobs/works/job-plan.ts';
 import type { UndoStore } from './undo-store.ts';
 
 export interface ApprovalsOptions {
@@ -17,6 +18,9 @@ export interface ApprovalsOptions {
   readonly undo: UndoStore;
   /** Returns a digest of the znodes that the job affects. Used to detect changes while the job waits for approval. */
   readonly digestOf: (job: Job, path: string) => Promise<string>;
+  /** Returns what the job will write. */
+  readonly effectOf: (job: Job) => Promise<JobEffect>;
+  readonly wallMs: () => number;
   /** Sends an alert when an admin skips the approval by a second person. */
   readonly onAlone: (job: Job, author: Author, reason: string) => void;
 }
@@ -44,13 +48,15 @@ export class Approvals {
   async wait(job: Job): Promise<void> {
     if (!this.#options.rules().needsApproval || writtenPaths(job.spec).length === 0) return;
     const before = await this.#digest(job);
+    // Make the plan after the digest, so that a write between the two voids the request.
+    const plan = await this.#plan(job);
     let late: ReturnType<typeof setTimeout> | undefined;
     const decision = new Promise<void>((resolve, reject) => {
       this.#waiting.set(job.id, { job, decide: resolve });
       late = setTimeout(() => reject(refuse('APPROVAL_LATE')), APPROVAL_MS);
     });
     try {
-      await job.waitFor(faultOf('APPROVAL_NEEDED'), decision);
+      await job.waitFor(faultOf('APPROVAL_NEEDED'), plan, decision);
     } finally {
       clearTimeout(late);
       this.#waiting.delete(job.id);
@@ -76,6 +82,19 @@ export class Approvals {
     await this.#record(job, author, alone);
     if (alone !== null) onAlone(job, author, alone);
     decide();
+  }
+
+  async #plan(job: Job): Promise<JobPlan> {
+    const { effectOf, wallMs } = this.#options;
+    const { author } = job.spec;
+    return {
+      ...(await effectOf(job)),
+      authorId: idOf(author),
+      reason: author.guard?.reason?.trim() || null,
+      ticket: author.guard?.ticket?.trim() || null,
+      untilMs: wallMs() + APPROVAL_MS,
+      paths: [...writtenPaths(job.spec)],
+    };
   }
 
   async #record({ id, spec }: Job, { who, from }: Author, alone: string | null): Promise<void> {

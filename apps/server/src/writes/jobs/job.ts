@@ -4,6 +4,7 @@ import {
   JOB_ITEMS_MAX,
   type JobItem,
   type JobKind,
+  type JobPlan,
   type JobState,
   type JobView,
   type UndoOffer,
@@ -64,7 +65,8 @@ export class Job {
   #digest: string | null = null;
   #fileBytes: number | null = null;
   #undo: UndoOffer | null = null;
-  #isHeld = false;
+  /** Set while the job waits for approval. */
+  #plan: JobPlan | null = null;
 
   constructor(id: string, spec: JobSpec, wallMs: () => number, onChange: (job: Job) => void) {
     this.id = id;
@@ -101,6 +103,7 @@ export class Job {
       fileBytes: this.#fileBytes,
       canResume: isOver && this.#state !== 'done' && RESUMABLE.includes(kind),
       undo: this.#undo,
+      ...(this.#plan === null ? {} : { plan: this.#plan }),
     };
   }
 
@@ -111,7 +114,7 @@ export class Job {
 
   /** Whether the job is waiting for approval. */
   get isHeld(): boolean {
-    return this.#isHeld;
+    return this.#plan !== null;
   }
 
   get isOver(): boolean {
@@ -227,10 +230,10 @@ export class Job {
   }
 
   /** Pauses the job until it is approved. Rejects if `decision` rejects or if the job is cancelled. */
-  async waitFor(fault: Fault, decision: Promise<void>): Promise<void> {
+  async waitFor(fault: Fault, plan: JobPlan, decision: Promise<void>): Promise<void> {
     this.#state = 'waiting';
     this.#fault = fault;
-    this.#isHeld = true;
+    this.#plan = plan;
     this.#onChange(this);
     const { signal } = this;
     let stop = (): void => undefined;
@@ -243,7 +246,7 @@ export class Job {
       await Promise.race([decision, ended]);
     } finally {
       signal.removeEventListener('abort', stop);
-      this.#isHeld = false;
+      this.#plan = null;
     }
     this.#moveOn();
   }

@@ -65,7 +65,9 @@ function itemsFile(dir: string): JsonLines<typeof jobItem> {
 /** Stores a job, and first its results if it has ended. */
 export async function writeStoredJob(dir: string, job: Job): Promise<void> {
   if (job.isOver) await itemsFile(dir).replace(job.items);
-  await jobFile(dir).write({ view: job.view, spec: job.spec });
+  // A request for approval does not survive a restart, so its plan is not stored.
+  const { plan: _, ...view } = job.view;
+  await jobFile(dir).write({ view, spec: job.spec });
 }
 
 /**

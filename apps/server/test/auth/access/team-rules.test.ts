@@ -1,16 +1,19 @@
 import { once } from 'node:events';
-import type {
-  AuditPage,
-  Fault,
-  GuardView,
-  JobView,
-  NodeView,
-  ServerMessage,
-  ShellResult,
+import {
+  type AuditPage,
+  type Fault,
+  type GuardView,
+  type JobView,
+  type NodeView,
+  type ServerMessage,
+  type ShellResult,
+  UPLOAD_TYPE,
+  type UploadResult,
 } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import type { Asker } from '../../asker.ts';
+import { send } from '../../send.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 import { startTeamPage, type TeamPage } from './team-page.ts';
 
@@ -74,9 +77,17 @@ it('an ensemble tagged PROD is locked, and unlocks for one person who says why',
   ]);
 });
 
+it('writes stay below the paths of the line', async () => {
+  expect(codeOf(await create(eve, 'hidden', '/eve'))).toBe('ok');
+  expect(codeOf(await create(eve, 'hidden', '/eve/own'))).toBe('ok');
+  expect(codeOf(await create(eve, 'hidden', '/evening'))).toBe('NO_RIGHT');
+  const shell = { session: null, line: 'deleteall /', guard: { reviewed: true, confirm: '/zookeeper' } };
+  expect(codeOf(await eve.post('/api/c/hidden/shell', shell))).toBe('NO_RIGHT');
+});
+
 it('tells an editor of a locked ensemble who can write and which key lets editors write', async () => {
-  const shell = { session: null, line: 'create /eve', guard: { reviewed: true } };
-  for (const sent of [await create(eve, 'pay', '/eve'), await eve.post('/api/c/pay/shell', shell)]) {
+  const shell = { session: null, line: 'create /eve/a', guard: { reviewed: true } };
+  for (const sent of [await create(eve, 'pay', '/eve/a'), await eve.post('/api/c/pay/shell', shell)]) {
     const { code, next, needs } = sent.json<Fault>();
     expect([sent.status, code, needs?.role]).toEqual([423, 'LOCKED', 'operator']);
     expect(needs?.helpers.toSorted()).toEqual(['ada', 'olga', 'otto']);
@@ -89,18 +100,9 @@ it('tells an editor of a locked ensemble who can write and which key lets editor
   const { ensembles } = team.current();
   const opened = declared('pay', { tag: 'PROD', writes: { ...WRITES, mode: 'review' } });
   team.change({ ensembles: [opened, ...ensembles.slice(1)] });
-  const sent = await create(eve, 'pay', '/eve');
+  const sent = await create(eve, 'pay', '/eve/a');
   team.change({ ensembles });
   expect(codeOf(sent)).toBe('ok');
-  await eve.post('/api/c/hidden/tree/delete', { path: '/eve', version: 0, guard: { reviewed: true } });
-});
-
-it('writes stay below the paths of the line', async () => {
-  expect(codeOf(await create(eve, 'hidden', '/eve'))).toBe('ok');
-  expect(codeOf(await create(eve, 'hidden', '/eve/own'))).toBe('ok');
-  expect(codeOf(await create(eve, 'hidden', '/evening'))).toBe('NO_RIGHT');
-  const shell = { session: null, line: 'deleteall /', guard: { reviewed: true, confirm: '/zookeeper' } };
-  expect(codeOf(await eve.post('/api/c/hidden/shell', shell))).toBe('NO_RIGHT');
 });
 
 it('each write needs a reason and a ticket where the file demands them', async () => {
@@ -153,6 +155,64 @@ it('a write to a subtree waits for approval, which is void once the subtree chan
 
   const shell = { session: null, line: 'deleteall /apps', guard: { reviewed: true, ...WHY } };
   expect(codeOf(await ada.post('/api/c/strict/shell', shell))).toBe('SUBTREE_BY_JOB');
+});
+
+describe('the plan of a job that waits for approval', () => {
+  const guard = { reviewed: true, ...WHY };
+  const start = async (route: string, body: object, isSo = isWaiting): Promise<JobView> =>
+    until(olga, (await olga.start(`/api/c/strict/${route}`, body)).id, isSo);
+  /** Returns the plan as the second person gets it, and cancels the job. */
+  async function planOf({ id }: Pick<JobView, 'id'>) {
+    const { plan } = await until(otto, id, isWaiting);
+    await olga.post('/api/c/strict/jobs/cancel', { id });
+    expect((await until(otto, id, isOver)).plan).toBeUndefined();
+    return { ...plan, counts: Object.fromEntries(plan?.counts ?? []) };
+  }
+  beforeAll(async () => {
+    for (const path of ['/plan', '/plan/a', '/plan/b']) await create(olga, 'strict', path, WHY);
+  });
+
+  it('has the author, the reason, the ticket, the number of znodes and the ACL without secrets', async () => {
+    const acl = [
+      { scheme: 'world', id: 'anyone', perms: 31 },
+      { scheme: 'digest', id: 'app:sesame', perms: 1 },
+      { scheme: 'auth', id: 'app:sesame', perms: 1 },
+    ];
+    expect(await planOf(await start('bulk/acl', { path: '/plan', acl, guard }))).toMatchObject({
+      ...WHY,
+      authorId: (await olga.get('/api/c/strict/guard')).json<GuardView>().access?.id ?? 'missing',
+      paths: ['/plan'],
+      nodes: 3,
+      acl: [acl[0], { ...acl[1], id: 'app:x' }, { ...acl[2], id: 'app:x' }],
+    });
+  });
+
+  it('has the counts of a delete', async () => {
+    const { id, digest } = await start('bulk/delete-plan', { path: '/plan' }, isOver);
+    const plan = await planOf(await start('bulk/delete', { plan: id, digest, guard }));
+    expect(plan).toMatchObject({ nodes: 3, preview: id, counts: { persistent: 3, undoable: 1 } });
+  });
+
+  it.each([
+    [true, 2, { create: 1, change: 1 }],
+    [false, 1, { create: 1, kept: 1 }],
+  ])('has the counts of an import with overwrite %s', async (overwrite, nodes, counts) => {
+    const headers = { ...olga.headers, 'content-type': UPLOAD_TYPE };
+    const file = { method: 'POST', headers, body: 'a: other\nc: new\n' };
+    const { upload } = (await send(`${page.base}/api/c/strict/transfer/upload`, file)).json<UploadResult>();
+    const { id } = await start('transfer/import-plan', { upload, target: '/plan' }, isOver);
+    const plan = await planOf(await start('transfer/import', { plan: id, overwrite, guard }));
+    expect(plan).toMatchObject({ paths: ['/plan'], overwrite, nodes, counts, preview: id });
+  });
+
+  it('has both subtrees of a move, and the writes of its undo', async () => {
+    const move = await start('bulk/copy', { kind: 'move', path: '/plan', target: '/moved', guard });
+    expect(move.plan).toMatchObject({ paths: ['/moved', '/plan'], nodes: 3 });
+    await otto.post('/api/c/strict/jobs/approve', { id: move.id });
+    const { undo } = await until(olga, move.id, isOver);
+    const { job } = (await olga.post('/api/c/strict/undo', { id: undo?.id, guard })).json<{ job: string }>();
+    expect(await planOf({ id: job })).toMatchObject({ nodes: 6, counts: { create: 3, delete: 3 } });
+  });
 });
 
 it('masked values are hidden, and each reveal is recorded', async () => {

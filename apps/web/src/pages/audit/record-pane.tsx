@@ -30,7 +30,7 @@ export function RecordPane({ record }: RecordPaneProps) {
   const at = useAuditTexts();
   const block = useWriteBlock(
     record.op === 'setQuota' ? 'maintain' : 'edit',
-    ...(record.kind === 'write' ? [record.path] : []),
+    ...(record.kind === 'write' && record.path !== null ? [record.path] : []),
   );
   const [isAsking, setAsking] = useState(false);
   const isData = record.kind === 'write' && (record.oldSha256 !== null || record.newSha256 !== null);

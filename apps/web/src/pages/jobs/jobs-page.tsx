@@ -1,10 +1,11 @@
 import { Link, useParams } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
 import { JobBar, JobProgress } from '../../shared/jobs/job-progress.tsx';
-import { jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
+import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
 import css from '../../shared/jobs/jobs.module.css';
 import { useJobItems } from '../../shared/jobs/use-job.ts';
 import { Verdict } from '../../shared/member/verdict.tsx';
@@ -21,13 +22,13 @@ export function JobsPage() {
   const t = useJobTexts();
   const { id } = useParams({ strict: false });
   const jobs = useStore(live, (now) => now.jobs);
-  const running = jobs.filter(({ state }) => state === 'running').length;
+  const heading = jobsHeading(jobs, t).join(useTranslate()('between.sentences'));
   const job = jobs.find((each) => each.id === id);
   const isKnown = useStore(live, (now) => now.ensemble !== null);
   usePageTitle(job === undefined ? t('title') : jobTitle(job, t));
   return (
     <>
-      {isKnown ? <Verdict answer={<strong>{t('heading', { n: running })}</strong>} /> : <Verdict />}
+      {isKnown ? <Verdict answer={<strong>{heading}</strong>} /> : <Verdict />}
       <div className={css.page} data-one={id !== undefined}>
         <Pane title={t('title')} caption={t('caption')} className={css.pane}>
           {jobs.length === 0 ? (
@@ -37,7 +38,7 @@ export function JobsPage() {
           )}
         </Pane>
         {id === undefined ? null : (
-          <Pane title={t('result')} className={css.pane}>
+          <Pane title={t(job !== undefined && isHeld(job) ? 'plan' : 'result')} className={css.pane}>
             {job === undefined ? (
               <p className={css.none}>{isKnown ? t('gone') : ''}</p>
             ) : (
@@ -88,7 +89,11 @@ function JobTable({
                 {t(stateKey(job))}
               </td>
               <td>
-                <JobBar job={job} />
+                {job.plan !== undefined && isHeld(job) ? (
+                  t('plan.count', { n: job.plan.nodes })
+                ) : (
+                  <JobBar job={job} />
+                )}
               </td>
               <td className={`mono ${css.wide}`}>{job.who}</td>
               <td className={`mono ${css.wide}`}>{formatStamp(job.startedAtMs)}</td>
@@ -107,7 +112,9 @@ function OneJob({ job }: { readonly job: JobView }) {
     <div className={css.one}>
       <h3 className={css.name}>{jobTitle(job, t)}</h3>
       <JobProgress job={job} />
-      <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
+      {isHeld(job) ? null : (
+        <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
+      )}
     </div>
   );
 }

@@ -148,6 +148,7 @@ export const en = {
   'write.lockedForRole': ({ way }) => `Writing is off: this ensemble is locked. ${way}`,
   'write.role': ({ role }) => `Not allowed: this needs the role ${role}.`,
   'write.below': ({ below }) => `Not allowed here: your role may write only at and below ${below}.`,
+  'write.nowhere': 'Not allowed: your access rules name no path of this ensemble for writing.',
   'write.otherTree':
     'Writing is off: a different ensemble now answers at the servers’ addresses. See the notice at the top of the page.',
   'write.noServer': 'Writing is off: no connection to the Vivarium server.',

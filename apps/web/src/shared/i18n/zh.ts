@@ -142,6 +142,7 @@ export const zh = {
   'write.lockedForRole': ({ way }) => `无法写入：此集群已锁定。${way}`,
   'write.role': ({ role }) => `没有权限：需要“${role}”角色。`,
   'write.below': ({ below }) => `此处没有权限：你的角色只能写入 ${below} 及其下的节点。`,
+  'write.nowhere': '没有权限：你的访问规则未指定此集群中可写入的路径。',
   'write.otherTree': '无法写入：这些服务器地址上现在应答的是另一个集群，见页面顶部的提示。',
   'write.noServer': '无法写入：与 Vivarium 服务的连接已断开。',
   'write.noSession': '无法写入：没有 ZooKeeper 会话。',

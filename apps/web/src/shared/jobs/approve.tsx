@@ -1,63 +1,92 @@
-import { type Fault, type JobView, REASON_MIN } from '@vivarium/contract';
-import { useState } from 'react';
+import { type JobPlan, type JobView, REASON_MIN } from '@vivarium/contract';
+import { type FormEvent, useState } from 'react';
 import { approveJobMutation } from '../api/jobs.ts';
 import { useStore } from '../store.ts';
 import { live } from '../stores/live.ts';
+import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { FaultNote } from '../ui/fault-note.tsx';
 import { Field } from '../ui/field.tsx';
+import { IntentButton } from '../ui/intent-button.tsx';
 import { useJobTexts } from './en.ts';
+import { PlanFacts } from './job-plan.tsx';
+import { jobTitle } from './job-words.ts';
+import css from './jobs.module.css';
 import { useJobSubmit } from './use-job.ts';
 
 export interface ApproveProps {
   readonly job: JobView;
-  readonly onFault: (fault: Fault | null) => void;
+  readonly plan: JobPlan;
 }
 
 /** Buttons for a job that needs a second person's approval. In an emergency, an admin can skip the approval. */
-export function Approve({ job, onFault }: ApproveProps) {
+export function Approve({ job, plan }: ApproveProps) {
   const t = useJobTexts();
-  const isAdmin = useStore(live, (now) => now.guard?.access?.rights.includes('admin') === true);
-  const [reason, setReason] = useState<string | null>(null);
-  const { submit } = useJobSubmit(approveJobMutation);
-  const approve = (alone?: string): Promise<boolean> => {
-    onFault(null);
-    setReason(null);
-    return submit({ id: job.id, ...(alone === undefined ? {} : { alone }) }, { onError: onFault });
-  };
+  const isOwn = useStore(live, ({ guard }) => guard?.access?.id === plan.authorId);
+  const isAdmin = useRightBlock('admin') === null;
+  const lacking = useRightBlock('edit', ...plan.paths);
+  const block = isOwn ? t('approve.own') : lacking;
+  const [asked, setAsked] = useState<'approve' | 'alone' | null>(null);
   return (
     <>
-      {isAdmin ? <Button onClick={() => setReason('')}>{t('alone')}</Button> : null}
-      <Button look="primary" onClick={() => void approve()}>
-        {t('approve')}
+      {isAdmin ? (
+        <Button block={lacking} onClick={() => setAsked('alone')}>
+          {t('alone')}
+        </Button>
+      ) : null}
+      <Button look="primary" block={block} onClick={() => setAsked('approve')}>
+        {t('approve.open')}
       </Button>
-      {reason === null ? null : (
-        <Dialog title={t('alone.title')} danger onClose={() => setReason(null)}>
-          <form
-            className={dialogCss.form}
-            data-writes="true"
-            onSubmit={(event) => {
-              event.preventDefault();
-              void approve(reason.trim());
-            }}
-          >
-            <p className={dialogCss.note}>{t('alone.note')}</p>
-            <Field
-              className={dialogCss.field}
-              label={t('alone.reason', { n: REASON_MIN })}
-              value={reason}
-              maxLength={500}
-              onText={setReason}
-            />
-            <div className={dialogCss.actions}>
-              <Button onClick={() => setReason(null)}>{t('alone.back')}</Button>
-              <Button type="submit" look="danger" disabled={reason.trim().length < REASON_MIN}>
-                {t('alone')}
-              </Button>
-            </div>
-          </form>
-        </Dialog>
+      {block === null ? null : <p className={css.why}>{block}</p>}
+      {asked === null ? null : (
+        <ApproveDialog job={job} plan={plan} isAlone={asked === 'alone'} onClose={() => setAsked(null)} />
       )}
     </>
+  );
+}
+
+interface ApproveDialogProps extends ApproveProps {
+  readonly isAlone: boolean;
+  readonly onClose: () => void;
+}
+
+function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
+  const t = useJobTexts();
+  const [reason, setReason] = useState('');
+  const { submit, isPending, fault } = useJobSubmit(approveJobMutation);
+  const alone = reason.trim();
+  const approve = (event: FormEvent): void => {
+    event.preventDefault();
+    void submit({ id: job.id, ...(isAlone ? { alone } : {}) }, { onSuccess: onClose });
+  };
+  return (
+    <Dialog title={t(isAlone ? 'alone.title' : 'approve.title')} danger={isAlone} onClose={onClose}>
+      <form className={dialogCss.form} data-writes="true" onSubmit={approve}>
+        <p className={dialogCss.op}>{jobTitle(job, t)}</p>
+        <PlanFacts job={job} plan={plan} />
+        <p className={dialogCss.note}>{t(isAlone ? 'alone.note' : 'approve.note')}</p>
+        {isAlone ? (
+          <Field
+            className={dialogCss.field}
+            label={t('alone.reason', { n: REASON_MIN })}
+            value={reason}
+            maxLength={500}
+            onText={setReason}
+          />
+        ) : null}
+        {fault === null ? null : <FaultNote fault={fault} />}
+        <div className={dialogCss.actions}>
+          <Button onClick={onClose}>{t('keep')}</Button>
+          <IntentButton
+            type="submit"
+            look={isAlone ? 'danger' : 'primary'}
+            disabled={isPending || (isAlone && alone.length < REASON_MIN)}
+          >
+            {t(isAlone ? 'alone.do' : 'approve')}
+          </IntentButton>
+        </div>
+      </form>
+    </Dialog>
   );
 }

@@ -11,7 +11,7 @@ import { Part } from '../ui/part.tsx';
 import { saveFrom } from '../ui/save-file.ts';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
-import { cancelSentence, isHeld, neededPaths } from './job-words.ts';
+import { cancelSentence, neededPaths } from './job-words.ts';
 import css from './jobs.module.css';
 import { ResumeDialog } from './resume-dialog.tsx';
 import { useJobSubmit } from './use-job.ts';
@@ -51,7 +51,7 @@ export function JobActs({ job, onFault }: JobActsProps) {
       <div className={css.acts}>
         <span className={css.stays}>{cancelSentence(job, t)}</span>
         <Button onClick={cancel}>{t('cancel')}</Button>
-        {isHeld(job) ? <Approve job={job} onFault={onFault} /> : null}
+        {job.plan === undefined ? null : <Approve job={job} plan={job.plan} />}
       </div>
     );
   }

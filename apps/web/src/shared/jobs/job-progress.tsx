@@ -8,6 +8,7 @@ import { live } from '../stores/live.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useJobTexts } from './en.ts';
 import { JobActs } from './job-acts.tsx';
+import { PlanFacts } from './job-plan.tsx';
 import { countName, countOf, isHeld, isPartial, stateKey, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
 
@@ -18,10 +19,11 @@ export function JobProgress({ job }: { readonly job: JobView }) {
   const isOver = job.endedAtMs !== null;
   return (
     <div className={css.progress} data-testid="job" data-state={job.state} data-kind={job.kind}>
-      <JobBar job={job} />
+      {isHeld(job) ? null : <JobBar job={job} />}
       <p className={css.line} data-testid="job-line">
-        <strong>{t(stateKey(job))}</strong> <Far job={job} />
+        <strong>{t(stateKey(job))}</strong> {isHeld(job) ? null : <Far job={job} />}
       </p>
+      {isHeld(job) && job.plan !== undefined ? <PlanFacts job={job} plan={job.plan} /> : null}
       <JobCounts job={job} />
       {job.state === 'waiting' ? (
         <p className={css.warn}>{t(isHeld(job) ? 'says.held' : 'says.waiting')}</p>

@@ -12,6 +12,18 @@ export function jobTitle(job: JobView, t: TranslateJob): string {
   });
 }
 
+/** Says how many jobs wait for approval, wait for the ensemble, and run. */
+export function jobsHeading(jobs: readonly JobView[], t: TranslateJob): string[] {
+  const held = jobs.filter(isHeld).length;
+  const stalled = jobs.filter(({ state }) => state === 'waiting').length - held;
+  const running = jobs.filter(({ state }) => state === 'running').length;
+  return [
+    ...(held > 0 ? [t('heading.held', { n: held })] : []),
+    ...(stalled > 0 ? [t('heading.waiting', { n: stalled })] : []),
+    ...(running > 0 || held + stalled === 0 ? [t('heading', { n: running })] : []),
+  ];
+}
+
 type CountKey = Extract<keyof typeof en, `count.${string}`>;
 
 /**
@@ -41,7 +53,8 @@ export function countOf(job: JobView | undefined, name: string): number {
  */
 export function stateKey(
   job: JobView,
-): 'state.partial' | 'state.counted' | 'state.compared' | `state.${JobView['state']}` {
+): 'state.held' | 'state.partial' | 'state.counted' | 'state.compared' | `state.${JobView['state']}` {
+  if (isHeld(job)) return 'state.held';
   if (job.state === 'done' && job.kind === 'deletePlan') return 'state.counted';
   if (job.state === 'done' && job.kind === 'importPlan') return 'state.compared';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
@@ -73,6 +86,7 @@ export function neededPaths(job: JobView): readonly string[] {
 
 /** Explains which changes remain if the job is cancelled. */
 export function cancelSentence(job: JobView, t: TranslateJob): string {
+  if (isHeld(job)) return t('cancel.held');
   switch (job.kind) {
     case 'delete':
       return t('cancel.delete', { done: job.done, total: job.total ?? 0 });

@@ -9,7 +9,8 @@ type Block = Extract<Key, `write.${string}`>;
 /** Returns what a person lacks for an action with `right` on the subtrees at `paths`; null if nothing. */
 function rightBlockOf(access: AccessHere | undefined, right: Right, paths: readonly string[]): Block | null {
   if (access === undefined) return null;
-  const { rights, below } = access;
+  const { rights, below, writesNowhere } = access;
+  if (right === 'edit' && writesNowhere === true) return 'write.nowhere';
   if (!rights.includes(right)) return 'write.role';
   const isOutside = (path: string): boolean => !below.some((top) => isWithin(path, top));
   return below.length > 0 && paths.some(isOutside) ? 'write.below' : null;

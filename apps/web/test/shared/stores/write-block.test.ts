@@ -45,6 +45,13 @@ describe('reason why a role may not act', () => {
     expect(writeBlockOf(as(viewer, 'locked'))).toBe('write.role');
     expect(writeBlockOf(as(editor), 'maintain')).toBe('write.role');
     expect(writeBlockOf(as(editor))).toBeNull();
+    const nowhere: AccessHere = {
+      role: 'editor',
+      rights: ['view', 'export'],
+      below: [],
+      writesNowhere: true,
+    };
+    expect(writeBlockOf(as(nowhere))).toBe('write.nowhere');
   });
 
   it.each([

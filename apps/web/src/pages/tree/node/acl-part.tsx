@@ -11,6 +11,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { visible } from '../../../shared/path.ts';
+import { aclText, isMasked, PERMS, permsFor } from '../../../shared/perms.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -19,7 +20,6 @@ import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
-import { aclText, isMasked, PERMS, permsFor } from './perms.ts';
 
 /** Error codes for an ACL that would lock someone out. The user may override them. */
 const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD'];

@@ -1,9 +1,9 @@
 import type { AclView } from '@vivarium/contract';
 import { Plus, X } from 'lucide-react';
+import { ALL_PERMS, hasPassword, PERMS } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
-import { ALL_PERMS, hasPassword, PERMS } from './perms.ts';
 
 const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 

@@ -2,10 +2,10 @@ import type { NodeView } from '@vivarium/contract';
 import { Lock } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { visible } from '../../../shared/path.ts';
+import { lettersOf, PERMS } from '../../../shared/perms.ts';
 import plain from '../../../shared/ui/plain-table.module.css';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
-import { lettersOf, PERMS } from './perms.ts';
 
 export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclFault'> }) {
   const t = useTranslate();

@@ -6,6 +6,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { joinPath, visible } from '../../../shared/path.ts';
+import { ALL_PERMS, aclText } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -13,7 +14,6 @@ import { Field } from '../../../shared/ui/field.tsx';
 import { base64OfBytes, bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
-import { ALL_PERMS, aclText } from './perms.ts';
 
 export interface CreateDialogProps {
   readonly parent: string;

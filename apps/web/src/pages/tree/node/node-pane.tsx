@@ -10,7 +10,7 @@ import { decodedName, nameOf, parentOf, shortPath, visible, visibleName } from '
 import { useStore } from '../../../shared/store.ts';
 import { useNowMs } from '../../../shared/stores/clock.ts';
 import { live } from '../../../shared/stores/live.ts';
-import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
+import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -159,7 +159,8 @@ function RoleNote({ path }: { readonly path: string }) {
   const nt = useNodeTexts();
   const kind = useStore(live, (now) => writeBlockOf(now, 'edit', [path]));
   const block = useWriteBlock('edit', path);
-  if (kind !== 'write.role' && kind !== 'write.below' && kind !== 'write.lockedForRole') return null;
+  const isLacking = useRightBlock('edit', path) !== null;
+  if (!isLacking && kind !== 'write.lockedForRole') return null;
   return (
     <p className={css.role} data-testid="role-note">
       {kind === 'write.role' ? nt('node.viewer') : block}

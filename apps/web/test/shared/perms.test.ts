@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { aclText, isMasked, lettersOf, permsFor } from '../../../../src/pages/tree/node/perms.ts';
+import { aclText, isMasked, lettersOf, permsFor } from '../../src/shared/perms.ts';
 
 const anyone = { scheme: 'world', id: 'anyone', perms: 1 };
 /** ACL id of the user ann in the `digest` scheme. The part after the colon is a hash, not the password. */

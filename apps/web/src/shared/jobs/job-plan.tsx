@@ -1,0 +1,104 @@
+import { Link } from '@tanstack/react-router';
+import type { JobPlan, JobView } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { formatCount, formatStamp } from '../i18n/format.ts';
+import { useLanguage, useTranslate } from '../i18n/language.ts';
+import { visible } from '../path.ts';
+import { aclText } from '../perms.ts';
+import { here } from '../wire/address.ts';
+import { type TranslateJob, useJobTexts } from './en.ts';
+import { countName } from './job-words.ts';
+import css from './jobs.module.css';
+import { useJob } from './use-job.ts';
+
+/** Shows what a job that waits for approval will do, who asked for it, and why. */
+export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan: JobPlan }) {
+  const t = useJobTexts();
+  const tt = useTranslate();
+  const language = useLanguage();
+  const preview = useJob(plan.preview ?? null);
+  const { acl, pastMs, reason, ticket } = plan;
+  const counts = plan.counts
+    .filter(([name, n]) => name !== 'undoable' && n > 0)
+    .map(([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`);
+  const isCopy = job.kind === 'copy' || job.kind === 'move';
+  const paths = isCopy ? [job.target ?? job.path] : plan.paths;
+  return (
+    <dl className={css.plan} data-testid="job-plan">
+      <Fact name={t('plan.effect')}>{effectOf(job, plan, t)}</Fact>
+      {isCopy ? (
+        <Fact name={t('plan.source')} isMono>
+          {visible(job.path)}
+        </Fact>
+      ) : null}
+      <Fact name={t('plan.target')} isMono>
+        {paths.map(visible).join('\n')}
+      </Fact>
+      {pastMs === undefined ? null : (
+        <Fact name={t('plan.past')}>
+          {pastMs === null
+            ? t('plan.zxid', { zxid: job.query ?? '' })
+            : t('plan.time', { time: formatStamp(pastMs), zxid: job.query ?? '' })}
+        </Fact>
+      )}
+      {acl === undefined ? null : (
+        <Fact name={t('plan.acl')} isMono>
+          {acl.map((entry) => visible(aclText([entry]))).join('\n')}
+        </Fact>
+      )}
+      <Fact name={t('plan.nodes')}>
+        <strong>{t('plan.count', { n: plan.nodes })}</strong>
+        {counts.length === 0 ? null : `\n${counts.join(tt('between.items'))}`}
+      </Fact>
+      {preview === undefined ? null : (
+        <Fact name={t('plan.preview')}>
+          <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: preview.id }}>
+            {t('plan.list', { time: formatStamp(preview.startedAtMs) })}
+          </Link>
+        </Fact>
+      )}
+      <Fact name={t('plan.who')} isMono>
+        {job.who}
+      </Fact>
+      <Fact name={t('plan.reason')}>{reason === null ? <None /> : visible(reason)}</Fact>
+      <Fact name={t('plan.ticket')}>{ticket === null ? <None /> : visible(ticket)}</Fact>
+      <Fact name={t('plan.expires')}>{t('plan.local', { time: formatStamp(plan.untilMs) })}</Fact>
+    </dl>
+  );
+}
+
+function effectOf({ kind }: JobView, { overwrite, below, counts }: JobPlan, t: TranslateJob): string {
+  switch (kind) {
+    case 'delete':
+      return t(new Map(counts).get('undoable') === 0 ? 'does.deleteForGood' : 'does.delete');
+    case 'import':
+      return t(overwrite === true ? 'does.overwrite' : 'does.import');
+    case 'restore':
+      return t(below === true ? 'does.restoreAll' : 'does.restore');
+    case 'copy':
+    case 'move':
+    case 'acl':
+      return t(`does.${kind}`);
+    default:
+      return t('does.undo');
+  }
+}
+
+interface FactProps {
+  readonly name: string;
+  readonly isMono?: boolean;
+  readonly children: ReactNode;
+}
+
+function Fact({ name, isMono = false, children }: FactProps) {
+  return (
+    <>
+      <dt>{name}</dt>
+      <dd className={isMono ? 'mono' : undefined}>{children}</dd>
+    </>
+  );
+}
+
+function None() {
+  return <em>{useJobTexts()('plan.none')}</em>;
+}

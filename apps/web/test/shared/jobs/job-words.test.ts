@@ -1,0 +1,18 @@
+import type { JobState, JobView } from '@vivarium/contract';
+import { expect, it } from 'vitest';
+import { translate } from '../../../src/shared/i18n/message.ts';
+import { en } from '../../../src/shared/jobs/en.ts';
+import { jobsHeading } from '../../../src/shared/jobs/job-words.ts';
+
+const job = (state: JobState, code?: string): JobView =>
+  ({ state, fault: code === undefined ? null : { code, meaning: '', next: '' } }) as JobView;
+const heading = (...jobs: JobView[]): string => jobsHeading(jobs, translate(en)).join(' ');
+
+it('counts waiting jobs in the heading of the Jobs page', () => {
+  const held = job('waiting', 'APPROVAL_NEEDED');
+  expect(heading(job('done'))).toBe('No job is running.');
+  expect(heading(held, held)).toBe('2 jobs wait for approval.');
+  expect(heading(held, job('waiting', 'CONNECTIONLOSS'), job('running'))).toBe(
+    '1 job waits for approval. 1 job waits for the ensemble. 1 job is running.',
+  );
+});

@@ -1,0 +1,135 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import { freePort } from '../harness/free-port.ts';
+import { expectClean, PHONE, WIDE } from './page-checks.ts';
+import { serve } from './team-server.ts';
+import { expect, row, test } from './vivarium.ts';
+
+const SECRET = 'a secret that only the proxy knows';
+
+let folder: string;
+let origin: string;
+let stop: () => Promise<void>;
+
+test.beforeAll(async ({ vivarium }) => {
+  folder = mkdtempSync(join(tmpdir(), 'vivarium-team-'));
+  const config = join(folder, 'vivarium.yaml');
+  const listen = `127.0.0.1:${await freePort()}`;
+  origin = `http://${listen}`;
+  const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false }`;
+  writeFileSync(
+    config,
+    `version: 1
+server: { listen: '${listen}', trustedProxies: [127.0.0.1] }
+login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
+ensembles:
+  - { name: pay, ${connection}, mask: [/pay/key], writes: { mode: review, approval: subtree } }
+  - { name: prod, ${connection}, tag: PROD }
+access:
+  - { role: admin, to: [user:ada], on: ['*'] }
+  - { role: editor, to: [user:eve], on: ['*'], below: [/pay/config] }
+  - { role: viewer, to: [user:vic], on: ['*'] }
+`,
+  );
+  stop = await serve(config, { PROXY_SECRET: SECRET });
+});
+test.afterAll(async () => {
+  await stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+test.beforeEach(async ({ other }) => {
+  for (const path of ['/pay', '/pay/config', '/pay/config/a', '/pay/config/b'])
+    await other.create(path, 'plain');
+  await other.create('/pay/key', 'sesame');
+});
+test.afterEach(({ page }) => page.setExtraHTTPHeaders({}));
+
+/** Opens a page as somebody whom a proxy has signed in. */
+async function openAs(page: Page, user: string, address: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.context().clearCookies();
+  await page.setExtraHTTPHeaders({ 'X-User': user, 'X-Vivarium-Proxy-Secret': SECRET });
+  await page.goto(`${origin}${address}`);
+  await expect(page.locator('[data-link=live]').first()).toBeVisible();
+}
+
+const button = (within: Page | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
+
+async function expectBlocked(control: Locator, why: RegExp): Promise<void> {
+  await expect(control).toBeDisabled();
+  await expect(control).toHaveAttribute('title', why);
+}
+
+/** With `VIVARIUM_PICTURES=1`, takes a screenshot in English on a desktop, and one in Chinese on a phone. */
+async function screenshots(page: Page, name: string): Promise<void> {
+  if (process.env.VIVARIUM_PICTURES !== '1') return;
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  await button(page, '简体中文').dispatchEvent('click');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await page.setViewportSize(PHONE);
+  await page.screenshot({ path: test.info().outputPath(`${name}-phone.png`) });
+  await page.setViewportSize(WIDE);
+  await button(page, 'English').dispatchEvent('click');
+}
+
+test('actions that a role lacks are disabled and say why', async ({ page }) => {
+  await openAs(page, 'vic', '/c/pay/tree?path=/pay/key');
+  await expectBlocked(button(page, 'Reveal'), /needs the role admin/);
+  for (const name of ['Create child', 'Delete']) await expectBlocked(button(page, name), /role editor/);
+  await row(page, '/pay/config').click();
+  await expect(page.getByTestId('node-path')).toHaveText('/pay/config');
+  await page.keyboard.press('Delete');
+  await expect(page.getByTestId('toast')).toContainText('needs the role editor');
+  await page.locator('#node-acts').click();
+  for (const name of [/^Rename/, /^Copy to/, /^Move/, /^Export/, /^Import/])
+    await expectBlocked(page.getByRole('menuitem', { name }), /role editor/);
+  await expectClean(page);
+  await screenshots(page, 'viewer');
+
+  await openAs(page, 'eve', '/c/pay/tree?path=/pay');
+  await expectBlocked(button(page, 'Delete'), /only at and below \/pay\/config/);
+
+  await openAs(page, 'eve', '/c/prod/tree?path=/pay/config/a');
+  await expectBlocked(button(page, 'Unlock…'), /writes: \{ mode: review \}/);
+  await expectBlocked(button(page, 'Create child'), /Ask an operator or admin/);
+  await expect(page.getByTestId('role-note')).toContainText('writes: { mode: review }');
+  await expect(button(page, 'Unlock to edit…')).toHaveCount(0);
+  await screenshots(page, 'locked');
+});
+
+test('the second person sees the plan before approving, and the author cannot approve', async ({
+  page,
+  other,
+}) => {
+  await openAs(page, 'eve', '/c/pay/tree?path=/pay/config');
+  const dialog = page.getByRole('dialog');
+  await button(page, 'Delete').click();
+  await dialog.getByLabel('Reason').fill('The service is retired');
+  await dialog.getByLabel('Ticket number').fill('OPS-7');
+  await dialog.getByRole('button', { name: /^Delete 3/ }).click();
+  await expectBlocked(button(dialog, 'Approve…'), /somebody else has to approve/);
+
+  await openAs(page, 'ada', '/c/pay/jobs');
+  await expect(page.getByText('1 job waits for approval.')).toBeVisible();
+  await page.getByRole('link', { name: 'Delete /pay/config and all below it' }).click();
+  await expect(page.getByTestId('job-plan')).toContainText('The service is retired');
+  await screenshots(page, 'plan');
+  await button(page, 'Approve…').click();
+  for (const text of ['/pay/config', '3 znodes', 'eve', 'The service is retired', 'OPS-7'])
+    await expect(dialog.getByTestId('job-plan')).toContainText(text);
+  await expectClean(page);
+  await screenshots(page, 'approve');
+  expect(await other.exists('/pay/config')).not.toBeNull();
+  await button(dialog, 'Approve').click();
+  await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  expect(await other.exists('/pay/config')).toBeNull();
+
+  await page.goto(`${origin}/c/pay/tree?path=/pay/key`);
+  await button(page, 'Reveal').click();
+  await expect(page.getByLabel('Data of the node, editable')).toHaveText('sesame');
+});
