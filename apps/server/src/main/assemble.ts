@@ -17,6 +17,7 @@ import type { EnsembleState } from '../storage/state/ensemble-state.ts';
 import type { TreeSight } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { ShellSessions } from '../writes/shell/shell-sessions.ts';
+import type { EnsembleContext } from './context.ts';
 import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openOverview, openReaders, openSessions } from './read-services.ts';
@@ -97,10 +98,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     new EnsembleSummary({ name, title, tag: rules().tag, viewModel, applications, series, alerts, wallMs }),
   );
   const { clients } = writer;
-  const fileProblems = () => shared.fileNotices.shownAt(state.dir);
-  stack.defer(
-    shared.fileNotices.follow(() => hub.publish({ kind: 'fileProblems', fileProblems: fileProblems() })),
-  );
+  const fileProblems = followFileProblems(context, shared);
   const pageState = (): PageState => ({
     ensemble: { ...viewModel.view(), capabilities: capabilitiesOf(source) },
     strata: viewModel.txnBuckets(TXN_BUCKETS_KEPT),
@@ -138,4 +136,11 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     separate: options.separate ?? null,
     storage: folderMeter(dataDir),
   };
+}
+
+/** Sends pages each new notice about a stored file. Returns a function that lists those of this ensemble. */
+function followFileProblems({ stack, hub, state }: EnsembleContext, { fileNotices }: Shared) {
+  const list = () => fileNotices.shownAt(state.dir);
+  stack.defer(fileNotices.follow(() => hub.publish({ kind: 'fileProblems', fileProblems: list() })));
+  return list;
 }
