@@ -61,10 +61,10 @@ const declaredFacts = Type.Object(
 );
 
 /** State of an application, as far as its znodes show it. The page renders it as a sentence. */
-export type ApplicationFacts = Static<typeof declaredFacts> &
+export type RecognisedFacts = Static<typeof declaredFacts> &
   Readonly<Record<string, Static<typeof factValue> | string>>;
-export type ApplicationKind = ApplicationFacts['kind'];
-const applicationFacts = Type.Unsafe<ApplicationFacts>(declaredFacts);
+export type ApplicationKind = RecognisedFacts['kind'];
+const applicationFacts = Type.Unsafe<RecognisedFacts>(declaredFacts);
 
 /** Id of a session's role in an application, such as `broker`. The page finds the role's texts by it. */
 export const clientRole = Type.String();
@@ -88,7 +88,7 @@ export const applicationView = Type.Object(
   },
   closed,
 );
-export type ApplicationView = Static<typeof applicationView>;
+export type RecognisedApplication = Static<typeof applicationView>;
 
 /** Applications that use the ensemble, each identified by its root znode. */
 export const applicationList = Type.Object(
@@ -100,4 +100,4 @@ export const applicationList = Type.Object(
   },
   closed,
 );
-export type ApplicationList = Static<typeof applicationList>;
+export type RecognisedApplications = Static<typeof applicationList>;

@@ -60,12 +60,12 @@ export {
 } from './alerts.ts';
 export {
   type ApplicationClient,
-  type ApplicationFacts,
   type ApplicationKind,
-  type ApplicationList,
-  type ApplicationView,
   applicationList,
   type ClientRole,
+  type RecognisedApplication,
+  type RecognisedApplications,
+  type RecognisedFacts,
   type RoleHolder,
 } from './applications.ts';
 export { type AttentionCode, type AttentionItem, attentionItem } from './attention.ts';
@@ -434,6 +434,7 @@ export {
   recipeQuery,
   recipeView,
 } from './recipes.ts';
+export type { ApplicationFacts, ApplicationList, ApplicationView } from './released-applications.ts';
 export { type Right, type Role, right, role } from './right.ts';
 export { ROUTES } from './routes/all-routes.ts';
 export type { Route } from './routes/route.ts';

@@ -1,4 +1,4 @@
-import type { ApplicationList, ApplicationView, Change, EndedSession } from '@vivarium/contract';
+import type { Change, EndedSession, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
 import { isWithin, joinPath, nameOf, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { Masks } from '../../auth/access/masks.ts';
@@ -34,7 +34,7 @@ const REMEMBERED_MAX = 5_000;
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 export interface Found {
-  readonly applications: readonly ApplicationView[];
+  readonly applications: readonly RecognisedApplication[];
   /** Root paths of the subtrees that belong to a recognised application. */
   readonly owned: readonly string[];
   readonly isPartial: boolean;
@@ -58,7 +58,7 @@ export interface ApplicationRegistryDeps {
  */
 export class ApplicationRegistry {
   readonly #deps: ApplicationRegistryDeps;
-  readonly #list: Cached<ApplicationList>;
+  readonly #list: Cached<RecognisedApplications>;
   #searched: {
     readonly atMs: number;
     readonly roots: readonly string[];
@@ -91,7 +91,7 @@ export class ApplicationRegistry {
   }
 
   /** Returns the recognised applications, cached for `FRESH_MS`. @throws errors of the ZooKeeper reads */
-  list(): Promise<ApplicationList> {
+  list(): Promise<RecognisedApplications> {
     return this.#list.get();
   }
 
@@ -141,7 +141,7 @@ export class ApplicationRegistry {
       : client;
   }
 
-  #remember(list: ApplicationList): ApplicationList {
+  #remember(list: RecognisedApplications): RecognisedApplications {
     this.#keep(
       new Map(
         list.applications.flatMap(({ certainty, clients }) =>
@@ -174,7 +174,7 @@ export class ApplicationRegistry {
     return !roots.some((root) => root !== '/' && isWithin(path, root));
   }
 
-  async #read(atMs: number): Promise<ApplicationList> {
+  async #read(atMs: number): Promise<RecognisedApplications> {
     const { aliasOf } = this.#deps;
     const tree = new LimitedSample(this.#deps.tree, READS_MAX);
     const known = this.#searched;
@@ -221,7 +221,7 @@ async function examine(
   if (typeof names === 'string')
     return { found: { applications: [], owned: [], isPartial: names === 'unknown' }, next: [] };
   const all = new Set(names);
-  const applications: ApplicationView[] = [];
+  const applications: RecognisedApplication[] = [];
   const found: Recogniser[] = [];
   for (const recogniser of [...RECOGNISERS, ...GENERAL_RECOGNISERS]) {
     if (found.length > 0 && GENERAL_RECOGNISERS.some((each) => each === recogniser)) break;

@@ -1,4 +1,4 @@
-import type { ApplicationFacts, ClientRole, RoleHolder } from '@vivarium/contract';
+import type { ClientRole, RecognisedFacts, RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { SampledNode, TreeSample, Unread } from '../../tree/tree-sample.ts';
@@ -18,7 +18,7 @@ export interface NamedClient<Role extends ClientRole = ClientRole> {
 interface Match<Kind, Role extends ClientRole> {
   /** How sure the detection is. It is only `probable` if other software could create the same znodes. */
   readonly certainty: 'certain' | 'probable';
-  readonly facts: ApplicationFacts & { readonly kind: Kind };
+  readonly facts: RecognisedFacts & { readonly kind: Kind };
   readonly clients: readonly NamedClient<Role>[];
 }
 

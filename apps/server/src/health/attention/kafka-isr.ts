@@ -1,5 +1,5 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import type { ApplicationView, AttentionItem } from '@vivarium/contract';
+import type { AttentionItem, RecognisedApplication } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { LimitedSample, TreeSample } from '../../tree/tree-sample.ts';
 import type { Check } from './check.ts';
@@ -33,7 +33,7 @@ interface Shrunk extends Partition {
 }
 
 export interface ApplicationReads {
-  readonly applications: () => Promise<readonly ApplicationView[]>;
+  readonly applications: () => Promise<readonly RecognisedApplication[]>;
   /** Creates a tree reader with a read budget. The budget limits the number of reads in one run of a check. */
   readonly sample: () => Sample;
   /** Whether reads come from the local replica of the tree, and so put no load on the ensemble. */

@@ -1,9 +1,9 @@
-import { type ApplicationList, applicationList } from '@vivarium/contract';
+import { applicationList, type RecognisedApplications } from '@vivarium/contract';
 import Fastify from 'fastify';
 import { expect, it } from 'vitest';
 
 it('sends kinds, values and roles of applications that the contract does not declare', async () => {
-  const list: ApplicationList = {
+  const list: RecognisedApplications = {
     atMs: 1,
     isPartial: false,
     applications: [

@@ -1,5 +1,5 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { ApplicationList } from '@vivarium/contract';
+import type { RecognisedApplications } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
@@ -29,7 +29,7 @@ it('lists what uses a real ensemble, with sessions as aliases', async () => {
   await broker.create('/kafka/controller', '{"version":1,"brokerid":7}', { mode: 'ephemeral' });
   const sent = await page.get('/api/applications');
   expect(sent.status, sent.text).toBe(200);
-  expect(sent.json<ApplicationList>()).toMatchObject({
+  expect(sent.json<RecognisedApplications>()).toMatchObject({
     isPartial: false,
     applications: [
       {
@@ -43,8 +43,8 @@ it('lists what uses a real ensemble, with sessions as aliases', async () => {
 });
 
 it('finds an application that is created right after a search', async () => {
-  const list = async () => (await page.get('/api/applications')).json<ApplicationList>();
-  const roots = ({ applications }: ApplicationList) => applications.map(({ root }) => root);
+  const list = async () => (await page.get('/api/applications')).json<RecognisedApplications>();
+  const roots = ({ applications }: RecognisedApplications) => applications.map(({ root }) => root);
   const before = await list();
   expect(roots(before)).not.toContain('/search');
   await broker.create('/search', null);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { ApplicationView } from '@vivarium/contract';
+import type { RecognisedApplication } from '@vivarium/contract';
 import { findApplications } from '../../../src/features/applications/application-registry.ts';
 import type { SampledNode, TreeSample, Unread } from '../../../src/tree/tree-sample.ts';
 
@@ -78,6 +78,6 @@ export class RecordedTree implements TreeSample {
 }
 
 /** Returns the applications in a tree. Session aliases have the form `s-<session id in hex>`. */
-export async function applicationsIn(tree: TreeSample): Promise<readonly ApplicationView[]> {
+export async function applicationsIn(tree: TreeSample): Promise<readonly RecognisedApplication[]> {
   return (await findApplications(tree, (session) => `s-${session.toString(16)}`)).applications;
 }

@@ -1,8 +1,8 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type {
-  ApplicationView,
   AttentionItem,
   RecipeView,
+  RecognisedApplication,
   SessionList,
   SessionView,
 } from '@vivarium/contract';
@@ -214,7 +214,7 @@ describe('applications', () => {
     },
   });
   const reads = (kind: string, root: string, nodes: Record<string, string | number>) => ({
-    applications: async () => [{ root, facts: { kind } } as unknown as ApplicationView],
+    applications: async () => [{ root, facts: { kind } } as unknown as RecognisedApplication],
     sample: () => ({ ...sampleOf(nodes), isSpent: false }),
     isFree: () => true,
   });
@@ -271,7 +271,7 @@ describe('Kafka with more partitions than one run may read', () => {
       },
     } as unknown as ZooKeeper;
     return kafkaIsrCheck({
-      applications: async () => [{ root: '/', facts: { kind: 'kafka' } } as unknown as ApplicationView],
+      applications: async () => [{ root: '/', facts: { kind: 'kafka' } } as unknown as RecognisedApplication],
       sample: () =>
         new LimitedSample(
           clientTree(() => client),

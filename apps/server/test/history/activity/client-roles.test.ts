@@ -1,5 +1,5 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { ActivityPage, ApplicationList, SessionList } from '@vivarium/contract';
+import type { ActivityPage, RecognisedApplications, SessionList } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
@@ -51,7 +51,7 @@ it('names a lost broker after a restart of the dashboard', { timeout: 180_000 },
   for (const path of ['/brokers', '/brokers/ids', '/brokers/topics']) await broker.create(path, null);
   await broker.create('/brokers/ids/7', '{}', { mode: 'ephemeral' });
   await vi.waitFor(async () => {
-    const { applications } = (await first.get('/api/applications')).json<ApplicationList>();
+    const { applications } = (await first.get('/api/applications')).json<RecognisedApplications>();
     expect(applications.flatMap(({ clients }) => clients)).toMatchObject([{ role: 'broker', name: '7' }]);
   }, LIMIT);
   // The dashboard detects an ended session by comparing successive session lists. It reads a list only when a page

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type {
-  ApplicationList,
   ChildrenPage,
   ConnectionView,
   Fault,
@@ -16,6 +15,7 @@ import type {
   PastSteps,
   ReadDataResult,
   RecipeView,
+  RecognisedApplications,
   RestorePlan,
   UndoResult,
 } from '@vivarium/contract';
@@ -151,7 +151,9 @@ describe('reads with `at`', () => {
     expect(facts).toMatchObject({ kind: 'lock', holders: [{ text: 'worker 7' }] });
     const outline = await get<OutlineView>(`/api/past/outline?at=${at}`);
     expect(outline.applications.map(({ path }) => path)).toContain('/locks');
-    expect(await get<ApplicationList>(`/api/applications?at=${at}`)).toMatchObject({ isPartial: false });
+    expect(await get<RecognisedApplications>(`/api/applications?at=${at}`)).toMatchObject({
+      isPartial: false,
+    });
   });
 
   it('say that nothing is known without a tap', async () => {

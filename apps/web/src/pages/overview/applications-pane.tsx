@@ -1,5 +1,10 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { ApplicationView, EnsembleView, OutlineApplication, OutlineView } from '@vivarium/contract';
+import type {
+  EnsembleView,
+  OutlineApplication,
+  OutlineView,
+  RecognisedApplication,
+} from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { useApplications } from '../../shared/applications/use-applications.ts';
@@ -26,7 +31,7 @@ import { PlantsBed } from './plants/plants-bed.tsx';
 import type { Trouble } from './trouble.ts';
 import { TryDemo } from './try-demo.tsx';
 
-const NONE: readonly ApplicationView[] = [];
+const NONE: readonly RecognisedApplication[] = [];
 
 export interface ApplicationsPaneProps {
   readonly ensemble: EnsembleView | null;

@@ -1,4 +1,4 @@
-import type { ApplicationView, OutlineApplication, RecipeState } from '@vivarium/contract';
+import type { OutlineApplication, RecipeState, RecognisedApplication } from '@vivarium/contract';
 import type { LucideIcon } from 'lucide-react';
 import { applicationSentence, applicationText } from '../../shared/applications/application-text.ts';
 import type { ApplicationTranslate } from '../../shared/applications/en.ts';
@@ -21,7 +21,7 @@ export interface Description {
  */
 export function describe(
   application: OutlineApplication,
-  recognised: readonly ApplicationView[],
+  recognised: readonly RecognisedApplication[],
   isSimulated: boolean,
   ct: OverviewTranslate,
   at: ApplicationTranslate,

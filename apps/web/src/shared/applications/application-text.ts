@@ -1,4 +1,4 @@
-import type { ApplicationFacts, ApplicationKind, ClientRole } from '@vivarium/contract';
+import type { ApplicationKind, ClientRole, RecognisedFacts } from '@vivarium/contract';
 import type { Fill } from '../i18n/message.ts';
 import type { ApplicationTranslate } from './en.ts';
 import { factValues } from './fact-values.ts';
@@ -14,6 +14,6 @@ export function applicationText(key: Key, at: ApplicationTranslate, fill?: Fill)
 }
 
 /** Describes the state of an application, such as Kafka, in one sentence. It also says what could not be read. */
-export function applicationSentence(facts: ApplicationFacts, at: ApplicationTranslate): string {
+export function applicationSentence(facts: RecognisedFacts, at: ApplicationTranslate): string {
   return applicationText(`state.${facts.kind}`, at, factValues(facts));
 }

@@ -1,4 +1,4 @@
-import type { ApplicationFacts } from '@vivarium/contract';
+import type { RecognisedFacts } from '@vivarium/contract';
 import type { Fill } from '../i18n/message.ts';
 
 /** A value as a text receives it; undefined if it could not be read. */
@@ -13,7 +13,7 @@ export const MASKED = -1;
  * Returns an application's facts as the values of a text. A flag becomes 0 or 1, and a role becomes the name of its
  * holder, `VACANT` or `MASKED`. Values that could not be read are left out.
  */
-export function factValues(facts: ApplicationFacts): Fill {
+export function factValues(facts: RecognisedFacts): Fill {
   const values: Record<string, string | number> = {};
   for (const [name, value] of Object.entries(facts)) {
     if (typeof value !== 'object') values[name] = typeof value === 'boolean' ? Number(value) : value;

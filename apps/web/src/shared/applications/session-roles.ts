@@ -1,4 +1,9 @@
-import type { ApplicationClient, ApplicationList, ApplicationView, EndedSession } from '@vivarium/contract';
+import type {
+  ApplicationClient,
+  EndedSession,
+  RecognisedApplication,
+  RecognisedApplications,
+} from '@vivarium/contract';
 import { useMemo } from 'react';
 import { visible } from '../path.ts';
 import { applicationText } from './application-text.ts';
@@ -11,7 +16,7 @@ export interface SessionRole {
   readonly text: string;
   readonly role: ApplicationClient['role'];
   readonly name: string;
-  readonly application: Pick<ApplicationView, 'root' | 'certainty' | 'facts'>;
+  readonly application: Pick<RecognisedApplication, 'root' | 'certainty' | 'facts'>;
 }
 
 /**
@@ -28,7 +33,7 @@ export function useSessionRoles({ isLive = false, isEnabled = true } = {}): Read
  * Returns one role per session. If a session has several, a certain role wins over a guess; otherwise the first wins.
  */
 export function rolesIn(
-  list: ApplicationList | undefined,
+  list: RecognisedApplications | undefined,
   at: ApplicationTranslate,
 ): ReadonlyMap<string, SessionRole> {
   const roles = new Map<string, SessionRole>();

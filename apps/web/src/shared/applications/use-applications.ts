@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ApplicationList } from '@vivarium/contract';
+import type { RecognisedApplications } from '@vivarium/contract';
 import { applicationsQuery } from '../api/applications.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 
@@ -9,7 +9,7 @@ import { usePastMoment } from '../url/past-moment.ts';
  *
  * `isLive` turns on polling. Set it in only one component per page, because each caller has its own timer.
  */
-export function useApplications(isLive = false, isEnabled = true): ApplicationList | undefined {
+export function useApplications(isLive = false, isEnabled = true): RecognisedApplications | undefined {
   const at = usePastMoment()?.zxid ?? null;
   return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
 }

@@ -1,4 +1,4 @@
-import type { ApplicationFacts, ApplicationView } from '@vivarium/contract';
+import type { RecognisedApplication, RecognisedFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { impactOf } from '../../../src/pages/sessions/impact.ts';
 import { en as applicationTexts } from '../../../src/shared/applications/en.ts';
@@ -10,8 +10,8 @@ const at = translate(applicationTexts);
 const impact = (
   role: SessionRole['role'],
   name: string,
-  facts: ApplicationFacts,
-  certainty: ApplicationView['certainty'] = 'certain',
+  facts: RecognisedFacts,
+  certainty: RecognisedApplication['certainty'] = 'certain',
   vanishing: string[] = [],
 ) =>
   impactOf(

@@ -1,4 +1,4 @@
-import type { ApplicationFacts } from '@vivarium/contract';
+import type { RecognisedFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { applicationSentence } from '../../../src/shared/applications/application-text.ts';
 import { en } from '../../../src/shared/applications/en.ts';
@@ -7,7 +7,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 
 const by = (name: string) => ({ is: 'held', by: name }) as const;
 
-it.each<[ApplicationFacts, string, string]>([
+it.each<[RecognisedFacts, string, string]>([
   [
     { kind: 'kafka', brokers: 12, controller: by('3'), topics: 4 },
     '12 brokers online, broker 3 is the controller',

@@ -1,4 +1,4 @@
-import type { ApplicationList, ApplicationView } from '@vivarium/contract';
+import type { RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { en } from '../../../src/shared/applications/en.ts';
 import { rolesIn } from '../../../src/shared/applications/session-roles.ts';
@@ -6,7 +6,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 
 const at = translate(en);
 
-const client = (session: string, role: ApplicationView['clients'][number]['role'], name: string) => ({
+const client = (session: string, role: RecognisedApplication['clients'][number]['role'], name: string) => ({
   session,
   role,
   name,
@@ -15,7 +15,7 @@ const client = (session: string, role: ApplicationView['clients'][number]['role'
 
 it('names sessions by their role, with "probably" for guesses, and prefers what is certain', () => {
   const kafka = { kind: 'kafka', brokers: 2, controller: { is: 'vacant' }, topics: 0 } as const;
-  const list: ApplicationList = {
+  const list: RecognisedApplications = {
     atMs: 0,
     isPartial: false,
     applications: [

@@ -1,6 +1,5 @@
 import { once } from 'node:events';
 import {
-  type ApplicationList,
   type AuditPage,
   type Change,
   type ChildrenPage,
@@ -10,6 +9,7 @@ import {
   type PastChanges,
   RECIPE_KINDS,
   type RecipeView,
+  type RecognisedApplications,
   type RestorePlan,
   type ServerMessage,
   type Since,
@@ -78,7 +78,7 @@ const hasField = (name: string) =>
 const markedRoutes = ({ answers }: Sweep): string[] =>
   [...new Set(answers.filter(({ text }) => tree.traceIn(text) !== null).map(({ route }) => route))].sort();
 const applications = async () =>
-  (await team.as('viewer').get('/api/applications')).json<ApplicationList>().applications;
+  (await team.as('viewer').get('/api/applications')).json<RecognisedApplications>().applications;
 const rewrite = () => team.zk.setData(SECRET, MARKER);
 
 beforeAll(async () => {
