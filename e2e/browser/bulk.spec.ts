@@ -66,6 +66,8 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     await page.getByRole('button', { name: 'Delete' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel(/Type long/).fill('long');
+    // This dashboard has no tap.
+    await expect(dialog).toContainText('brings back any TTL nodes and containers as persistent znodes');
     // Add network latency after the first deletion, so that the test has time to cancel the job.
     const slowDown = () => {
       network.latencyMs = 500;
@@ -109,6 +111,7 @@ test('a node is renamed and copied with its subtree', async ({ page, vivarium, o
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('New name').fill('new');
   await expect(dialog).toContainText('copy /old → /new, then delete /old');
+  await expect(dialog).toContainText('A quota stays at the old path.');
   await dialog.getByRole('button', { name: 'Rename' }).click();
   await expect(row(page, '/new')).toHaveAttribute('aria-selected', 'true');
   await expect(row(page, '/old')).toHaveCount(0);
@@ -117,6 +120,7 @@ test('a node is renamed and copied with its subtree', async ({ page, vivarium, o
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Copy to…' }).click();
   await dialog.getByLabel('Path of the copy').fill('/twin');
+  await expect(dialog).toContainText('Containers and TTL nodes keep their kind.');
   await dialog.getByRole('button', { name: 'Copy' }).click();
   await expect(row(page, '/twin')).toHaveAttribute('aria-selected', 'true');
   expect(await other.exists('/new/child')).not.toBeNull();

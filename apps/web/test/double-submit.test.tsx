@@ -93,7 +93,6 @@ async function doubleClick(name: string): Promise<void> {
 }
 
 it.each([
-  ['Copy', '/bulk/copy', copyDialog],
   ['Export', '/transfer/export', <ExportDialog key="" path="/a" onClose={ignore} />],
   ['Reveal', '/tree/node', <MaskedPart key="" node={node} canWrite />],
   ['Cancel', '/jobs/cancel', <JobProgress key="" job={heldJob} />],
@@ -130,8 +129,30 @@ it('accepts a new ensemble once for a double click', async () => {
   expect(sentTo('/guard')).toHaveLength(1);
 });
 
-it('shows why a copy was refused, and lets the user send it again', async () => {
+/** Shows the copy dialog, and answers its plan with these counts. */
+async function showPlannedCopy(counts: JobView['counts'] = []): Promise<void> {
   show(copyDialog);
+  expect(button('Copy')).toHaveProperty('disabled', true);
+  await expect.poll(() => sentTo('/bulk/copy-plan')).toHaveLength(1);
+  const job: JobView = { ...heldJob, kind: 'copyPlan', state: 'done', endedAtMs: 1, fault: null, counts };
+  sentTo('/bulk/copy-plan')[0]?.answer(Response.json({ job }));
+  await expect.poll(() => button('Copy')).toHaveProperty('disabled', false);
+}
+
+it('says what a copy loses before it can be sent, and sends one request for a double click', async () => {
+  await showPlannedCopy([
+    ['kindUnknown', 3],
+    ['countersLost', 1],
+  ]);
+  expect(document.body.textContent).toContain('TTL nodes and containers become persistent');
+  expect(document.body.textContent).toContain('The sequence counter of 1 parent will not be restored');
+  expect(document.body.textContent).not.toContain('keep their kind');
+  await doubleClick('Copy');
+  expect(sentTo('/bulk/copy')).toHaveLength(1);
+});
+
+it('shows why a copy was refused, and lets the user send it again', async () => {
+  await showPlannedCopy();
   await doubleClick('Copy');
   sentTo('/bulk/copy')[0]?.answer(
     Response.json({ code: 'NODEEXISTS', ...FAULT_TEXTS.NODEEXISTS }, { status: 409 }),

@@ -18,6 +18,10 @@ function readNode(dashboard: DashboardClient, path: string): Promise<NodeAnswer>
   return dashboard.get('/api/tree/node', { path });
 }
 
+function enqueue(client: ZooKeeper, top: string): Promise<{ readonly path: string }> {
+  return client.create(`${top}/n0/task-`, '', { mode: 'persistentSequential' });
+}
+
 function expectText(what: string, { data }: Pick<NodeAnswer, 'data'>, text: string): void {
   const found = Buffer.from(data ?? '', 'base64').toString();
   if (found !== text) throw new Error(`${what} holds "${found}", not "${text}"`);
@@ -67,6 +71,8 @@ const NODES = 25;
 export async function bulk(dashboard: DashboardClient, other: ZooKeeper): Promise<void> {
   await other.create('/bulk', 'top');
   for (let at = 0; at < NODES; at += 1) await other.create(`/bulk/n${at}`, `value ${at}`);
+  // The queue `n0` is empty again, but has given out a number.
+  await other.delete((await enqueue(other, '/bulk')).path);
   await dashboard.job('/api/bulk/copy', { kind: 'copy', path: '/bulk', target: '/copied', guard: GUARD });
   await expectTree(other, '/copied');
   const exported = await dashboard.job('/api/transfer/export', { path: '/bulk' });
@@ -102,6 +108,9 @@ async function expectTree(client: ZooKeeper, top: string): Promise<void> {
   const { children } = await client.getChildren(top);
   if (children.length !== NODES) throw new Error(`${top} has ${children.length} children, not ${NODES}`);
   expectText(`${top}/n7`, await readWith(client, `${top}/n7`), 'value 7');
+  const { path } = await enqueue(client, top);
+  await client.delete(path);
+  if (!path.endsWith('task-0000000001')) throw new Error(`${path} repeats a sequence number`);
 }
 
 /**

@@ -12,6 +12,8 @@ import { closed, znodePath } from './scalars.ts';
  * - bytes: size of the data.
  * - hidden: znodes that could not be read, for example because their ACL denies it.
  * - undoable: 1 if the delete can be undone, otherwise 0.
+ * - kindUnknown, if above 0: persistent znodes that may be containers or TTL nodes.
+ * - countersLost, if above 0: parents whose sequence counter an undo would not restore.
  *
  * The job lists every znode as an item, with its kind in `what`. An ephemeral node's item also has the alias
  * that the dashboard shows in place of the owner's session id.
@@ -38,6 +40,13 @@ export const deleteTreeBody = Type.Object(
   closed,
 );
 export type DeleteTreeBody = Static<typeof deleteTreeBody>;
+
+/**
+ * Starts a `copyPlan` job, which examines a subtree before it is copied or moved. Its `counts` are: nodes, kindUnknown
+ * (znodes that are copied as persistent ones, but may be containers or TTL nodes), and those of sequence counters.
+ */
+export const copyPlanBody = Type.Object({ path: znodePath }, closed);
+export type CopyPlanBody = Static<typeof copyPlanBody>;
 
 /**
  * Starts a `copy` or `move` job. Its `counts` are: copied, same (the copy already existed), skipped (ephemerals),

@@ -144,11 +144,29 @@ export type UndoOffer = Static<typeof undoOffer>;
 
 export const undoQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
 
+/** What a restore or an undo will do with the sequence counters of parents. */
+export const counterPlan = Type.Object(
+  {
+    /** Number of parents whose counter will be raised. */
+    due: Type.Integer(),
+    /** Number of parents whose counter stays too low, because it is more than COUNTER_STEPS_MAX behind. */
+    lost: Type.Integer(),
+    /** The first ten of those parents. */
+    lostPaths: Type.Array(znodePath),
+  },
+  closed,
+);
+export type CounterPlan = Static<typeof counterPlan>;
+
 /** Preview of an undo: the writes that it would make. `steps` lists at most the first 100. */
 export const undoView = Type.Object(
   {
     id: Type.String(),
     writes: Type.Integer(),
+    /** Number of znodes that come back as persistent ones, but may have been containers or TTL nodes; absent if 0. */
+    kindUnknown: Type.Optional(Type.Integer()),
+    /** Absent if no sequence counter is too low after the writes. */
+    counters: Type.Optional(counterPlan),
     steps: Type.Array(
       Type.Object(
         {

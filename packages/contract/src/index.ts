@@ -82,7 +82,9 @@ export {
 export {
   type AclTreeBody,
   aclTreeBody,
+  type CopyPlanBody,
   type CopyTreeBody,
+  copyPlanBody,
   copyTreeBody,
   type DeletePlanBody,
   type DeleteTreeBody,
@@ -216,6 +218,8 @@ export { FILE_PROBLEM_TEXTS, STORE_TEXTS, type StoreKind, type StoreText } from 
 export {
   type AccessHere,
   accessHere,
+  type CounterPlan,
+  counterPlan,
   type GuardBody,
   type GuardView,
   guardBody,
@@ -269,6 +273,7 @@ export {
   AUDIT_PAGE,
   BATCH_MS,
   COSTLY_WORDS,
+  COUNTER_STEPS_MAX,
   CREATE_KINDS,
   DEMO_ACTORS,
   DEMO_FACTS_KEPT,

@@ -9,6 +9,8 @@ export const jobKind = Type.Union([
   /** Examines a subtree before it is deleted; changes nothing. */
   Type.Literal('deletePlan'),
   Type.Literal('delete'),
+  /** Examines a subtree before it is copied or moved; changes nothing. */
+  Type.Literal('copyPlan'),
   Type.Literal('copy'),
   /** Copies the subtree, then deletes the original. A rename is a move within one parent. */
   Type.Literal('move'),
@@ -67,7 +69,16 @@ export const jobPlan = Type.Object(
 );
 export type JobPlan = Static<typeof jobPlan>;
 
-/** State of a background job. The keys of `counts` are documented per kind in bulk.ts, search.ts and transfer.ts. */
+/**
+ * State of a background job. The keys of `counts` are documented per kind in bulk.ts, search.ts and transfer.ts.
+ *
+ * Jobs that create znodes, and their plans, also have these counts of sequence counters if they are above 0:
+ * - countersDue (plans), countersRestored: parents whose counter is raised; counterSteps: by how much in all.
+ * - countersLost: parents whose counter is left alone, because it is more than COUNTER_STEPS_MAX too low. Each is an
+ *   item whose `detail` is the number that should come next.
+ *
+ * A counter that the server refuses to raise counts as failed, and is an item `counterFailed`.
+ */
 export const jobView = Type.Object(
   {
     id: Type.String(),

@@ -20,6 +20,8 @@ export const KEY_STORED = 'vivarium.key';
 export const LARGE_ZNODE_SHARE = 0.75;
 /** Deleting more znodes than this requires typing the node's name. */
 export const TYPED_NAME_ABOVE = 20;
+/** Most numbers by which a job raises the sequence counter of one parent. Each costs a create and a delete. */
+export const COUNTER_STEPS_MAX = 100_000;
 /** Durations for which the page offers to pause a member, ms. */
 export const PAUSES_MS: readonly number[] = [5_000, 15_000, 60_000];
 /**

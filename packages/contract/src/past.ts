@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { writeGuard } from './guard.ts';
+import { counterPlan, writeGuard } from './guard.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
@@ -161,6 +161,8 @@ export const restorePlan = Type.Object(
     digest: Type.String(),
     /** The action that the restore would take on each znode. Znodes that need no change (`same`) are left out. */
     list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, closed)),
+    /** Absent if no sequence counter is too low after the writes. */
+    counters: Type.Optional(counterPlan),
   },
   closed,
 );

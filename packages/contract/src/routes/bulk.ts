@@ -1,4 +1,4 @@
-import { aclTreeBody, copyTreeBody, deletePlanBody, deleteTreeBody } from '../bulk.ts';
+import { aclTreeBody, copyPlanBody, copyTreeBody, deletePlanBody, deleteTreeBody } from '../bulk.ts';
 import { jobResult } from '../job.ts';
 import { searchBody, sizesBody } from '../search.ts';
 import type { RouteTable } from './route.ts';
@@ -7,6 +7,7 @@ import type { RouteTable } from './route.ts';
 export const bulkRoutes = {
   'POST /api/bulk/delete-plan': { right: 'view', body: deletePlanBody, response: jobResult },
   'POST /api/bulk/delete': { right: 'edit', body: deleteTreeBody, response: jobResult },
+  'POST /api/bulk/copy-plan': { right: 'view', body: copyPlanBody, response: jobResult },
   'POST /api/bulk/copy': { right: 'edit', body: copyTreeBody, response: jobResult },
   'POST /api/bulk/acl': { right: 'edit', body: aclTreeBody, response: jobResult },
   'POST /api/bulk/search': { right: 'view', body: searchBody, response: jobResult },

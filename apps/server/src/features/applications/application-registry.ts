@@ -5,10 +5,10 @@ import type { Masks } from '../../auth/access/masks.ts';
 import { Cached } from '../../base/cached.ts';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { lineName } from '../../tree/line-name.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { LimitedSample, type TreeSample } from '../../tree/tree-sample.ts';
 import { collect } from '../../tree/walk.ts';
-import { lineName } from '../recipes/line-name.ts';
 import { GENERAL_RECOGNISERS, NAMED_BY_DATA, RECOGNISERS } from './all-recognisers.ts';
 import type { Recogniser } from './recogniser.ts';
 

@@ -1,5 +1,5 @@
 import { joinPath } from '@vivarium/jute';
-import { lineName } from '../recipes/line-name.ts';
+import { lineName } from '../../tree/line-name.ts';
 import { clientsBelow, type Recogniser } from './recogniser.ts';
 
 /** Minimum size of a group. Two ephemeral siblings are too weak a sign of group membership. */

@@ -1,8 +1,8 @@
 import type { ClientRole, RecognisedFacts, RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
+import { lineName } from '../../tree/line-name.ts';
 import type { SampledNode, TreeSample, Unread } from '../../tree/tree-sample.ts';
-import { lineName } from '../recipes/line-name.ts';
 
 /** Maximum number of clients listed by name for each role. */
 const NAMED_MAX = 50;

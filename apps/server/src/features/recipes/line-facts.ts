@@ -5,7 +5,7 @@ import {
   type RecipeParticipant,
 } from '@vivarium/contract';
 import { hex64, joinPath } from '@vivarium/jute';
-import { accessOf, type LineName, lineName } from './line-name.ts';
+import { accessOf, type LineName, lineName } from '../../tree/line-name.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';

@@ -5,8 +5,8 @@ import {
   RECIPE_ROWS_MAX,
 } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
+import { lineName } from '../../tree/line-name.ts';
 import type { AliasOf } from './line-facts.ts';
-import { lineName } from './line-name.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 

@@ -2,13 +2,13 @@ import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/con
 import type { Stat } from '@vivarium/jute';
 import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
+import { type Counted, lineName } from '../../tree/line-name.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
 import { type AliasOf, electionFacts, inLine, lockFacts } from './line-facts.ts';
-import { type Counted, lineName } from './line-name.ts';
 import { type Claims, configurationFacts, groupFacts, queueFacts } from './member-facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';

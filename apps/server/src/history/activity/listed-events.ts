@@ -8,7 +8,7 @@ import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
 
 /** Jobs that change nothing. */
-const READING = new Set(['export', 'search', 'sizes', 'deletePlan', 'importPlan']);
+const READING = new Set(['export', 'search', 'sizes', 'copyPlan', 'deletePlan', 'importPlan']);
 
 export interface EventsAsked {
   readonly log: EventLog;

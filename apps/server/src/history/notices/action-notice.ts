@@ -3,7 +3,7 @@ import { CANARY_PATH } from '@vivarium/observe';
 import type { AuditedAction } from '../../storage/audit/audit-log.ts';
 
 /** Jobs that change nothing. */
-const READING = new Set(['export', 'search', 'sizes', 'deletePlan', 'importPlan']);
+const READING = new Set(['export', 'search', 'sizes', 'copyPlan', 'deletePlan', 'importPlan']);
 
 /**
  * Converts an action from the audit log to a notice for the event list. Returns null for read-only jobs, for the

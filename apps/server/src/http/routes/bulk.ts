@@ -34,6 +34,7 @@ export const bulkRoutes = (deps: BulkRouteDeps): Routes =>
       };
       return startJob(deps, request, 'delete', planned.path, { guard, verify });
     },
+    'POST /api/bulk/copy-plan': (request) => startJob(deps, request, 'copyPlan', request.body.path),
     'POST /api/bulk/copy': async (request) => {
       const { kind, path, target, guard } = request.body;
       checkNewPath(target);

@@ -4,6 +4,7 @@ import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import type { JobSpec } from '../../writes/jobs/job.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import { needsJob, undoLimits } from '../../writes/jobs/works/undo-plan.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
@@ -28,7 +29,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
       }));
-      return { id, writes: steps.length, steps: shown };
+      return { id, writes: steps.length, steps: shown, ...(await undoLimits(steps)) };
     },
     'POST /api/undo': async (request) => {
       const { body } = request;
@@ -38,7 +39,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const [step] = steps;
       if (step === undefined) throw refuse('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
-      if (steps.length > 1) return { job: (await deps.jobs.start(spec)).id };
+      if (steps.length > 1 || needsJob(step)) return { job: (await deps.jobs.start(spec)).id };
       // One step is a single write: it passes the same checks, but needs neither a job nor an approval.
       deps.checks.permit(spec);
       const undo =

@@ -2,6 +2,8 @@ import { aclView, createKind, quotaLimits } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { sha256 } from '../../storage/audit/audit-log.ts';
+import { type Counted, sequenceCounterOf } from '../../tree/line-name.ts';
+import type { NodeKind } from '../../tree/node-kind.ts';
 
 const hex = Type.String();
 
@@ -14,6 +16,10 @@ export const inverse = Type.Union([
     acl: Type.Array(aclView),
     kind: createKind,
     ttlMs: Type.Union([Type.Integer(), Type.Null()]),
+    /** The deleted znode's sequence counter, if it was above 0. */
+    counter: Type.Optional(Type.Integer()),
+    /** False if the deleted znode may have been a container or a TTL node. */
+    kindKnown: Type.Optional(Type.Boolean()),
   }),
   Type.Object({
     op: Type.Literal('setData'),
@@ -58,6 +64,12 @@ export type Inverse = Static<typeof inverse>;
 export type UnheardCreate = Extract<Inverse, { czxid: null }>;
 /** Undo steps that write a single znode. Excludes `setQuota`, which needs several writes. */
 export type NodeInverse = Exclude<Inverse, { op: 'setQuota' }>;
+
+/** Returns the optional fields of the step that creates a deleted znode again. */
+export function traitsOf(stat: Counted, { isKnown }: NodeKind): { counter?: number; kindKnown?: false } {
+  const counter = sequenceCounterOf(stat);
+  return { ...(counter === 0 ? {} : { counter }), ...(isKnown ? {} : { kindKnown: false }) };
+}
 
 /**
  * Returns the undo step for a create whose outcome is not known yet. The step deletes the znode only if it matches what

@@ -3,7 +3,7 @@ import { isWithin, parentOf } from '@vivarium/jute';
 import type { Inverse } from '../guard/inverse.ts';
 import type { JobSpec } from './job.ts';
 
-const READING: readonly JobKind[] = ['deletePlan', 'export', 'importPlan', 'search', 'sizes'];
+const READING: readonly JobKind[] = ['copyPlan', 'deletePlan', 'export', 'importPlan', 'search', 'sizes'];
 
 /** The part of a job's description that says where it works. */
 export type JobScope = Pick<JobSpec, 'kind' | 'path' | 'target' | 'roots'>;

@@ -1,12 +1,14 @@
 import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import { joinPath } from '@vivarium/jute';
+import { joinPath, NO_SESSION, ZERO_ZXID } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode } from '../../tree/replica.ts';
-import { unlessMissing } from '../../tree/tree-reader.ts';
+import { orNull } from '../../tree/tree-reader.ts';
 import { type Visit, walk } from '../../tree/walk.ts';
 import type { Job } from './job.ts';
+import type { SourceNode } from './sequence-counters.ts';
 import { withoutMark } from './unfinished-mark.ts';
 import type { Tools } from './works/tools.ts';
 
@@ -18,9 +20,26 @@ const IN_FLIGHT = 32;
  */
 const CATCH_UP_MS = 10_000;
 
+/** Stands in for a stat that the server refuses. */
+const NO_STAT: Stat = {
+  czxid: ZERO_ZXID,
+  mzxid: ZERO_ZXID,
+  pzxid: ZERO_ZXID,
+  ctime: 0,
+  mtime: 0,
+  version: 0,
+  cversion: 0,
+  aversion: 0,
+  ephemeralOwner: NO_SESSION,
+  dataLength: 0,
+  numChildren: 0,
+};
+
 export interface Walked {
   readonly path: string;
   readonly stat: Stat;
+  /** False if the server refused even the stat, as ZooKeeper does since 3.9.2. All its fields are 0 then. */
+  readonly hasStat: boolean;
   readonly made: NodeKind;
   /** The node's data; undefined if the caller did not request it or it could not be read. */
   readonly data: Uint8Array | null | undefined;
@@ -40,6 +59,17 @@ export interface WalkWants {
    * this only if no write depends on the result.
    */
   readonly mayUseReplica?: boolean;
+}
+
+export const STATS_ONLY: WalkWants = { data: false, acl: false, mayUseReplica: true };
+
+/** Returns the size of a znode's data; null if it is unknown. */
+export function sizeOf({ stat, hasStat }: Walked): number | null {
+  return hasStat ? stat.dataLength : null;
+}
+
+export function sourceNodeOf({ path, stat, made }: Walked): SourceNode {
+  return { path, kind: made.kind, hasChildren: stat.numChildren > 0, counter: sequenceCounterOf(stat) };
 }
 
 export type Sources = Pick<Tools, 'client' | 'tree' | 'replica' | 'kindOf'>;
@@ -105,7 +135,7 @@ export async function upToDate(job: Job, { client, replica }: Sources, top: stri
 function fromReplica(replica: Replica): (node: ReplicaNode) => Walked {
   return ({ path, stat, isReadable, data }) => {
     const made = kindIn(replica, path, stat);
-    return { path, stat, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
+    return { path, stat, hasStat: true, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
   };
 }
 
@@ -115,14 +145,17 @@ export async function readNode(
   path: string,
   wants: WalkWants,
 ): Promise<{ node: Walked; children: string[] } | null> {
-  const [stat, listed, read, acl] = await Promise.all([
-    tree.stat(path).then(unlessMissing),
+  const [shown, listed, read, acl] = await Promise.all([
+    tree.stat(path),
     tree.children(path),
     wants.data ? tree.data(path) : undefined,
     wants.acl ? tree.acl(path) : undefined,
   ]);
-  if (stat === null || listed === 'NONODE' || read === 'NONODE' || acl === 'NONODE') return null;
-  const codes = [listed, read, acl].filter((each) => typeof each === 'string');
+  if (shown === 'NONODE' || listed === 'NONODE' || read === 'NONODE' || acl === 'NONODE') return null;
+  // The admin permission is enough to read the ACL, which comes with the stat.
+  const known = orNull(shown) ?? (typeof acl === 'object' ? acl.stat : null);
+  const stat = known ?? NO_STAT;
+  const codes = [shown, listed, read, acl].filter((each) => typeof each === 'string');
   const isRead = typeof read === 'object';
   const made = await kindOf(path, stat);
   return {
@@ -131,6 +164,7 @@ export async function readNode(
       // Return the stat that was read together with the data, so that a later conditional write expects the version of
       // exactly this data.
       stat: isRead ? read.stat : stat,
+      hasStat: isRead || known !== null,
       made,
       data: isRead ? read.data : undefined,
       acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,

@@ -9,6 +9,8 @@ import type { UndoLedger } from '../guard/undo-ledger.ts';
 import { isMasked } from '../znodes/znode-writer.ts';
 import type { Job } from './job.ts';
 import { type JobWrite, type JobWritten, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
+import { raiseCounters } from './raise-counters.ts';
+import { SequenceCounters } from './sequence-counters.ts';
 import { hasMark, withoutMark } from './unfinished-mark.ts';
 import { createWrite, type NewNode } from './works/create-write.ts';
 import type { Tools } from './works/tools.ts';
@@ -29,14 +31,19 @@ interface Unfinished {
   readonly back: ((version: number) => Inverse | null) | null;
 }
 
+type Parenthood = Pick<NewNode, 'hasChildren' | 'counter'>;
+
 /** Result of creating a node. The value is the node's czxid, or null if an identical node already existed. */
 export type Made = JobWritten<string | null>;
 
 /**
  * Creates subtrees for a job, parents first. If a node's ACL might forbid creating its children, the node gets a
- * temporary ACL entry that allows it (`UnfinishedMark`). `finish` removes that entry once the children exist.
+ * temporary ACL entry that allows it (`UnfinishedMark`). `finish` removes that entry once the children exist, after it
+ * has restored the sequence counters of the parents.
  */
 export class TreeMaker {
+  /** `make` adds its nodes. The job adds those of its source that it does not create, such as existing ones. */
+  readonly counters = new SequenceCounters();
   readonly #job: Job;
   readonly #tools: Tools;
   readonly #ledger: UndoLedger;
@@ -82,6 +89,7 @@ export class TreeMaker {
 
   /** Creates nodes in the given order. */
   async make(nodes: readonly NewNode[]): Promise<Made[]> {
+    for (const node of nodes) this.counters.see(node, true);
     const isMarked = this.#session !== null || (nodes.some(mayForbidChildren) && (await this.identify()));
     const marked = nodes.map(
       // Also set the final ACL later if it uses the scheme `auth`. Servers expand `auth` to all identities of this
@@ -112,8 +120,8 @@ export class TreeMaker {
    * creating them, this adds a temporary entry that allows it. The caller must then call `finishLater`, which arranges
    * for the entry to be removed.
    */
-  async aclForNow(acl: readonly AclView[], hasChildren: boolean): Promise<readonly AclView[]> {
-    if (!mayForbidChildren({ acl, hasChildren }) || !(await this.identify())) return acl;
+  async aclForNow(acl: readonly AclView[], node: Parenthood): Promise<readonly AclView[]> {
+    if (!mayForbidChildren({ ...node, acl }) || !(await this.identify())) return acl;
     return [...acl, this.#tools.unfinished.entry];
   }
 
@@ -123,13 +131,14 @@ export class TreeMaker {
   }
 
   /**
-   * Sets the final ACL of each node that still has the temporary ACL entry. A node whose setACL is refused counts as
-   * failed. Do not call this if the job stopped early: after a resume, the final ACLs could forbid creating the missing
-   * children.
+   * Restores the sequence counters, then sets the final ACL of each node that still has the temporary ACL entry. A node
+   * whose write is refused counts as failed. Do not call this if the job stopped early: after a resume, the final ACLs
+   * could forbid creating the missing children.
    *
    * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
    */
   async finish(isKept: (path: string) => boolean = () => false): Promise<void> {
+    await raiseCounters(this.#job, { ...this.#tools, client: this.client }, this.#ledger, this.counters);
     const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
     for (let at = 0; at < left.length; at += WRITES_AT_ONCE)
       left.push(...(await this.#finishAll(left.slice(at, at + WRITES_AT_ONCE))));
@@ -240,13 +249,15 @@ function aclWrite({ path, version, back }: Unfinished, acl: readonly AclView[]):
 }
 
 /**
- * Whether an ACL might prevent the dashboard from creating children. Only a `world:anyone` entry is certain to allow
- * that. Other entries may not match: digest hashes are hidden, and `ip` entries can be ranges.
+ * Whether an ACL might prevent the dashboard from creating children, or from deleting those that raise the sequence
+ * counter. Only a `world:anyone` entry is certain to allow that. Other entries may not match: digest hashes are hidden,
+ * and `ip` entries can be ranges.
  */
-function mayForbidChildren({ acl, hasChildren }: Pick<NewNode, 'acl' | 'hasChildren'>): boolean {
+function mayForbidChildren({ acl, hasChildren, counter = 0 }: Parenthood & Pick<NewNode, 'acl'>): boolean {
+  const needed = Perms.create | Perms.delete;
   const isOpen = ({ scheme, id, perms }: AclView): boolean =>
-    scheme === 'world' && id === 'anyone' && (perms & Perms.create) !== 0;
-  return hasChildren && !acl.some(isOpen);
+    scheme === 'world' && id === 'anyone' && (perms & needed) === needed;
+  return (hasChildren || counter > 0) && !acl.some(isOpen);
 }
 
 function aclKey(acl: readonly AclView[]): string {

@@ -12,6 +12,8 @@ export interface FoundNode {
   readonly kind: NodeKind['kind'];
   readonly kindKnown: boolean;
   readonly ttlMs: number | null;
+  /** The znode's sequence counter; undefined if the file does not tell it. */
+  readonly counter?: number | undefined;
 }
 
 /** Returns a persistent node of which only the data are known. */

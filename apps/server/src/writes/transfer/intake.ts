@@ -98,6 +98,7 @@ export class Intake implements Findings {
       ...(acl === null ? {} : { acl: acl.map(aclText) }),
       ...(kindKnown || kind !== 'persistent' ? { kind } : {}),
       ...(ttlMs === null ? {} : { ttlMs }),
+      ...(node.counter ? { counter: node.counter } : {}),
     };
     const text = JSON.stringify(fields);
     const length = Buffer.byteLength(text);

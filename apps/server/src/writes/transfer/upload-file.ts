@@ -52,6 +52,7 @@ type NodeLine = Partial<TextExportedNode> & {
   readonly path: string;
   readonly implied?: true;
   readonly parent?: true;
+  readonly counter?: number;
 };
 
 /**
@@ -186,6 +187,7 @@ export function uploadLineOf(line: string): UploadLine {
       ttlMs,
       isImplied: implied,
       hasChildren: parent,
+      counter: value.counter,
     },
   };
 }

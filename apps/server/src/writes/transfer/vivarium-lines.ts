@@ -1,4 +1,5 @@
 import { refuse } from '../../base/faults.ts';
+import { sequenceCounterOf } from '../../tree/line-name.ts';
 import type { Findings, FormatReader, FoundNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';
@@ -8,7 +9,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const VERSION = 2;
 const HEAD = new Set(['format', 'version', 'root', 'connection', 'atMs']);
 const KINDS = new Set(['persistent', 'ephemeral', 'container', 'ttl']);
-/** Znode fields of export versions 1 and 2. `stat` is accepted but ignored, because it cannot be restored. */
+/** Znode fields of export versions 1 and 2. Of `stat`, only the sequence counter can be restored. */
 const KNOWN = new Set('path data text base64 acl kind kindKnown ttlMs ephemeralOwner stat'.split(' '));
 
 /**
@@ -91,7 +92,14 @@ function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null 
     // Export version 1 has a `kindKnown` field. Version 2 omits `kind` instead if the node's kind is unknown.
     kindKnown: data === undefined ? fields.kind !== undefined : fields.kindKnown === true,
     ttlMs,
+    counter: counterIn(fields.stat),
   };
+}
+
+function counterIn(stat: unknown): number | undefined {
+  const { cversion, numChildren } = (stat ?? {}) as Fields;
+  if (typeof cversion !== 'number' || typeof numChildren !== 'number') return undefined;
+  return sequenceCounterOf({ cversion, numChildren });
 }
 
 function entryOf(entry: unknown) {

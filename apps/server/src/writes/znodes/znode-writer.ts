@@ -15,7 +15,7 @@ import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
-import { type Inverse, isUnheard, type NodeInverse, unheardCreate } from '../guard/inverse.ts';
+import { type Inverse, isUnheard, type NodeInverse, traitsOf, unheardCreate } from '../guard/inverse.ts';
 import type { UndoStore } from '../guard/undo-store.ts';
 import { undoableWrite, undoId } from '../guard/undoable-write.ts';
 import { createOptions } from './create-options.ts';
@@ -108,7 +108,9 @@ export class ZnodeWriter {
     const isHidden = before.aclFault !== null || isMasked(before.acl);
     const { path, data, acl } = before;
     const back: Inverse | null =
-      kind === 'ephemeral' || isHidden ? null : { op: 'create', path, data, acl, kind, ttlMs };
+      kind === 'ephemeral' || isHidden
+        ? null
+        : { op: 'create', path, data, acl, kind, ttlMs, ...traitsOf(before.stat, made) };
     const { seq } = await this.#atVersion(body.path, author, back, {
       intent: {
         op: 'delete',

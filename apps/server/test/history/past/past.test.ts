@@ -180,6 +180,21 @@ describe('restoring', () => {
     expect(Buffer.from((await other.getData('/one')).data ?? []).toString()).toBe('bad');
   });
 
+  it('raises the sequence counter of a parent that was created again, and plans that', async () => {
+    const add = async () => (await other.create('/queue/n-', '', { mode: 'persistentSequential' })).path;
+    await other.create('/queue');
+    const kept = await add();
+    for (let n = 0; n < 4; n += 1) await other.delete(await add());
+    const at = await now();
+    for (const path of [kept, '/queue']) await other.delete(path);
+    await other.create('/queue');
+    const plan = await get<RestorePlan>(`/api/past/restore-plan?path=/queue&at=${at}&below=true`);
+    await restore('/queue', at, true);
+    await other.sync('/');
+    expect(await add()).toBe('/queue/n-0000000005');
+    expect(plan.counters).toEqual({ due: 1, lost: 0, lostPaths: [] });
+  });
+
   it('creates a deleted subtree with its ACLs, without ephemeral nodes, and keeps newer ones', async () => {
     await other.create('/tree', 'top');
     await other.create('/tree/in');

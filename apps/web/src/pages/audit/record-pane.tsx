@@ -19,7 +19,14 @@ import { Outcome } from './audit-table.tsx';
 import { useAuditTexts } from './en.ts';
 
 /** Jobs that change nothing, so there is nothing to undo. */
-const LOOKS: ReadonlySet<string> = new Set(['search', 'sizes', 'export', 'deletePlan', 'importPlan']);
+const LOOKS: ReadonlySet<string> = new Set([
+  'search',
+  'sizes',
+  'export',
+  'copyPlan',
+  'deletePlan',
+  'importPlan',
+]);
 
 export interface RecordPaneProps {
   readonly record: AuditRecord;

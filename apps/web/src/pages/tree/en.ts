@@ -314,9 +314,13 @@ export const en = {
   'copy.target': 'Path of the copy',
   'copy.op': ({ path, target }) => `copy ${path} → ${target}`,
   'move.op': ({ path, target }) => `copy ${path} → ${target}, then delete ${path}`,
-  'copy.note':
-    'The copy keeps data, ACLs, container types and TTLs. Ephemeral nodes belong to their sessions and are not copied.',
-  'move.note': 'ZooKeeper has no rename: all nodes are copied first, then the originals are deleted.',
+  'copy.note': 'The copy keeps data and ACLs. Ephemeral nodes belong to their sessions and are not copied.',
+  'move.note':
+    'ZooKeeper has no rename: all nodes are copied first, then the originals are deleted. A quota stays at the old path.',
+  'copy.checking': 'Checking the subtree…',
+  'copy.keepsKinds': 'Containers and TTL nodes keep their kind.',
+  'copy.unchecked': ({ max }) =>
+    `The subtree could not be checked. Without --tap, TTL nodes and containers become persistent. A sequence counter that would have to rise by more than ${count(max)} is not restored.`,
   'copy.done': ({ path, target }) => `Copied ${path} to ${target}`,
   'move.done': ({ path, target }) => `Moved ${path} to ${target}`,
   'copy.submit': 'Copy',

@@ -2,6 +2,7 @@ import { mutationOptions } from '@tanstack/react-query';
 import type {
   AclTreeBody,
   ApproveBody,
+  CopyPlanBody,
   CopyTreeBody,
   DeletePlanBody,
   DeleteTreeBody,
@@ -41,6 +42,10 @@ export const planDeleteMutation = mutationOptions({
 
 export const deleteTreeMutation = mutationOptions({
   mutationFn: (body: DeleteTreeBody) => post('/api/bulk/delete', body),
+});
+
+export const planCopyMutation = mutationOptions({
+  mutationFn: (body: CopyPlanBody) => post('/api/bulk/copy-plan', body),
 });
 
 export const copyTreeMutation = mutationOptions({

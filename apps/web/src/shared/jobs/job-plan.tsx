@@ -19,7 +19,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
   const counts = plan.counts
-    .filter(([name, n]) => name !== 'undoable' && n > 0)
+    .filter(([name, n]) => name !== 'undoable' && name !== 'kindUnknown' && n > 0)
     .map(([name, n]) => `${formatCount(n, language)} ${countName(name, t, n)}`);
   const isCopy = job.kind === 'copy' || job.kind === 'move';
   const paths = isCopy ? [job.target ?? job.path] : plan.paths;

@@ -6,10 +6,11 @@ import { useStore } from '../store.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { FaultNote } from '../ui/fault-note.tsx';
+import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobActs } from './job-acts.tsx';
 import { PlanFacts } from './job-plan.tsx';
-import { countName, countOf, isHeld, isPartial, stateKey, toldCounts } from './job-words.ts';
+import { countersOf, countName, countOf, isHeld, isPartial, stateKey, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
 
 /** Progress, counts and buttons of a job. */
@@ -39,6 +40,10 @@ export function JobProgress({ job }: { readonly job: JobView }) {
           })}
         </p>
       ) : null}
+      <LossNotes
+        by={job.kind === 'deletePlan' ? 'undo' : job.kind.endsWith('Plan') ? 'plan' : 'result'}
+        counters={countersOf(job)}
+      />
       {job.fault === null || job.state === 'waiting' ? null : <FaultNote fault={job.fault} />}
       {fault === null ? null : <FaultNote fault={fault} />}
       <JobActs job={job} onFault={setFault} />

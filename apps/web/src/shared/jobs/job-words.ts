@@ -1,4 +1,4 @@
-import type { JobView } from '@vivarium/contract';
+import type { CounterPlan, JobItem, JobView } from '@vivarium/contract';
 import { visible } from '../path.ts';
 import { formatName } from '../transfer/finding-text.ts';
 import type { TranslateJob } from './en.ts';
@@ -55,7 +55,7 @@ export function stateKey(
   job: JobView,
 ): 'state.held' | 'state.partial' | 'state.counted' | 'state.compared' | `state.${JobView['state']}` {
   if (isHeld(job)) return 'state.held';
-  if (job.state === 'done' && job.kind === 'deletePlan') return 'state.counted';
+  if (job.state === 'done' && ['deletePlan', 'copyPlan'].includes(job.kind)) return 'state.counted';
   if (job.state === 'done' && job.kind === 'importPlan') return 'state.compared';
   return job.state === 'done' && isPartial(job) ? 'state.partial' : `state.${job.state}`;
 }
@@ -65,6 +65,7 @@ export function isPartial(job: JobView): boolean {
 }
 
 const READING: ReadonlySet<JobView['kind']> = new Set([
+  'copyPlan',
   'deletePlan',
   'export',
   'importPlan',
@@ -102,12 +103,21 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
   }
 }
 
-/** Returns the job's counters that are above zero. Omits `undoable`, which is a flag stored as 0 or 1. */
+/** Returns the job's counters that are above zero. Omits the flag `undoable` and `kindUnknown`, which have sentences. */
 export function toldCounts(job: JobView): readonly (readonly [string, number])[] {
-  return job.counts.filter(([name, n]) => name !== 'undoable' && n > 0);
+  return job.counts.filter(([name, n]) => name !== 'undoable' && name !== 'kindUnknown' && n > 0);
 }
 
 /** Whether a job is waiting for a second person's approval. */
 export function isHeld({ state, fault }: JobView): boolean {
   return state === 'waiting' && fault?.code === 'APPROVAL_NEEDED';
+}
+
+/** Returns what a job's counts and items say about sequence counters. */
+export function countersOf(job: JobView, items: readonly JobItem[] = []): CounterPlan {
+  return {
+    due: countOf(job, 'countersDue'),
+    lost: countOf(job, 'countersLost'),
+    lostPaths: items.filter(({ what }) => what === 'countersLost').map(({ path }) => path),
+  };
 }

@@ -9,6 +9,7 @@ import { FaultNote } from '../ui/fault-note.tsx';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useUndoTexts } from './en.ts';
+import { LossNotes } from './loss-notes.tsx';
 import css from './undo-dialog.module.css';
 
 export interface UndoDialogProps {
@@ -50,6 +51,7 @@ export function UndoDialog({ id, onDone, onClose }: UndoDialogProps) {
               <li>{ut('more', { n: data.writes - data.steps.length })}</li>
             ) : null}
           </ul>
+          <LossNotes by="undo" counters={data.counters} kindUnknown={data.kindUnknown} />
           <GuardFields draft={draft} />
         </>
       )}

@@ -1,5 +1,5 @@
 import { PLANT_SIBLINGS_MAX } from '@vivarium/contract';
-import { type LineName, lineName } from '../../recipes/line-name.ts';
+import { type LineName, lineName } from '../../../tree/line-name.ts';
 import type { Recency } from './recency.ts';
 
 /**

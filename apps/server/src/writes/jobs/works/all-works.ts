@@ -1,6 +1,6 @@
 import type { Works } from '../job-runner.ts';
 import { aclTree } from './acl-tree.ts';
-import { copyTree, moveTree } from './copy-tree.ts';
+import { copyPlan, copyTree, moveTree } from './copy-tree.ts';
 import { deletePlan, deleteTree } from './delete-tree.ts';
 import { exportTree } from './export-tree.ts';
 import { importPlan, importTree } from './import-tree.ts';
@@ -15,6 +15,7 @@ export function allWorks(tools: Tools): Works {
   return {
     deletePlan: (job) => deletePlan(job, tools),
     delete: (job) => deleteTree(job, tools),
+    copyPlan: (job) => copyPlan(job, tools),
     copy: (job) => copyTree(job, tools),
     move: (job) => moveTree(job, tools),
     acl: (job) => aclTree(job, tools),

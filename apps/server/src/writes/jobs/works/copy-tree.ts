@@ -6,16 +6,33 @@ import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
-import { readSubtree, type Walked } from '../read-subtree.ts';
+import { readSubtree, STATS_ONLY, sourceNodeOf, type Walked } from '../read-subtree.ts';
+import { reportPlanned, SequenceCounters } from '../sequence-counters.ts';
 import { TreeMaker } from '../tree-maker.ts';
 import { acceptsPath } from './accepts-path.ts';
 import type { NewNode } from './create-write.ts';
 import { deleteAll } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
 
+/** Finds what a copy or move would not keep: unknown kinds, and sequence counters that are too high. */
+export async function copyPlan(job: Job, tools: Tools): Promise<void> {
+  job.names('nodes', 'kindUnknown');
+  const counters = new SequenceCounters();
+  for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
+    for (const node of chunk.filter(({ fault }) => fault === null)) {
+      if (!node.made.isKnown) job.add('kindUnknown');
+      counters.see(sourceNodeOf(node), node.made.kind !== 'ephemeral');
+    }
+    job.add('nodes', chunk.length);
+    job.advance(chunk.length);
+  }
+  reportPlanned(job, await counters.planned());
+  job.expect(job.view.done);
+}
+
 /**
- * Copies a subtree with data, ACLs, containers and TTLs. Ephemeral nodes belong to their sessions and are
- * skipped.
+ * Copies a subtree with data, ACLs, sequence counters and, where the kinds are known, containers and TTLs. Ephemeral
+ * nodes belong to their sessions and are skipped.
  */
 export async function copyTree(job: Job, tools: Tools): Promise<void> {
   job.names('copied', 'same', 'skipped', 'failed');
@@ -83,16 +100,15 @@ async function copyAll(
   for (const node of nodes) {
     const { data, acl, path, stat } = node;
     const { kind, ttlMs } = node.made;
+    const copy = { ...sourceNodeOf(node), path: movedPath(path, from, target) };
     if (kind === 'ephemeral') {
+      maker.counters.see(copy, false);
       job.add('skipped');
       job.item('skipped', path, { detail: tools.aliasOf(stat.ephemeralOwner) });
     } else if (data === undefined || acl === undefined || isMasked(acl)) {
       job.add('failed');
       job.item('failed', path, { detail: 'NOAUTH' });
-    } else if (acceptsPath(job, movedPath(path, from, target), path)) {
-      const hasChildren = stat.numChildren > 0;
-      copies.push({ path: movedPath(path, from, target), data, acl, kind, ttlMs, hasChildren });
-    }
+    } else if (acceptsPath(job, copy.path, path)) copies.push({ ...copy, data, acl, ttlMs });
   }
   const results = await maker.make(copies);
   for (const [at, { path }] of copies.entries()) {

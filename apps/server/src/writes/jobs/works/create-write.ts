@@ -13,6 +13,8 @@ export interface NewNode {
   readonly ttlMs: number | null;
   /** Whether the job also creates children of this node. */
   readonly hasChildren: boolean;
+  /** The original's sequence counter; undefined if it is unknown. */
+  readonly counter?: number | undefined;
 }
 
 /** Returns the write that creates a node. Its result is the czxid. */

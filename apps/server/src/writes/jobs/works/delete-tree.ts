@@ -3,15 +3,14 @@ import { type DeleteTreeBody, UNDO_BYTES_MAX } from '@vivarium/contract';
 import { asFaultError, refuse } from '../../../base/faults.ts';
 import { sha256 } from '../../../storage/audit/audit-log.ts';
 import { statViewOf } from '../../../tree/stat-view.ts';
-import type { Inverse } from '../../guard/inverse.ts';
+import { type Inverse, traitsOf } from '../../guard/inverse.ts';
 import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
 import type { Job } from '../job.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from '../job-writes.ts';
-import { readSubtree, type Sources, type Walked } from '../read-subtree.ts';
+import { readSubtree, type Sources, STATS_ONLY, sizeOf, sourceNodeOf, type Walked } from '../read-subtree.ts';
+import { isTooFar, SequenceCounters } from '../sequence-counters.ts';
 import type { Tools } from './tools.ts';
-
-const STATS_ONLY = { data: false, acl: false, mayUseReplica: true };
 
 /**
  * Counts what deleting the subtree would remove. Also computes a digest of the subtree, so that the delete job can
@@ -22,15 +21,18 @@ export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   const digest = createHash('sha256');
   const owners = new Set<bigint>();
   const paths: string[] = [];
+  const counters = new SequenceCounters();
   for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
     for (const node of chunk) {
       const { kind } = node.made;
       job.add(kind);
       job.add('bytes', node.stat.dataLength);
       if (node.fault !== null) job.add('hidden');
+      else if (!node.made.isKnown) job.add('kindUnknown');
       if (kind === 'ephemeral') owners.add(node.stat.ephemeralOwner);
+      else counters.see(sourceNodeOf(node), true);
       const detail = kind === 'ephemeral' ? tools.aliasOf(node.stat.ephemeralOwner) : node.fault;
-      job.item(kind, node.path, { detail, bytes: node.stat.dataLength });
+      job.item(kind, node.path, { detail, bytes: sizeOf(node) });
       digestNode(digest, node);
       paths.push(node.path);
     }
@@ -38,6 +40,8 @@ export async function deletePlan(job: Job, tools: Tools): Promise<void> {
   }
   job.add('owners', owners.size);
   job.add('undoable', job.counted('bytes') <= UNDO_BYTES_MAX && job.counted('hidden') === 0 ? 1 : 0);
+  const lost = (await counters.planned()).filter(isTooFar).length;
+  if (lost > 0) job.add('countersLost', lost);
   const watches = await tools.watchesOn(paths);
   if (watches !== null) job.add('watches', watches);
   job.expect(paths.length);
@@ -90,9 +94,15 @@ export async function deleteTree(job: Job, tools: Tools): Promise<void> {
 export async function deleteAll(
   job: Job,
   tools: Tools,
-  nodes: readonly Walked[],
+  all: readonly Walked[],
   ledger: UndoLedger,
 ): Promise<void> {
+  // Without its version, a znode cannot be deleted conditionally.
+  for (const { path } of all.filter(({ hasStat }) => !hasStat)) {
+    job.add('failed');
+    job.item('failed', path, { detail: 'NOAUTH' });
+  }
+  const nodes = all.filter(({ hasStat }) => hasStat);
   const planned = nodes.map((node): JobWrite<true> => {
     const { path, stat, data } = node;
     const hash = data === undefined ? null : sha256(data ?? '');
@@ -123,24 +133,25 @@ export async function deleteAll(
       job.item('failed', node.path, { detail: result.code });
     }
   }
-  job.advance(nodes.length);
+  job.advance(all.length);
 }
 
 /**
  * Returns the undo step that recreates a deleted node. Returns null if the node was ephemeral, or if its ACL or data
  * could not be read.
  */
-export function inverseOf({ path, made, data, acl }: Walked): Inverse | null {
+export function inverseOf({ path, stat, made, data, acl }: Walked): Inverse | null {
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || data === undefined || acl === undefined || isMasked(acl)) return null;
-  return { op: 'create', path, data: base64(data), acl: [...acl], kind, ttlMs };
+  return { op: 'create', path, data: base64(data), acl: [...acl], kind, ttlMs, ...traitsOf(stat, made) };
 }
 
 export function base64(data: Uint8Array | null): string | null {
   return data === null ? null : Buffer.from(data).toString('base64');
 }
 
-function digestNode(digest: Hash, { path, stat }: Walked): void {
-  const { czxid, mzxid } = statViewOf(stat);
+function digestNode(digest: Hash, { path, stat, fault }: Walked): void {
+  // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
+  const { czxid, mzxid } = fault === null ? statViewOf(stat) : { czxid: '', mzxid: '' };
   digest.update(`${path}\0${czxid}\0${mzxid}\0`);
 }

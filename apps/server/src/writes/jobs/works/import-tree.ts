@@ -7,7 +7,9 @@ import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import type { UploadNode } from '../../transfer/upload-file.ts';
 import type { Job } from '../job.ts';
 import { WRITES_AT_ONCE } from '../job-writes.ts';
+import { lookUpIn } from '../raise-counters.ts';
 import { catchUp } from '../read-subtree.ts';
+import { reportPlanned, SequenceCounters } from '../sequence-counters.ts';
 import { TreeMaker } from '../tree-maker.ts';
 import { acceptsPath } from './accepts-path.ts';
 import { type Compared, compareWithNow, isNews } from './compare-nodes.ts';
@@ -19,19 +21,16 @@ const IN_FLIGHT = 32;
 /** Lists what an import would do, node by node, without changing anything. */
 export async function importPlan(job: Job, tools: Tools): Promise<void> {
   job.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
-  for await (const compared of compareAll(
-    job,
-    tools,
-    job.spec.body as ImportPlanBody,
-    job.spec.target,
-    null,
-  )) {
-    for (const each of compared) {
+  const counters = new SequenceCounters();
+  for await (const all of compareAll(job, tools, job.spec.body as ImportPlanBody, job.spec.target, null)) {
+    for (const { difference, path, node } of all) counters.see({ ...node, path }, difference === 'create');
+    for (const each of all.filter(isNews)) {
       const { difference, path } = each;
       job.add(difference);
       if (difference !== 'same') job.item(difference, path, { detail: detailOf(each) });
     }
   }
+  reportPlanned(job, await counters.planned(lookUpIn(job, tools)));
   job.expect(job.view.done);
 }
 
@@ -52,8 +51,9 @@ export async function importTree(job: Job, tools: Tools): Promise<void> {
   const ledger = await tools.undo.begin(job.id);
   const maker = new TreeMaker(job, tools, ledger);
   try {
-    for await (const compared of compareAll(job, tools, planned, plan.target, ledger)) {
-      await createMissing(job, compared, maker, ledger);
+    for await (const all of compareAll(job, tools, planned, plan.target, ledger)) {
+      const compared = all.filter(isNews);
+      await createMissing(job, all, maker, ledger);
       await writeOver(job, tools, compared, body.overwrite, maker, ledger);
       for (const { difference } of compared) {
         if (difference === 'same' || difference === 'skipped') job.add(difference);
@@ -79,9 +79,7 @@ async function* compareAll(
   // Only Vivarium's own export format distinguishes null data from empty data.
   const compareTo = (node: UploadNode, path: string): Promise<Compared> =>
     compareWithNow(job, tools, path, node, source === 'vivarium', ledger);
-  yield (await inParallel(ancestorsOf(target), IN_FLIGHT, (node) => compareTo(node, node.path))).filter(
-    isNews,
-  );
+  yield await inParallel(ancestorsOf(target), IN_FLIGHT, (node) => compareTo(node, node.path));
   for await (const lines of tools.uploads.nodes(upload, WRITES_AT_ONCE)) {
     const nodes: UploadNode[] = [];
     for (const line of lines) {
@@ -98,7 +96,7 @@ async function* compareAll(
     const compared = await inParallel(nodes, IN_FLIGHT, (node) =>
       compareTo(node, movedPath(node.path, root, target)),
     );
-    yield compared.filter(isNews);
+    yield compared;
     job.advance(lines.length);
   }
 }

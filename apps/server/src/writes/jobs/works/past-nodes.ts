@@ -1,5 +1,6 @@
 import { parentOrNull } from '@vivarium/jute';
 import type { PastTree, ReplicaReader } from '@vivarium/observe';
+import { sequenceCounterOf } from '../../../tree/line-name.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { ReplicaNode } from '../../../tree/replica.ts';
 import { withoutMark } from '../unfinished-mark.ts';
@@ -51,6 +52,7 @@ function nodeOf(reader: ReplicaReader, { path, stat, data, isReadable }: Replica
     kindKnown: true,
     isImplied: false,
     hasChildren: stat.numChildren > 0,
+    counter: sequenceCounterOf(stat),
     isHidden: !isReadable,
   };
 }

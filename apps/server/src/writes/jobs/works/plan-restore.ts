@@ -6,6 +6,7 @@ import type { Hides } from '../../../tree/masked-tree.ts';
 import { kindIn } from '../../../tree/node-kind.ts';
 import type { Replica } from '../../../tree/replica.ts';
 import { orRefusal } from '../../../tree/tree-reader.ts';
+import { counterPlan, SequenceCounters } from '../sequence-counters.ts';
 import { compare, type Found } from './compare-nodes.ts';
 import { type PastNode, pastNodes } from './past-nodes.ts';
 
@@ -25,11 +26,13 @@ export async function planRestore(
   const counts = { create: 0, change: 0, same: 0, kept: 0, ephemeral: 0, hidden: 0 };
   const list: RestorePlan['list'] = [];
   const digest = createHash('sha256');
+  const counters = new SequenceCounters();
   let bytes = 0;
   for await (const chunk of pastNodes(past, path, isWhole)) {
     for (const node of chunk) {
       const found = await find(now, node.path, hides);
       const step = stepOf(node, found);
+      if (step !== 'hidden') counters.see(node, step === 'create');
       // Ancestors of `path` (`isImplied`) are restored only if they no longer exist.
       if (node.isImplied && step !== 'create') continue;
       const { czxid, mzxid, aversion } = found?.stat ?? { czxid: 0, mzxid: 0, aversion: 0 };
@@ -39,7 +42,9 @@ export async function planRestore(
       if (step !== 'same' && list.length < RESTORE_LISTED) list.push({ path: node.path, step });
     }
   }
-  return { at: hex64(past.zxid), ...counts, bytes, digest: digest.digest('hex'), list };
+  const plan = { at: hex64(past.zxid), ...counts, bytes, digest: digest.digest('hex'), list };
+  const shortfalls = await counters.planned((parent) => find(now, parent, hides));
+  return shortfalls.length === 0 ? plan : { ...plan, counters: counterPlan(shortfalls) };
 }
 
 function stepOf(node: PastNode, now: Found | null): RestoreStep {

@@ -41,7 +41,7 @@ export async function restoreTree(job: Job, tools: Tools): Promise<void> {
           compareWithNow(job, tools, node.path, node, true, ledger),
         );
         const compared = all.filter(isNews);
-        await createMissing(job, compared, maker, ledger);
+        await createMissing(job, all, maker, ledger);
         await writeOver(job, tools, compared, true, maker, ledger);
         for (const { difference } of compared)
           if (difference === 'same' || difference === 'skipped') job.add(difference);

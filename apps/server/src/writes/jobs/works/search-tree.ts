@@ -3,7 +3,7 @@ import { nameOf } from '@vivarium/jute';
 import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
 import { type Matcher, matcherOf } from '../matcher.ts';
-import { readSubtree, upToDate } from '../read-subtree.ts';
+import { readSubtree, sizeOf, upToDate } from '../read-subtree.ts';
 import type { Tools } from './tools.ts';
 
 const AROUND = 40;
@@ -21,12 +21,13 @@ export async function searchTree(job: Job, tools: Tools): Promise<void> {
   const isHidden = (path: string): boolean => tools.hides(job.author, path);
   if (replica !== null) return searchReplica(job, replica, body, isHidden);
   for await (const chunk of readSubtree(job, tools, body.under, wants)) {
-    for (const { path, data, stat, fault } of chunk) {
+    for (const node of chunk) {
+      const { path, data, stat, fault } = node;
       job.add('looked');
       if (fault !== null) job.add('hidden');
       if (body.in.includes('name') && match(nameOf(path)) !== null) {
         job.add('names');
-        job.item('name', path, { bytes: stat.dataLength });
+        job.item('name', path, { bytes: sizeOf(node) });
       }
       const found = data == null || isHidden(path) ? null : textHit(match, data);
       if (found === null) continue;

@@ -1,7 +1,8 @@
 import type { UndoBody } from '@vivarium/contract';
-import { hex64, parentOrNull } from '@vivarium/jute';
+import { hex64 } from '@vivarium/jute';
 import { inParallel } from '../../../base/in-parallel.ts';
 import { sha256 } from '../../../storage/audit/audit-log.ts';
+import { clientTree } from '../../../tree/client-tree.ts';
 import { type Inverse, isUnheard, type NodeInverse } from '../../guard/inverse.ts';
 import type { UndoLedger } from '../../guard/undo-ledger.ts';
 import { isMasked } from '../../znodes/znode-writer.ts';
@@ -11,6 +12,7 @@ import { catchUp, readNode, type Walked } from '../read-subtree.ts';
 import { TreeMaker } from '../tree-maker.ts';
 import { base64, inverseOf as madeAgain } from './delete-tree.ts';
 import type { Tools } from './tools.ts';
+import { parentsIn } from './undo-plan.ts';
 
 const IN_FLIGHT = 32;
 
@@ -32,9 +34,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
   job.names('undone', 'same', 'failed');
   // Jobs never set quotas, so this filter only narrows the type.
   const steps = (await tools.undo.read(id)).filter((step) => step.op !== 'setQuota');
-  const parents = new Set(
-    steps.flatMap(({ op, path }) => (op === 'create' ? (parentOrNull(path) ?? []) : [])),
-  );
+  const parents = parentsIn(steps);
   job.expect(steps.length);
   await catchUp(job, tools);
   const ledger = await tools.undo.begin(job.id);
@@ -42,7 +42,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
   try {
     // A killed job may have left its temporary ACL entry on some nodes. Authenticate as that entry's user.
     await maker.identify();
-    const sources = { ...tools, client: maker.client };
+    const sources = { ...tools, client: maker.client, tree: clientTree(maker.client) };
     const left = new Set<NodeInverse>();
     for (let at = 0; at < steps.length; at += WRITES_AT_ONCE) {
       const batch = steps.slice(at, at + WRITES_AT_ONCE);
@@ -52,9 +52,7 @@ export async function undoAll(job: Job, tools: Tools): Promise<void> {
     }
     // If some children of a node could not be recreated, leave the temporary ACL entry (`UnfinishedMark`) on that node.
     // Its final ACL might stop a retry from creating the children.
-    const unfinished = new Set(
-      [...left].flatMap(({ op, path }) => (op === 'create' ? (parentOrNull(path) ?? []) : [])),
-    );
+    const unfinished = parentsIn([...left]);
     await maker.finish((path) => unfinished.has(path));
     if (left.size === 0) await tools.undo.forget(id);
     else {

@@ -21,12 +21,14 @@ export async function createMissing(
   maker: TreeMaker,
   ledger: UndoLedger,
 ): Promise<void> {
+  for (const { path, node, difference } of compared)
+    if (difference !== 'create') maker.counters.see({ ...node, path }, false);
   const missing = compared.filter(({ difference }) => difference === 'create');
   const faithful = missing.filter(({ node }) => !isMasked(node.acl ?? []));
   for (const { path } of missing.filter((each) => !faithful.includes(each))) fail(job, path, 'INVALIDACL');
   const results = await maker.make(
-    faithful.map(({ path, node: { data, acl, kind, ttlMs, hasChildren } }) => {
-      return { path, data, acl: acl ?? OPEN_ACL, kind, ttlMs, hasChildren };
+    faithful.map(({ path, node: { data, acl, kind, ttlMs, hasChildren, counter } }) => {
+      return { path, data, acl: acl ?? OPEN_ACL, kind, ttlMs, hasChildren, counter };
     }),
   );
   for (const [at, { path }] of faithful.entries()) {
@@ -76,7 +78,7 @@ export async function writeOver(
     if (!each.isDataSame) steps.push(dataOver(path, node, now));
     if (!each.isAclSame && node.acl !== null) {
       const wanted = node.acl;
-      const acl = await maker.aclForNow(wanted, node.hasChildren);
+      const acl = await maker.aclForNow(wanted, node);
       const over = aclOver(path, acl, now);
       const after = ({ aversion: version }: Stat) =>
         maker.finishLater({ path, acl: wanted, version, back: over.back });

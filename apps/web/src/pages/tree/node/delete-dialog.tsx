@@ -1,4 +1,4 @@
-import type { NodeView } from '@vivarium/contract';
+import { COUNTER_STEPS_MAX, type NodeView } from '@vivarium/contract';
 import { useState } from 'react';
 import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
@@ -9,6 +9,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
+import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { ownerKind } from '../owner-kind.ts';
@@ -72,6 +73,12 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       {ownerKind(seen.ephemeralOwner) === 'session' ? (
         <p className={css.note}>{nt('delete.ephemeral')}</p>
       ) : null}
+      <LossNotes
+        by="undo"
+        kindUnknown={node.kindKnown === false ? 1 : 0}
+        // In a znode without children, `cversion` is twice the sequence counter.
+        counters={{ due: 0, lost: seen.cversion >>> 1 > COUNTER_STEPS_MAX ? 1 : 0, lostPaths: [] }}
+      />
       <GuardFields draft={guard} />
       {fault !== null ? <FaultNote fault={fault} /> : null}
       <div className={css.actions}>

@@ -5,7 +5,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { JobCounts, JobProgress } from '../../../shared/jobs/job-progress.tsx';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countersOf, countOf } from '../../../shared/jobs/job-words.ts';
 import { useJobEnd, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -13,6 +13,7 @@ import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
+import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { useNodeTexts } from '../en.ts';
 import { RawName } from './delete-dialog.tsx';
 import nodeCss from './node.module.css';
@@ -109,6 +110,9 @@ function Plan({ plan }: { readonly plan: JobView }) {
       <p className={countOf(plan, 'undoable') === 1 ? css.note : nodeCss.warn}>
         {nt(countOf(plan, 'undoable') === 1 ? 'delete.undoable' : 'delete.notUndoable')}
       </p>
+      {countOf(plan, 'undoable') === 1 ? (
+        <LossNotes by="undo" counters={countersOf(plan)} kindUnknown={countOf(plan, 'kindUnknown')} />
+      ) : null}
     </>
   );
 }

@@ -6,6 +6,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatBytes, formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
 import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
@@ -16,6 +17,7 @@ import { Diff } from '../../../shared/ui/diff.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
+import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -58,6 +60,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const time = moment.atMs === null ? moment.zxid : formatTime(moment.atMs, language);
   const isStale = fault?.code === 'SUBTREE_CHANGED' || job?.fault?.code === 'SUBTREE_CHANGED';
   const writes = plan === undefined ? 0 : plan.create + plan.change;
+  const counters = plan?.counters?.due ?? 0;
   return (
     <Dialog title={t('dialog.title')} onClose={onClose}>
       <p className={`mono ${css.op}`}>
@@ -72,10 +75,11 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
       )}
       {error === null ? null : <FaultNote fault={faultOf(error)} />}
       {fault === null ? null : <FaultNote fault={fault} />}
-      {job === undefined && plan !== undefined && writes > 0 && !isStale ? (
+      {job === undefined && plan !== undefined && writes + counters > 0 && !isStale ? (
         <Questions
           path={path}
           writes={writes}
+          counters={counters}
           isReady={guard.isReady && !isPending}
           onClose={onClose}
           onStart={start}
@@ -103,7 +107,10 @@ interface ReviewProps {
 function Review({ plan, path, isWhole, moment }: ReviewProps) {
   const t = usePastTreeTexts();
   const tt = useTranslate();
-  if (plan.create + plan.change === 0 && plan.hidden === 0) return <p>{t('dialog.nothing')}</p>;
+  const jt = useJobTexts();
+  const { counters } = plan;
+  if (plan.create + plan.change === 0 && plan.hidden === 0 && counters === undefined)
+    return <p>{t('dialog.nothing')}</p>;
   const counts = (['create', 'change', 'same', 'ephemeral', 'hidden', 'kept'] as const).filter(
     (step) => plan[step] > 0,
   );
@@ -116,8 +123,12 @@ function Review({ plan, path, isWhole, moment }: ReviewProps) {
             {t(`dialog.${step}`, { n: plan[step] })}
           </li>
         ))}
+        {counters === undefined || counters.due === 0 ? null : (
+          <li>{jt('counters.due', { n: counters.due })}</li>
+        )}
       </ul>
       {isWhole ? <Steps plan={plan} /> : null}
+      <LossNotes by="plan" counters={counters} />
       <p className={css.note}>{t('dialog.effect', { size: formatBytes(plan.bytes, tt) })}</p>
       <p className={css.note}>{t('dialog.stay')}</p>
     </div>
@@ -169,14 +180,17 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
 interface QuestionsProps {
   readonly path: string;
   readonly writes: number;
+  /** Number of sequence counters to restore. */
+  readonly counters: number;
   readonly isReady: boolean;
   readonly onClose: () => void;
   readonly onStart: (typedName: string) => void;
   readonly children: ReactNode;
 }
 
-function Questions({ path, writes, isReady, onClose, onStart, children }: QuestionsProps) {
+function Questions({ path, writes, counters, isReady, onClose, onStart, children }: QuestionsProps) {
   const t = usePastTreeTexts();
+  const jt = useJobTexts();
   const [typed, setTyped] = useState('');
   const name = nameOf(path);
   const needsName = writes > TYPED_NAME_ABOVE;
@@ -194,7 +208,7 @@ function Questions({ path, writes, isReady, onClose, onStart, children }: Questi
       <div className={css.actions}>
         <Button onClick={onClose}>{t('dialog.cancel')}</Button>
         <IntentButton disabled={!isReady || (needsName && typed !== name)} onClick={() => onStart(typed)}>
-          {t('dialog.submit', { n: writes })}
+          {writes === 0 ? jt('counters.start', { n: counters }) : t('dialog.submit', { n: writes })}
         </IntentButton>
       </div>
     </>

@@ -6,6 +6,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
@@ -31,6 +32,7 @@ export interface ImportDialogProps {
 export function ImportDialog({ path, onClose }: ImportDialogProps) {
   const t = useTransferTexts();
   const tt = useTranslate();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const [file, setFile] = useState<File | null>(null);
   const [share, setShare] = useState<number | null>(null);
@@ -66,6 +68,7 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
   const fileFault = fault === null ? null : fileFaultText(fault, t);
   const changes = countOf(plan, 'change');
   const writes = countOf(plan, 'create') + (overwrite ? changes : 0);
+  const counters = countOf(plan, 'countersDue');
   const isPlanned = plan?.state === 'done' && job === undefined;
   return (
     <Dialog title={t('import.title')} onClose={onClose}>
@@ -125,7 +128,9 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
           {t('import.overwrite')}
         </label>
       ) : null}
-      {isPlanned && writes + changes + countOf(plan, 'failed') === 0 ? <p>{t('import.nothing')}</p> : null}
+      {isPlanned && writes + changes + counters + countOf(plan, 'failed') === 0 ? (
+        <p>{t('import.nothing')}</p>
+      ) : null}
       {isPlanned ? <GuardFields draft={guard} /> : null}
       {fault === null ? null : <FaultNote fault={fault} />}
       {fileFault === null ? null : <p className={css.note}>{fileFault}</p>}
@@ -140,10 +145,12 @@ export function ImportDialog({ path, onClose }: ImportDialogProps) {
             <Button onClick={planning.reset}>{t('import.another')}</Button>
             <Button
               look="primary"
-              disabled={!isPlanned || writes === 0 || !guard.isReady}
+              disabled={!isPlanned || writes + counters === 0 || !guard.isReady}
               onClick={() => void importing.submit({ plan: plan.id, overwrite, guard: guard.guard })}
             >
-              {t('import.start', { n: writes })}
+              {writes === 0 && counters > 0
+                ? jt('counters.start', { n: counters })
+                : t('import.start', { n: writes })}
             </Button>
           </>
         ) : null}

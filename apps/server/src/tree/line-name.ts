@@ -55,11 +55,19 @@ export interface Counted {
 }
 
 /**
- * Returns the names whose sequence number is below the parent's sequence counter. A server cannot have assigned a
- * higher number. The counter equals the number of children ever created: `(cversion + numChildren) / 2`.
+ * Returns a znode's sequence counter: the number of children ever created, which its next sequential child gets.
+ * Servers show twice this number, less the existing children, as the 32-bit `cversion` (Apache's DataNode).
  */
-export function givenBelow({ cversion, numChildren }: Counted, names: readonly LineName[]): LineName[] {
-  const created = ((cversion + numChildren) >>> 0) / 2;
+export function sequenceCounterOf({ cversion, numChildren }: Counted): number {
+  return (cversion + numChildren) >>> 1;
+}
+
+/**
+ * Returns the names whose sequence number is below the parent's sequence counter. A server cannot have assigned a
+ * higher number.
+ */
+export function givenBelow(parent: Counted, names: readonly LineName[]): LineName[] {
+  const created = sequenceCounterOf(parent);
   // A negative sequence number means that the counter has overflowed. Valid numbers can then be higher than the
   // counter, so accept all names.
   const hasRunOver = names.some(({ number }) => number < 0);

@@ -1,0 +1,155 @@
+import { COUNTER_STEPS_MAX, type CounterPlan, type CreateKind } from '@vivarium/contract';
+import { nameOf, parentOrNull, type Stat } from '@vivarium/jute';
+import { inParallel } from '../../base/in-parallel.ts';
+import { lineName, sequenceCounterOf } from '../../tree/line-name.ts';
+import type { NodeKind } from '../../tree/node-kind.ts';
+import type { Job } from './job.ts';
+
+const IN_FLIGHT = 32;
+const PATHS_LISTED = 10;
+
+/** A znode of a job's source, under the path that it has in the target. */
+export interface SourceNode {
+  readonly path: string;
+  readonly kind: CreateKind;
+  readonly hasChildren: boolean;
+  /** The number that the original would give its next sequential child; undefined if it is unknown. */
+  readonly counter?: number | undefined;
+}
+
+/** A parent whose sequence counter is lower than it must be. */
+export interface Shortfall {
+  readonly path: string;
+  readonly reached: number;
+  readonly wanted: number;
+}
+
+/** Reads a znode of the target; null if it is missing or unreadable. */
+export type LookUp = (path: string) => Promise<{ readonly stat: Stat; readonly made: NodeKind } | null>;
+
+interface Parent {
+  /** Null if the parent is not part of the source, such as the parent of a copy. */
+  source: Pick<SourceNode, 'kind' | 'counter'> | null;
+  /** Whether the job creates the parent. */
+  isNew: boolean;
+  children: number;
+  newChildren: number;
+  /** The range of the children's sequence numbers; empty if they have none. */
+  lowest: number;
+  highest: number;
+}
+
+/**
+ * Finds the parents whose sequence counter a job must raise. The counter is the number of children ever created, so a
+ * parent that is created again would repeat numbers that the original has given out.
+ */
+export class SequenceCounters {
+  readonly #parents = new Map<string, Parent>();
+
+  /** Notes a znode of the source, whether or not the job creates it (`isNew`). */
+  see({ path, kind, hasChildren, counter }: SourceNode, isNew: boolean): void {
+    if (hasChildren || (counter ?? 0) > 0)
+      Object.assign(this.#at(path), { source: { kind, counter }, isNew });
+    const above = parentOrNull(path);
+    if (above === null) return;
+    const parent = this.#at(above);
+    parent.children += 1;
+    if (isNew) parent.newChildren += 1;
+    const number = lineName(nameOf(path))?.number ?? -1;
+    if (number < 0) return;
+    parent.lowest = Math.min(parent.lowest, number);
+    parent.highest = Math.max(parent.highest, number);
+  }
+
+  /** Returns the counters that will be too low once the new znodes exist. By default the target is empty. */
+  planned(lookUp: LookUp = async () => null): Promise<Shortfall[]> {
+    return this.#find(async (path, parent) => {
+      const now = await lookUp(path);
+      if (now === null && !parent.isNew) return null;
+      const reached = (now === null ? 0 : sequenceCounterOf(now.stat)) + parent.newChildren;
+      const children = (now?.stat.numChildren ?? 0) + parent.newChildren;
+      return mustStay(parent, now?.made, reached, children) ? null : reached;
+    });
+  }
+
+  /** Returns the counters that are too low now. `wasCreated` tells the znodes of the job's earlier runs. */
+  current(lookUp: LookUp, wasCreated: (path: string) => boolean): Promise<Shortfall[]> {
+    return this.#find(async (path, parent) => {
+      const now = await lookUp(path);
+      if (now === null) return null;
+      parent.isNew ||= wasCreated(path);
+      const reached = sequenceCounterOf(now.stat);
+      return mustStay(parent, now.made, reached, now.stat.numChildren) ? null : reached;
+    });
+  }
+
+  async #find(reachedBy: (path: string, parent: Parent) => Promise<number | null>): Promise<Shortfall[]> {
+    const candidates = [...this.#parents].filter(([, parent]) => parent.highest >= 0 || givenOut(parent) > 0);
+    const found = await inParallel(candidates, IN_FLIGHT, async ([path, parent]) => {
+      const reached = await reachedBy(path, parent);
+      if (reached === null) return null;
+      const wanted = wantedOf(parent, reached);
+      return wanted > reached ? { path, reached, wanted } : null;
+    });
+    return found.filter((each) => each !== null);
+  }
+
+  #at(path: string): Parent {
+    let parent = this.#parents.get(path);
+    if (parent === undefined) {
+      parent = { source: null, isNew: false, children: 0, newChildren: 0, lowest: Infinity, highest: -1 };
+      this.#parents.set(path, parent);
+    }
+    return parent;
+  }
+}
+
+/**
+ * Returns the original's counter if it has sequential children, or no children: an empty queue looks like any other
+ * empty znode. Otherwise returns 0.
+ */
+function givenOut({ source, children, lowest }: Parent): number {
+  const counter = source?.counter ?? 0;
+  return children === 0 || lowest < counter ? counter : 0;
+}
+
+function wantedOf(parent: Parent, reached: number): number {
+  const { source, highest } = parent;
+  if (source !== null && source.counter === undefined) return highest + 1;
+  // A number that the original did not give out may be a Unix time. Pass it if that is cheap, and otherwise ignore it.
+  return Math.max(givenOut(parent), isTooFar({ reached, wanted: highest + 1 }) ? 0 : highest + 1);
+}
+
+/** Whether a counter must not be raised. Servers delete an empty container as soon as its counter is above 0. */
+function mustStay(parent: Parent, made: NodeKind | undefined, reached: number, children: number): boolean {
+  if (made?.kind === 'ephemeral') return true;
+  if (children > 0) return false;
+  if (made?.isKnown === true) return made.kind === 'container';
+  return parent.isNew ? parent.source?.kind === 'container' : reached === 0;
+}
+
+export function isTooFar({ reached, wanted }: Omit<Shortfall, 'path'>): boolean {
+  return wanted - reached > COUNTER_STEPS_MAX;
+}
+
+/** Adds the counters that are too far behind to a job's result, and returns the others. */
+export function reportLost(job: Job, shortfalls: readonly Shortfall[]): Shortfall[] {
+  for (const { path, wanted } of shortfalls.filter(isTooFar)) {
+    job.add('countersLost');
+    job.item('countersLost', path, { detail: String(wanted) });
+  }
+  return shortfalls.filter((each) => !isTooFar(each));
+}
+
+/** Adds to the result of a plan what the planned job will do with the counters. */
+export function reportPlanned(job: Job, shortfalls: readonly Shortfall[]): void {
+  const { length } = reportLost(job, shortfalls);
+  if (length > 0) job.add('countersDue', length);
+}
+
+/** Summarises the counters for a plan that is not a job. */
+export function counterPlan(shortfalls: readonly Shortfall[]): CounterPlan {
+  const lost = shortfalls.filter(isTooFar);
+  const lostPaths = lost.slice(0, PATHS_LISTED).map(({ path }) => path);
+  return { due: shortfalls.length - lost.length, lost: lost.length, lostPaths };
+}

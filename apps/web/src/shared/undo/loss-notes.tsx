@@ -1,0 +1,37 @@
+import { COUNTER_STEPS_MAX, type CounterPlan } from '@vivarium/contract';
+import { visible } from '../path.ts';
+import { useUndoTexts } from './en.ts';
+import css from './undo-dialog.module.css';
+
+const PATHS_SHOWN = 3;
+
+export interface LossNotesProps {
+  /** What creates the znodes: a planned job, a later undo, or a job that has run. */
+  readonly by: 'plan' | 'undo' | 'result';
+  readonly counters?: CounterPlan | undefined;
+  /** Number of znodes that may be containers or TTL nodes. */
+  readonly kindUnknown?: number | undefined;
+}
+
+/** Warns of what znodes lose when they are created again: their kinds, and sequence counters that are too high. */
+export function LossNotes({ by, counters, kindUnknown = 0 }: LossNotesProps) {
+  const t = useUndoTexts();
+  const { lost = 0, lostPaths = [] } = counters ?? {};
+  const shown = lostPaths.slice(0, PATHS_SHOWN).map(visible);
+  return (
+    <>
+      {kindUnknown === 0 ? null : (
+        <p className={css.warn}>{t(by === 'undo' ? 'loss.kinds.undo' : 'loss.kinds')}</p>
+      )}
+      {lost === 0 ? null : (
+        <p className={css.warn}>
+          {t(`loss.counters.${by}`, { n: lost, max: COUNTER_STEPS_MAX })} {t('loss.counters.effect')}{' '}
+          <span className={`mono ${css.paths}`}>
+            {shown.join(', ')}
+            {shown.length > 0 && lost > shown.length ? ', …' : ''}
+          </span>
+        </p>
+      )}
+    </>
+  );
+}
