@@ -229,3 +229,25 @@ test('a node that may not be read shows an error', async ({ page, vivarium, othe
   await vivarium.open(page, treeUrl('/locked'));
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();
 });
+
+test('no data and empty data are shown apart, and a restored version keeps the difference', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/bare', null);
+  await vivarium.open(page, treeUrl('/bare'));
+  await expect(page.getByTestId('guess')).toHaveText('no data (null)');
+  await other.setData('/bare', '');
+  await expect(page.getByTestId('guess')).toHaveText('empty');
+  await page.goto(`${vivarium.origin}${treeUrl('/bare', '&tab=history')}`);
+  await page.locator('[data-change=created]').first().getByRole('button').click();
+  await expect(page.getByTestId('history')).toContainText('This version has no data (null).');
+  await page.getByRole('button', { name: 'Restore this version…' }).click();
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await expect(page.getByTestId('review')).toContainText(/Data size: 0 \S+ → no data \(null\)/);
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(page.getByTestId('guess')).toHaveText('no data (null)');
+  await other.sync('/bare');
+  expect((await other.getData('/bare')).data).toBeNull();
+});

@@ -47,6 +47,8 @@ export const nodeView = Type.Object(
   {
     path: znodePath,
     data: base64Bytes,
+    /** True if the znode has no data (null), as opposed to empty data. `data` is empty in both cases. */
+    isNull: Type.Optional(Type.Boolean()),
     stat: statView,
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),

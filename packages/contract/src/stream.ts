@@ -99,7 +99,7 @@ export const change = Type.Union([
   /**
    * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
    * `data` is the node's data in base64. It is included only if it is short and the dashboard received it from the
-   * leader as a ZooKeeper observer.
+   * leader as a ZooKeeper observer, and never for a znode without data (null).
    */
   Type.Object(
     {

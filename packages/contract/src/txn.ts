@@ -79,6 +79,8 @@ export const nodeVersion = Type.Object(
     version,
     /** Null if the node was deleted, or if the data is left out for the reason in `withheld`. */
     data: orNull(base64Bytes),
+    /** True if this version has no data (null), as opposed to empty data. `data` is empty in both cases. */
+    isNull: Type.Optional(Type.Boolean()),
     dataLength: Type.Integer(),
     /** Why `data` is left out. */
     withheld: orNull(

@@ -14,10 +14,14 @@ export const createKind = Type.Union([
 ]);
 export type CreateKind = Static<typeof createKind>;
 
+/** If true, an empty `data` is stored as no data (null). Ignored if `data` is not empty. */
+const isNull = Type.Optional(Type.Boolean());
+
 export const createBody = Type.Object(
   {
     path: znodePath,
     data: base64Bytes,
+    isNull,
     kind: createKind,
     /** For the two TTL kinds only: the node is deleted once it is childless and unchanged for this long, ms. */
     ttlMs: Type.Optional(Type.Integer({ minimum: 1, maximum: 1_099_511_627_775 })),
@@ -38,6 +42,7 @@ export const setBody = Type.Object(
   {
     path: znodePath,
     data: base64Bytes,
+    isNull,
     /** The znode's version as the user last read it, to detect concurrent changes. */
     version,
     /** The creation zxid as the user last read it. Needed because `version` restarts at 0 when a node is recreated. */

@@ -18,7 +18,7 @@ const TAP_WITHIN_MS = 50;
 export interface ChangedNode {
   /** Null if the znode was deleted. */
   readonly stat: StatView | null;
-  /** The znode's data as base64. Missing if it was not requested, is masked, or if fetching it would need an extra read. */
+  /** The znode's data as base64. Missing if it is null, masked or not requested, or would need an extra read. */
   readonly data?: string;
 }
 
@@ -45,7 +45,7 @@ export function changedNodes(source: ReplicaSource, ensemble: TreeReader, hides:
       return { stat: stat && statViewOf(stat) };
     }
     const stat = statViewOf(read.stat, kindIn(replica, path, read.stat).owner);
-    const isShown = wantsData && !read.isMasked && stat.dataLength <= DATA_MAX;
-    return isShown ? { stat, data: Buffer.from(read.data ?? []).toString('base64') } : { stat };
+    if (!wantsData || read.isMasked || read.data === null || stat.dataLength > DATA_MAX) return { stat };
+    return { stat, data: Buffer.from(read.data).toString('base64') };
   };
 }

@@ -238,6 +238,7 @@ function contentOf(path: string, { data, stat, isMasked }: DataRead, { isKnown, 
     path,
     kindKnown: isKnown,
     data: base64,
+    ...(data === null && !isMasked && { isNull: true }),
     stat: statViewOf(stat, owner),
     ...(isMasked && { isMasked }),
   };

@@ -106,6 +106,7 @@ export class Observation {
       change,
       version,
       data: withheld === null ? Buffer.from(data ?? []).toString('base64') : null,
+      ...(withheld === null && data === null ? { isNull: true } : {}),
       dataLength: data?.length ?? 0,
       withheld,
     };

@@ -52,7 +52,7 @@ export class ZnodeWriter {
 
   /** Creates a znode and returns its path. */
   async create(body: CreateBody, author: Author): Promise<Done<string>> {
-    const data = bytesOf(body.data);
+    const data = bytesOf(body);
     const options = createOptions(body.kind, body.ttlMs ?? null, body.acl);
     const client = this.#options.client();
     if (body.parents === true) await this.#makeParents(body.path, body.acl, author);
@@ -63,7 +63,7 @@ export class ZnodeWriter {
         path: isSequential ? body.path + UNKNOWN_COUNTER : body.path,
         expectsVersion: null,
         oldSha256: null,
-        newSha256: sha256(data),
+        newSha256: sha256(data ?? ''),
       },
       write: () => client.create(body.path, data, options),
       madePath: ({ path }: { readonly path: string }) => (isSequential ? path : undefined),
@@ -80,18 +80,24 @@ export class ZnodeWriter {
 
   /** Sets a znode's data and returns the new stat. A BADVERSION or RECREATED error includes the current node. */
   async set(body: SetBody, author: Author): Promise<Done<StatView>> {
-    const data = bytesOf(body.data);
+    const data = bytesOf(body);
     const { view: before } = await this.#expect(body);
     const client = this.#options.client();
     const { path, czxid } = body;
-    const back = (version: number): Inverse => ({ op: 'setData', path, data: before.data, version, czxid });
+    const back = (version: number): Inverse => ({
+      op: 'setData',
+      path,
+      data: storedData(before),
+      version,
+      czxid,
+    });
     const { value: stat, seq } = await this.#atVersion(body.path, author, back(body.version + 1), {
       intent: {
         op: 'setData',
         path: body.path,
         expectsVersion: body.version,
         oldSha256: sha256(Buffer.from(before.data, 'base64')),
-        newSha256: sha256(data),
+        newSha256: sha256(data ?? ''),
       },
       write: () => client.setData(body.path, data, { version: body.version }),
     });
@@ -106,7 +112,8 @@ export class ZnodeWriter {
     // Offer no undo for an ephemeral node, which belongs to its session. Also offer none if we cannot read the full
     // ACL, because the undo could not restore it.
     const isHidden = before.aclFault !== null || isMasked(before.acl);
-    const { path, data, acl } = before;
+    const { path, acl } = before;
+    const data = storedData(before);
     const back: Inverse | null =
       kind === 'ephemeral' || isHidden
         ? null
@@ -158,10 +165,10 @@ export class ZnodeWriter {
     const { path } = step;
     if (step.op === 'create') {
       const { data, kind, acl, ttlMs } = step;
-      const body = { path, data: data ?? '', kind, acl, ...(ttlMs === null ? {} : { ttlMs }) };
+      const body = { path, ...sentData(data), kind, acl, ...(ttlMs === null ? {} : { ttlMs }) };
       return (await this.create(body, author)).undo;
     }
-    if (step.op === 'setData') return (await this.set({ ...step, data: step.data ?? '' }, author)).undo;
+    if (step.op === 'setData') return (await this.set({ ...step, ...sentData(step.data) }, author)).undo;
     if (step.op === 'setACL') return (await this.setAcl({ ...step, aversion: step.version }, author)).undo;
     return (await this.delete({ path, version: step.version, czxid: await this.#czxidOf(step) }, author))
       .undo;
@@ -267,6 +274,19 @@ export function isMasked(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
 }
 
-function bytesOf(base64: string): Uint8Array {
-  return Buffer.from(base64, 'base64');
+/** Data as the API has it: no data (null) is an empty `data` with `isNull`. */
+type ApiData = Pick<SetBody, 'data' | 'isNull'>;
+
+/** Converts data to the form of an undo record: base64, or null for no data. */
+function storedData({ data, isNull }: ApiData): string | null {
+  return isNull === true && data === '' ? null : data;
+}
+
+function sentData(stored: string | null): ApiData {
+  return { data: stored ?? '', isNull: stored === null };
+}
+
+function bytesOf(sent: ApiData): Uint8Array | null {
+  const base64 = storedData(sent);
+  return base64 === null ? null : Buffer.from(base64, 'base64');
 }

@@ -9,6 +9,7 @@ import type {
   FoundRecipes,
   JobView,
   MomentView,
+  NodeHistory,
   NodeView,
   OutlineView,
   PastChanges,
@@ -17,7 +18,9 @@ import type {
   RecipeView,
   RecognisedApplications,
   RestorePlan,
+  SetResult,
   UndoResult,
+  UploadResult,
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
@@ -246,5 +249,73 @@ describe('restoring', () => {
     await expect(restore('/many', at, true)).rejects.toThrow('WRONG_NAME');
     const job = await restore('/many', at, true, { typedName: 'many' });
     expect(countOf(job, 'created')).toBe(21);
+  });
+});
+
+describe.each([
+  { name: 'null', data: null, opposite: '', isNull: true },
+  { name: 'empty', data: '', opposite: null, isNull: undefined },
+])('$name data', ({ name, data, opposite, isNull }) => {
+  const node = (path: string) => get<NodeView>(`/api/tree/node?path=${path}`);
+  async function stored(path: string): Promise<string | null> {
+    await other.sync(path);
+    const read = await other.getData(path);
+    return read.data === null ? null : Buffer.from(read.data).toString();
+  }
+  async function write(route: 'set' | 'delete', path: string, body: object = {}): Promise<SetResult> {
+    const { version, czxid } = (await node(path)).stat;
+    const answer = await asker.post(`/api/tree/${route}`, { path, version, czxid, ...body });
+    expect(answer.status).toBe(200);
+    return answer.json();
+  }
+  async function create(suffix: string): Promise<string> {
+    const path = `/${name}-${suffix}`;
+    await asker.post('/api/tree/create', { path, data: '', isNull, kind: 'persistent' });
+    expect(await stored(path)).toBe(data);
+    return path;
+  }
+
+  it('survives saving what was read, and the undo of an edit and of a delete', async () => {
+    const path = await create('edited');
+    const read = await node(path);
+    expect([read.data, read.isNull]).toEqual(['', isNull]);
+    await write('set', path, { data: read.data, isNull: read.isNull });
+    expect(await stored(path)).toBe(data);
+    const edit = await write('set', path, { data: 'eA==', isNull: read.isNull });
+    expect(await stored(path)).toBe('x');
+    await asker.post('/api/undo', { id: edit.undo?.id });
+    expect(await stored(path)).toBe(data);
+    await asker.post('/api/undo', { id: (await write('delete', path)).undo?.id });
+    expect(await stored(path)).toBe(data);
+  });
+
+  it('survives copy, move, export and import, and the undo of an import', async () => {
+    const path = await create('source');
+    await asker.run('/api/bulk/copy', { kind: 'copy', path, target: `${path}-copy` });
+    await asker.run('/api/bulk/copy', { kind: 'move', path: `${path}-copy`, target: `${path}-moved` });
+    expect(await stored(`${path}-moved`)).toBe(data);
+    const exported = await asker.run('/api/transfer/export', { path });
+    const file = await asker.get(`/api/jobs/file?id=${exported.id}`);
+    const sent = await asker.upload(file.text);
+    expect(sent.status, sent.text).toBe(200);
+    const { upload } = sent.json<UploadResult>();
+    await write('set', path, { data: '', isNull: opposite === null });
+    const plan = await asker.run('/api/transfer/import-plan', { upload, target: path });
+    const job = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
+    expect(await stored(path)).toBe(data);
+    await asker.post('/api/undo', { id: job.undo?.id });
+    expect(await stored(path)).toBe(opposite);
+  });
+
+  it('is told apart in the history and in the past, and is restored', async () => {
+    const path = await create('past');
+    const at = await now();
+    await other.setData(path, opposite);
+    const versions = async () =>
+      (await get<NodeHistory>(`/api/history?path=${path}`)).versions.map((each) => each.isNull === true);
+    await expect.poll(versions).toEqual([data === null, opposite === null]);
+    expect((await get<NodeView>(`/api/tree/node?path=${path}&at=${at}`)).isNull).toBe(isNull);
+    await restore(path, at, false);
+    expect(await stored(path)).toBe(data);
   });
 });

@@ -137,7 +137,7 @@ export const en = {
   after: 'after',
   notKept: 'The data from that time is no longer in the history, or Vivarium has no permission to read it.',
   binary: 'The data is not text.',
-  empty: 'no data',
+  empty: '0 bytes',
   deletedBelow: 'Descendants also deleted',
   othersBelow: ({ n }) => `and ${count(n)} more`,
   justBefore: 'Preceding writes of this session',

@@ -136,7 +136,7 @@ export const zh: Record<keyof typeof en, Message> = {
   after: '修改后',
   notKept: '历史中已没有当时的数据，或 Vivarium 无权读取。',
   binary: '数据不是文本。',
-  empty: '没有数据',
+  empty: '0 字节',
   deletedBelow: '一同删除的下级节点',
   othersBelow: ({ n }) => `以及另外 ${count(n)} 个`,
   justBefore: '此会话之前的写入',

@@ -6,7 +6,10 @@ export interface Draft {
   /** The format in which the data is edited, such as hex. It determines how `text` is encoded. */
   readonly view: View;
   readonly text: string;
+  /** Whether an empty `text` stands for no data (null) instead of empty data. */
+  readonly isNull?: boolean;
   readonly baseText: string;
+  readonly baseIsNull?: boolean;
   readonly baseVersion: number;
   readonly baseCzxid: string;
 }

@@ -229,7 +229,7 @@ export class TreeStore {
     const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
     if (!isSame || isNewerStat(now.stat, stat)) return;
     const readAtMs = Date.now() + live.get().skewMs;
-    cacheNode(this.#queries, path, { ...now, data, stat, readAtMs });
+    cacheNode(this.#queries, path, { ...now, data, isNull: false, stat, readAtMs });
     clearTimeout(this.#rereading);
     this.#rereading = undefined;
   }

@@ -50,7 +50,7 @@ export function DataPart({ node, canWrite, isPast = false }: DataPartProps) {
         <ViewChoice value={view} onChoose={(next) => void go({ as: next }, true)} />
         <span className="label">
           <span className={css.chip} title={nt('guess.hint')} data-testid="guess">
-            {nt(`guess.${guess}`)}
+            {nt(node.isNull === true ? 'guess.null' : `guess.${guess}`)}
           </span>{' '}
           {formatBytes(bytes.length, t)}
         </span>

@@ -4,18 +4,29 @@ import type { View } from '../../../shared/url/tree-search.ts';
 
 export type DraftState = 'clean' | 'dirty' | 'conflict' | 'recreated';
 
+/** Returns whether saving the draft stores no data (null). */
+export function savesNull({ text, isNull }: Draft): boolean {
+  return text === '' && isNull === true;
+}
+
+export function isEdited(draft: Draft): boolean {
+  return draft.text !== draft.baseText || savesNull(draft) !== (draft.baseIsNull === true);
+}
+
 /** Compares a draft with the current node. */
 export function draftState(draft: Draft, node: NodeView): DraftState {
-  if (draft.text === draft.baseText) return 'clean';
+  if (!isEdited(draft)) return 'clean';
   if (draft.baseCzxid !== node.stat.czxid) return 'recreated';
   return draft.baseVersion === node.stat.version ? 'dirty' : 'conflict';
 }
 
 export function draftOf(node: NodeView, text: string, view: View): Draft {
-  return { view, text, baseText: text, baseVersion: node.stat.version, baseCzxid: node.stat.czxid };
+  const isNull = node.isNull === true;
+  const { version, czxid } = node.stat;
+  return { view, text, isNull, baseText: text, baseIsNull: isNull, baseVersion: version, baseCzxid: czxid };
 }
 
 /** Returns a draft that keeps the user's text but has the node's current version as its base. */
 export function rebased(draft: Draft, node: NodeView, theirs: string): Draft {
-  return { ...draftOf(node, theirs, draft.view), text: draft.text };
+  return { ...draftOf(node, theirs, draft.view), text: draft.text, isNull: savesNull(draft) };
 }

@@ -41,10 +41,10 @@ export function HistoryPart({ node, canWrite, onRestore }: HistoryPartProps) {
   }
   if (data === undefined) return <p className={css.wait}>{nt('history.reading')}</p>;
   const { versions, keptFrom, more } = data;
-  const restore = (text: string): void => {
+  const restore = (text: string, isNull: boolean): void => {
     const now = utf8.decode(bytesOfBase64(node.data));
     if (now === null) return;
-    drafts.set(node.path, { ...draftOf(node, now, 'text'), text });
+    drafts.set(node.path, { ...draftOf(node, now, 'text'), text, isNull });
     onRestore();
   };
   return (
@@ -77,7 +77,7 @@ interface VersionProps {
   readonly history: NodeHistory;
   readonly isOpen: boolean;
   readonly onToggle: () => void;
-  readonly onRestore: ((text: string) => void) | null;
+  readonly onRestore: ((text: string, isNull: boolean) => void) | null;
 }
 
 function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps) {
@@ -107,7 +107,11 @@ function Version({ version, history, isOpen, onToggle, onRestore }: VersionProps
           <div className={css.actions}>
             <Button onClick={() => void go({ at: txn.zxid })}>{nt('history.then')}</Button>
             {text === null ? null : (
-              <Button block={block} disabled={onRestore === null} onClick={() => onRestore?.(text)}>
+              <Button
+                block={block}
+                disabled={onRestore === null}
+                onClick={() => onRestore?.(text, version.isNull === true)}
+              >
                 {nt('history.restore')}
               </Button>
             )}
@@ -126,6 +130,9 @@ function DataChange({ history, version }: Pick<VersionProps, 'history' | 'versio
   return (
     <>
       {before == null ? <p className={css.soft}>{nt('history.noBefore')}</p> : null}
+      {version.dataLength === 0 ? (
+        <p className={css.soft}>{nt(version.isNull === true ? 'history.null' : 'history.empty')}</p>
+      ) : null}
       <Diff
         before={before == null ? '' : textOf(before)}
         after={textOf(bytesOfBase64(version.data ?? ''))}

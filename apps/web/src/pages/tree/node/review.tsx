@@ -10,6 +10,7 @@ import { fetched } from '../../../shared/ui/fetched.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../en.ts';
 import { charsetOf, type Language } from './decode/views.ts';
+import { savesNull } from './draft.ts';
 import { isJson } from './json-layout.ts';
 import css from './node.module.css';
 
@@ -28,7 +29,9 @@ export interface ReviewProps {
 export function Review({ draft, path, language, guard }: ReviewProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
-  const size = (text: string) => formatBytes(charsetOf(draft.view)?.encode(text)?.length ?? text.length, t);
+  const size = (text: string, isNull = false) =>
+    isNull ? nt('guess.null') : formatBytes(charsetOf(draft.view)?.encode(text)?.length ?? text.length, t);
+  const sizes = { before: size(draft.baseText, draft.baseIsNull), after: size(draft.text, savesNull(draft)) };
   const wasJson = language === 'json' && isJson(draft.baseText) && !isJson(draft.text);
   return (
     <div className={css.review} data-testid="review">
@@ -36,7 +39,7 @@ export function Review({ draft, path, language, guard }: ReviewProps) {
         {nt('editor.expects', { path: visible(path), version: draft.baseVersion })}
       </p>
       <p className="label">
-        {nt('editor.size', { before: size(draft.baseText), after: size(draft.text) })} · <Told path={path} />
+        {nt('editor.size', sizes)} · <Told path={path} />
       </p>
       {wasJson ? <p className={css.warn}>{nt('review.badJson')}</p> : null}
       <Part fallback={<div className={css.code} />}>

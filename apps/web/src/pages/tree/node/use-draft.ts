@@ -10,7 +10,7 @@ import type { View } from '../../../shared/url/tree-search.ts';
 import { base64OfBytes } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import type { Charset } from './decode/charsets.ts';
-import { draftOf, draftState, rebased } from './draft.ts';
+import { draftOf, draftState, isEdited, rebased, savesNull } from './draft.ts';
 
 export type Step = 'edit' | 'review' | 'saving';
 
@@ -22,8 +22,8 @@ export function useDraft(node: NodeView, text: string, view: View, charset: Char
   const [step, setStep] = useState<Step>('edit');
   const { submit, fault, reset } = useSubmit(setDataMutation);
   const setDraft = (next: Draft): void => {
-    if (next.text === next.baseText) drafts.delete(node.path);
-    else drafts.set(node.path, next);
+    if (isEdited(next)) drafts.set(node.path, next);
+    else drafts.delete(node.path);
     setDraftState(next);
   };
   useEffect(() => {
@@ -35,13 +35,14 @@ export function useDraft(node: NodeView, text: string, view: View, charset: Char
     if (bytes === null) return;
     setStep('saving');
     const data = base64OfBytes(bytes);
+    const isNull = savesNull(draft);
     const { baseVersion: version, baseCzxid: czxid } = draft;
     await submit(
-      { path: node.path, data, version, czxid, guard },
+      { path: node.path, data, isNull, version, czxid, guard },
       {
         onSuccess: ({ stat, undo }) => {
           drafts.delete(node.path);
-          setDraftState(draftOf({ ...node, data, stat }, draft.text, view));
+          setDraftState(draftOf({ ...node, data, isNull, stat }, draft.text, view));
           offerUndo(nt('editor.saved', { version: stat.version }), undo, guard);
         },
       },

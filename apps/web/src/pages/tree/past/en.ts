@@ -34,6 +34,8 @@ export const en = {
   'now.deleted': ({ time, session }) => `Deleted at ${time} by session ${session}.`,
   'now.changed': ({ version, time }) => `Version ${version}, set at ${time}`,
   'now.masked': 'The value is masked, so it is not compared.',
+  'now.wasNull': 'The data has changed from no data (null) to empty data.',
+  'now.wasEmpty': 'The data has changed from empty data to no data (null).',
   'now.binary': 'The data has changed. No diff is shown for binary data.',
   'restore.one': 'Restore this version…',
   'restore.below': ({ n }) => `Restore with ${many(n, 'descendant', 'descendants')}…`,

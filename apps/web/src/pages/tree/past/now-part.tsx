@@ -76,9 +76,18 @@ function Gone({ path, moment }: { readonly path: string; readonly moment: PastMo
   );
 }
 
+/** Returns the key of a sentence if one state has no data and the other has empty data, which a diff cannot show. */
+export function nullChange(then: NodeView, now: NodeView): 'now.wasNull' | 'now.wasEmpty' | null {
+  if (then.isMasked === true || now.isMasked === true) return null;
+  if (then.data !== now.data || (then.isNull === true) === (now.isNull === true)) return null;
+  return then.isNull === true ? 'now.wasNull' : 'now.wasEmpty';
+}
+
 function Present({ then, now }: { readonly then: NodeView; readonly now: NodeView }) {
   const t = usePastTreeTexts();
   const language = useLanguage();
+  const change = nullChange(then, now);
+  if (change !== null) return <p>{t(change)}</p>;
   const isMasked = then.isMasked === true || now.isMasked === true;
   if (isMasked ? then.stat.mzxid === now.stat.mzxid : then.data === now.data) {
     const isAclSame =

@@ -24,7 +24,7 @@ import { faultOf } from '../../../shared/wire/fault.ts';
 import { utf8 } from '../node/decode/charsets.ts';
 import nodeCss from '../node/node.module.css';
 import { usePastTreeTexts } from './en.ts';
-import { useNow } from './now-part.tsx';
+import { nullChange, useNow } from './now-part.tsx';
 import pastCss from './past.module.css';
 
 export interface RestoreDialogProps {
@@ -160,6 +160,7 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
   const { data: then } = useQuery(pastNodeQuery(moment.zxid, path));
   if (now === undefined || now === 'gone' || then === undefined) return null;
   const { version, mtimeMs } = now.stat;
+  const change = nullChange(then, now);
   const [before, after] = [utf8.decode(bytesOfBase64(now.data)), utf8.decode(bytesOfBase64(then.data))];
   return (
     <>
@@ -168,8 +169,8 @@ function Difference({ path, moment }: { readonly path: string; readonly moment: 
       </p>
       {then.isMasked === true || now.isMasked === true ? (
         <p>{t('now.masked')}</p>
-      ) : before === null || after === null ? (
-        <p>{t('now.binary')}</p>
+      ) : change !== null || before === null || after === null ? (
+        <p>{t(change ?? 'now.binary')}</p>
       ) : (
         <Diff before={before} after={after} beforeLabel={t('dialog.now')} afterLabel={t('dialog.then')} />
       )}

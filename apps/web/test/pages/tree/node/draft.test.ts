@@ -15,6 +15,16 @@ describe('draft of a node', () => {
     expect(draftState(dirty, node(1, '0x9'))).toBe('recreated');
   });
 
+  it('differs if only null and empty data differ, and not after typing and deleting', () => {
+    const bare = { ...node(1), isNull: true };
+    const clean = draftOf(bare, '', 'text');
+    expect(draftState(clean, bare)).toBe('clean');
+    expect(draftState({ ...clean, isNull: false }, bare)).toBe('dirty');
+    const restored = { ...draftOf(node(1), '', 'text'), isNull: true };
+    expect(draftState(restored, node(1))).toBe('dirty');
+    expect(rebased(restored, node(2), 'theirs').isNull).toBe(true);
+  });
+
   it('keeps its text when it is rebased on a newer version', () => {
     const next = rebased({ ...draftOf(node(1), 'base', 'text'), text: 'mine' }, node(4), 'theirs');
     expect([next.text, next.baseText, next.baseVersion]).toEqual(['mine', 'theirs', 4]);
