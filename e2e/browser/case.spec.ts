@@ -10,6 +10,18 @@ test('the overview shows znodes created by other clients and links to the tree',
 }) => {
   await other.create('/garden');
   await vivarium.open(page, '/c/local');
+  // Members of a connected ensemble are named by their addresses.
+  const members = page.getByRole('table').filter({ hasText: 'In sync' });
+  await expect(members.getByRole('link')).toHaveCount(3);
+  const overhang = await members.evaluate((table) => {
+    const name = table.querySelector('a .mono') as HTMLElement;
+    name.style.width = '20em';
+    const right = (table.parentElement as HTMLElement).getBoundingClientRect().right;
+    const beyond = table.getBoundingClientRect().right - right;
+    name.style.width = '';
+    return beyond;
+  });
+  expect(overhang).toBeLessThan(0);
   const plants = page.getByRole('group', { name: 'Drawing of the applications' });
   await expect(plants.getByRole('button', { name: '/garden, persistent', exact: true })).toBeVisible();
   await other.create('/garden/leaf', null, { mode: 'ephemeral' });
@@ -44,6 +56,8 @@ test('the plants are one tab stop, and arrow keys reach every application', asyn
   await expect.poll(focused).toBe('/berry');
   await page.keyboard.press('ArrowRight');
   await expect.poll(focused).toBe('/cherry');
+  await page.keyboard.press('ArrowLeft');
+  await expect.poll(focused).toBe('/berry');
   await expect(plants.locator('[tabindex="0"]')).toHaveCount(1);
   await page.keyboard.press('l');
   await expect(page).toHaveURL(/[?&]as=list/);

@@ -37,6 +37,14 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
 
   await page.goto(`${vivarium.origin}/c/payments/tree?path=/payments`);
   await page.getByRole('button', { name: /Payments$/ }).click();
+  await page.getByRole('dialog').getByRole('combobox').fill('local');
+  await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText(/^local/);
+  const opened = page.context().waitForEvent('page');
+  await page.keyboard.press('Control+Enter');
+  const tab = await opened;
+  await expect(tab).toHaveURL(/\/c\/local\/tree\?path=\/payments$/);
+  await tab.close();
+  await page.getByRole('button', { name: /Payments$/ }).click();
   await page.getByRole('option', { name: /^local/ }).click();
   await expect(page).toHaveURL(/\/c\/local\/tree\?path=\/payments$/);
   await expect(row(page, '/payments')).toBeVisible();

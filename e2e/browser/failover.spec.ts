@@ -43,6 +43,22 @@ test('a failover is replayed, compared with another, saved as a file and opened 
 
   await page.getByRole('slider', { name: 'Position in the replay' }).press('Home');
   await expect(playhead).not.toHaveText(stood ?? '');
+  await page.getByRole('slider', { name: 'Position in the replay' }).blur();
+  const moves = async (press: () => Promise<void>, to: RegExp) => {
+    const before = page.url();
+    await press();
+    await expect(page).not.toHaveURL(before);
+    await expect(page).toHaveURL(to);
+  };
+  await moves(() => page.keyboard.press('ArrowRight'), /[?&]mark=/);
+  await moves(() => page.keyboard.press('ArrowRight'), /[?&]mark=/);
+  await moves(() => page.keyboard.press('ArrowLeft'), /[?&]mark=/);
+  await page.getByRole('slider', { name: 'Position in the replay' }).press('End');
+  await page.getByRole('slider', { name: 'Position in the replay' }).blur();
+  await expect(page).toHaveURL(/[?&]t=/);
+  await moves(() => page.keyboard.press('Shift+ArrowLeft'), /[?&]t=/);
+  await moves(() => page.keyboard.press('Shift+ArrowLeft'), /[?&]t=/);
+  await moves(() => page.keyboard.press('Shift+ArrowRight'), /[?&]t=/);
   await page.getByLabel('Compare with').selectOption({ index: 1 });
   await expect(page.getByRole('img', { name: 'The election chosen for comparison, aligned' })).toBeVisible();
 

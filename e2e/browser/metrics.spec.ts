@@ -56,7 +56,8 @@ test('answers four questions about a recorded day', async ({ page }) => {
     });
     await test.step('moves with the keys, and returns to the newest values', async () => {
       const before = page.url();
-      for (let step = 0; step < 5; step += 1) await page.keyboard.press('ArrowLeft');
+      for (let step = 0; step < 6; step += 1) await page.keyboard.press('ArrowLeft');
+      await page.keyboard.press('ArrowRight');
       await expect(figure(page, 'fsyncMs', 'zk-2')).toHaveText(/1\d\d ms/);
       await expect(chart(page, 'fsyncMs').locator('dt[data-leads=true]')).toContainText('zk-2');
       // The URL is updated once the cursor stops moving.

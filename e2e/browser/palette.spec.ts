@@ -59,13 +59,3 @@ test('the palette finds znodes by a part of their name, members, and sessions wi
   await runCommand(page, 'Show member zk-2');
   await expect(page).toHaveURL(/\/c\/local\/ensemble\?member=2$/);
 });
-
-test('the ? key lists all keyboard shortcuts', async ({ page, vivarium }) => {
-  await vivarium.open(page, '/c/local');
-  await expect(page.getByTestId('verdict')).toContainText('Quorum held');
-  await page.keyboard.press('?');
-  const keys = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
-  await expect(keys).toContainText('G T');
-  await page.keyboard.press('Escape');
-  await expect(keys).toHaveCount(0);
-});

@@ -69,6 +69,12 @@ test('the shell completes commands and paths with Tab, and recalls lines after a
   await expect(log(page)).toContainText('getAllChildrenNumber');
   await field(page).press('ArrowUp');
   await expect(field(page)).toHaveValue('ls /');
+  await field(page).press('End');
+  await field(page).press('Shift+Enter');
+  await expect(field(page)).toHaveValue('ls /\n');
+  await field(page).press('Control+l');
+  await expect(log(page).locator('article')).toHaveCount(0);
+  await field(page).fill('ls /');
   // Escape leaves the field, so that Tab moves the focus again.
   await field(page).press('Escape');
   await field(page).press('Tab');

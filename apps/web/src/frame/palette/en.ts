@@ -32,7 +32,7 @@ export const en = {
   'keys.type': 'type to jump to a name',
   'keys.editor': 'In the editor',
   'keys.review': 'review the changes',
-  'keys.send': 'save',
+  'keys.send': 'review the changes; in the review, save',
   'keys.lists': 'In the list of sessions',
   'keys.search': 'search',
   'keys.row': 'choose a row',

@@ -31,7 +31,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.type': '输入名称快速定位',
   'keys.editor': '在编辑器中',
   'keys.review': '预览改动',
-  'keys.send': '保存',
+  'keys.send': '预览改动；在预览中则保存',
   'keys.lists': '在会话列表中',
   'keys.search': '搜索',
   'keys.row': '选择一行',

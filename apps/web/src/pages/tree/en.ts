@@ -66,7 +66,7 @@ export const en = {
   'editor.theirs': 'Their version',
   'editor.mine': 'Your text',
   'editor.near': 'The data is close to the limit of 1 MiB.',
-  'editor.keys': 'Ctrl+S: review, Ctrl+Enter: save, Esc: back',
+  'editor.keys': 'Ctrl+S: review, Ctrl+Enter twice: save, Esc: back',
   'stat.human': 'Readable value',
   'stat.raw': 'Raw value',
   'stat.field': 'Field',

@@ -66,7 +66,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'editor.theirs': '对方的当前内容',
   'editor.mine': '你的文本',
   'editor.near': '数据接近 1 MiB 上限。',
-  'editor.keys': 'Ctrl+S 预览改动，Ctrl+Enter 保存，Esc 返回',
+  'editor.keys': 'Ctrl+S 预览改动，按两次 Ctrl+Enter 保存，Esc 返回',
   'stat.human': '可读值',
   'stat.raw': '原始值',
   'stat.field': '字段',

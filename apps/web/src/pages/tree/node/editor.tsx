@@ -71,12 +71,11 @@ export function Editor({ node, text, view, charset, language, canWrite }: Editor
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing || event.defaultPrevented) return;
     const ctrl = event.ctrlKey || event.metaKey;
-    if (ctrl && event.key.toLowerCase() === 's') {
+    if (ctrl && (event.key === 'Enter' || event.key.toLowerCase() === 's')) {
       event.preventDefault();
       if (mayReview) setStep('review');
-    } else if (ctrl && event.key === 'Enter' && maySend) {
-      event.preventDefault();
-      void send(guard.guard);
+      // A key that is held down must not skip the review that it has just opened.
+      else if (event.key === 'Enter' && maySend && !event.repeat) void send(guard.guard);
     } else if (event.key === 'Escape') {
       event.preventDefault();
       if (step === 'review') setStep('edit');

@@ -1,6 +1,6 @@
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { history } from '@codemirror/commands';
 import { bracketMatching } from '@codemirror/language';
-import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
+import { highlightSelectionMatches, search } from '@codemirror/search';
 import { Compartment, EditorState } from '@codemirror/state';
 import {
   drawSelection,
@@ -16,6 +16,7 @@ import { flushSync } from 'react-dom';
 import type { Language } from '../decode/views.ts';
 import css from '../node.module.css';
 import type { Caret } from '../plain-area.tsx';
+import { KEY_BINDINGS } from './key-bindings.ts';
 import { grammarOf } from './languages.ts';
 import { codeLook } from './theme.ts';
 
@@ -64,7 +65,7 @@ export function CodeArea(props: CodeAreaProps) {
           search({ top: true }),
           EditorView.lineWrapping,
           placeholder(hint),
-          keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),
+          keymap.of(KEY_BINDINGS),
           EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
           grammar.of([]),
           readOnly.of(EditorState.readOnly.of(isReadOnly)),

@@ -1,0 +1,169 @@
+import type { Page } from '@playwright/test';
+import type { ZooKeeper } from '@vivarium/client';
+import { keysInHints, keysPressedIn, pressName } from './announced-keys.ts';
+import { editor, expect, keepMessages, pressAtOnce, row, test, treeUrl } from './vivarium.ts';
+
+/** The folder of the page's source for each heading in the list of shortcuts. */
+const HEADINGS: Readonly<Record<string, string>> = {
+  Everywhere: 'frame/palette',
+  'In the tree': 'pages/tree',
+  'In the editor': 'pages/tree',
+  'In the list of sessions': 'pages/sessions',
+  'On the Failover page': 'pages/failover',
+  'In the Overview’s drawing': 'pages/overview',
+};
+
+/** Keys that need a scene, such as a failover or a second ensemble, are checked by the test that sets it up. */
+const CHECKED_IN: Readonly<Record<string, string>> = {
+  'frame/palette': 'palette.spec.ts',
+  'pages/ensembles': 'ensembles.spec.ts',
+  'pages/failover': 'failover.spec.ts',
+  'pages/metrics': 'metrics.spec.ts',
+  'pages/overview': 'case.spec.ts',
+  'pages/sessions': 'sessions.spec.ts',
+  'pages/shell': 'shell.spec.ts',
+  'shared/ensembles': 'ensembles.spec.ts',
+  'shared/past': 'past.spec.ts',
+};
+
+/** Presses a key, waits for its effect, and notes it as checked. */
+type Check = (key: string, effect: () => Promise<unknown>) => Promise<void>;
+
+test('every key that the page announces has a check, and does what is announced', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const checked = new Set(
+    Object.entries(CHECKED_IN).flatMap(([folder, spec]) =>
+      keysPressedIn(spec).map((key) => `${folder}: ${key}`),
+    ),
+  );
+  const checkIn =
+    (folder: string): Check =>
+    async (key, effect) => {
+      await (key.startsWith('g+') ? pressAtOnce(page, key.replace('+', '')) : page.keyboard.press(key));
+      await test.step(`${folder}: ${key}`, effect);
+      checked.add(`${folder}: ${key}`);
+    };
+  await other.create('/keys');
+  await other.create('/keys/host', 'db1');
+  await keepMessages(page);
+  await vivarium.open(page, treeUrl('/keys/host'));
+  await checkEditor(page, checkIn('pages/tree'), other);
+  await checkTree(page, checkIn('pages/tree'));
+  await checkBars(page, checkIn('shared/i18n'));
+  const listed = await checkEverywhere(page, checkIn('frame/palette'));
+  const announced = [...listed, ...keysInHints()];
+  expect(announced).toEqual(expect.arrayContaining(['pages/tree: F2', 'pages/shell: Shift+Enter']));
+  expect(announced.filter((key) => !checked.has(key))).toEqual([]);
+});
+
+async function checkEditor(page: Page, check: Check, other: ZooKeeper): Promise<void> {
+  const review = page.getByTestId('review');
+  const isEditing = async () => {
+    await expect(editor(page)).toBeFocused();
+    await expect(editor(page).locator('.cm-line')).toHaveText(['db10']);
+  };
+  await expect(editor(page)).toHaveAttribute('contenteditable', 'true');
+  await editor(page).click();
+  await page.keyboard.press('End');
+  // Without a change there is nothing to review.
+  await page.keyboard.press('Control+Enter');
+  await page.keyboard.type('0');
+  await isEditing();
+  await check('Control+s', () => expect(review).toBeVisible());
+  await check('Escape', isEditing);
+  // The code editor has commands of its own for these keys.
+  for (const key of ['Control+k', 'Control+Shift+k']) {
+    await page.keyboard.press(key);
+    await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+    await check('Escape', isEditing);
+  }
+  await check('Control+Enter', () => expect(review).toBeVisible());
+  await check('Control+Enter', () => expect(page.getByTestId('node-version')).toHaveText('version 1'));
+  await other.sync('/keys/host');
+  expect(Buffer.from((await other.getData('/keys/host')).data ?? []).toString()).toBe('db10');
+  await isEditing();
+  await page.keyboard.press('Control+a');
+  await check('Escape', () => expect(page.getByRole('tree')).toBeFocused());
+}
+
+async function checkTree(page: Page, check: Check): Promise<void> {
+  const tree = page.getByRole('tree');
+  const selects = (path: string) => () => expect(row(page, path)).toHaveAttribute('aria-selected', 'true');
+  const expands = (to: string) => () => expect(row(page, '/keys')).toHaveAttribute('aria-expanded', to);
+  for (const [key, name] of [
+    ['Insert', 'Create a node'],
+    ['Delete', 'Delete this node?'],
+    ['F2', 'Rename'],
+  ] as const) {
+    await check(key, () => expect(page.getByRole('dialog', { name })).toBeVisible());
+    await check('Escape', () => expect(page.getByRole('dialog')).toHaveCount(0));
+    await tree.focus();
+  }
+  await check('Control+c', () =>
+    expect(page.getByText(/^(Path copied|The browser refused to copy)/)).toBeVisible(),
+  );
+  await check('Enter', () => expect(editor(page)).toBeFocused());
+  await tree.focus();
+  await check('ArrowUp', selects('/keys'));
+  await check('ArrowLeft', expands('false'));
+  await check('ArrowRight', expands('true'));
+  await expect(row(page, '/keys/host')).toBeVisible();
+  await check('ArrowDown', selects('/keys/host'));
+  await check('z', selects('/zookeeper'));
+  await check('/', () => expect(page.getByLabel('Filter the loaded nodes')).toBeFocused());
+  await check('Control+Shift+F', () => expect(page).toHaveURL(/\/search/));
+  await page.goBack();
+}
+
+/** Checks the path bar and the transaction timeline. */
+async function checkBars(page: Page, check: Check): Promise<void> {
+  await page.getByRole('button', { name: 'Path of the znode' }).click();
+  await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/keys');
+  await check('Enter', () => expect(page).toHaveURL(/path=\/keys(&|$)/));
+  const slider = page.getByRole('slider', { name: /^Transaction history/ });
+  await expect.poll(async () => Number(await slider.getAttribute('aria-valuemax'))).toBeGreaterThan(3);
+  await slider.focus();
+  await page.keyboard.press('End');
+  const mark = slider.locator('..').locator('> [data-kept=true]').last();
+  const widthPx = () => mark.evaluate((element) => element.getBoundingClientRect().width);
+  const barPx = await widthPx();
+  for (const key of ['ArrowLeft', 'ArrowRight']) {
+    await check(`Shift+${key}`, () => expect.poll(widthPx).toBeGreaterThan(barPx + 1));
+    await check(key, () => expect.poll(widthPx).toBeCloseTo(barPx, 0));
+  }
+  await check('Escape', () => expect(page.getByTestId('timeline-words')).toHaveCount(0));
+  await slider.blur();
+}
+
+/** Checks the keys that work on all pages. Returns the keys in the list of shortcuts. */
+async function checkEverywhere(page: Page, check: Check): Promise<string[]> {
+  const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+  await check('?', () => expect(help).toContainText('G T'));
+  const rows = await help.locator('dt').evaluateAll((terms) =>
+    terms.map((term) => ({
+      heading: term.closest('section')?.querySelector('h3')?.textContent ?? '',
+      keys: term.textContent ?? '',
+      does: term.nextElementSibling?.textContent ?? '',
+    })),
+  );
+  await check('Escape', () => expect(help).toHaveCount(0));
+  await check('.', () =>
+    expect.poll(() => page.evaluate(() => localStorage.getItem('vivarium.motion'))).toBe('paused'),
+  );
+  const menu = page.getByRole('navigation', { name: 'Pages' });
+  for (const { keys, does } of rows.filter((each) => each.keys.startsWith('G '))) {
+    // Move the focus out of any text field of the previous page.
+    await menu.getByRole('link').first().focus();
+    await check(pressName(keys), () =>
+      expect(menu.getByTitle(`${does} (${keys})`)).toHaveAttribute('aria-current', 'page'),
+    );
+  }
+  return rows.flatMap(({ heading, keys }) =>
+    (keys.match(/[←→↑↓]/g) ?? [keys.replace('A–Z', 'Z')]).map(
+      (key) => `${HEADINGS[heading]}: ${pressName(key)}`,
+    ),
+  );
+}
