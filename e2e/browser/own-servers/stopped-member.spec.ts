@@ -21,7 +21,7 @@ test('the overview names a stopped member, and what to do without a quorum', asy
   await expect(attention).toContainText(/zk-\d does not answer/);
   await expect(attention).toContainText('If one more voter fails, nothing can be written.');
   const events = page.getByRole('list', { name: 'Important events' });
-  await expect(events).toContainText(/zk-\d was stopped via Vivarium/);
+  await expect(events).toContainText(/zk-\d stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
 
   await kill.click();

@@ -1,5 +1,29 @@
 import Type, { type Static } from 'typebox';
+import type { ControlBody } from './control.ts';
+import type { GuardBody } from './guard.ts';
 import { closed, isMasked, orNull, znodePath } from './scalars.ts';
+
+/** Operations of audit records of the kind `write`. The page has a sentence for each operation of each kind. */
+export type WriteOp = 'create' | 'setData' | 'delete' | 'setACL' | 'setQuota' | 'multi';
+
+/** Operations of audit records of the kind `control`. */
+export type ControlOp =
+  | ControlBody['action']
+  | 'closeSession'
+  | 'scenario'
+  | `demo ${'on' | 'off' | 'pause' | 'resume' | 'remove'}`
+  | `ensemble ${'add' | 'remove'}`;
+
+/** Operations of audit records of the kind `guard`. */
+export type GuardOp =
+  | GuardBody['action']
+  | 'approve'
+  | 'goAlone'
+  | 'reveal'
+  | 'addAuth'
+  | 'sign-in'
+  | 'sign-out'
+  | 'set-password';
 
 /**
  * Query for the audit log. A record must match all given filters. Times are in ISO 8601. The newest records are

@@ -78,6 +78,9 @@ export {
   auditPage,
   auditQuery,
   auditRecord,
+  type ControlOp,
+  type GuardOp,
+  type WriteOp,
 } from './audit.ts';
 export {
   type AclTreeBody,

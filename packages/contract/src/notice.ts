@@ -49,6 +49,8 @@ export const noticeFacts = Type.Union([
   Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('left'), path: znodePath, name }, closed),
   Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
+  /** A client deleted a subtree. `descendants` counts the deletions that were observed, so it is a lower bound. */
+  Type.Object({ what: Type.Literal('subtreeDeleted'), path: znodePath, descendants: Type.Integer() }, closed),
   /** A write or a job that was started in Vivarium. */
   Type.Object(
     {

@@ -65,6 +65,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['shared/applications', 'shared/stores'],
     ['shared/ui'],
     [
+      'shared/actions',
       'shared/alerts',
       'shared/connection',
       'shared/demo',

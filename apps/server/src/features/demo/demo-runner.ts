@@ -1,4 +1,5 @@
 import type {
+  ControlOp,
   DemoActorId,
   DemoPauseBody,
   DemoRemoveBody,
@@ -156,7 +157,7 @@ export class DemoRunner {
   }
 
   async #recorded(
-    op: string,
+    op: ControlOp,
     about: string,
     { who, from }: Author,
     order: (demo: Demo) => Promise<void>,

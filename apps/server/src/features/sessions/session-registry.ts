@@ -154,7 +154,7 @@ export class SessionRegistry {
       from,
       connection,
       ...why,
-      op: 'closeSession',
+      op: 'closeSession' as const,
       members: [member.id],
       forMs: null,
       about: alias,

@@ -1,4 +1,4 @@
-import type { NoticeFacts } from '@vivarium/contract';
+import type { AlertView, NoticeFacts } from '@vivarium/contract';
 import type { Dated } from './list-parts.ts';
 
 /** If a member is down for at most this many ms, its `memberDown` and `memberBack` events become one entry. */
@@ -45,26 +45,22 @@ export function joinOutages(events: readonly Dated[]): Dated[] {
   return joinMembers(joinAlerts(joined));
 }
 
-/** Merges the start and the end of an alert into one entry, at the time of the start. */
+/** Lists a resolved alert once, at the time at which it ended. */
 function joinAlerts(events: readonly Dated[]): Dated[] {
-  const joined: Dated[] = [];
-  const begun = new Map<string, number>();
-  for (const event of events) {
+  const keyOf = ({ rule, about, sinceMs }: AlertView): string => `${rule} ${about} ${sinceMs}`;
+  const resolved = new Set(
+    events.flatMap(({ told }) =>
+      told.kind === 'alert' && told.alert.endedMs !== null ? keyOf(told.alert) : [],
+    ),
+  );
+  const joined = events.flatMap((event): Dated[] => {
     const { told } = event;
-    if (told.kind === 'alert') {
-      const { rule, about, sinceMs, endedMs } = told.alert;
-      const key = `${rule} ${about} ${sinceMs}`;
-      const at = begun.get(key);
-      const first = at === undefined ? undefined : joined[at];
-      if (endedMs !== null && at !== undefined && first !== undefined) {
-        joined[at] = { ...first, told: { ...told, atMs: first.atMs } };
-        continue;
-      }
-      begun.set(key, joined.length);
-    }
-    joined.push(event);
-  }
-  return joined;
+    if (told.kind !== 'alert') return [event];
+    const atMs = told.alert.endedMs;
+    if (atMs !== null) return [{ ...event, atMs, told: { ...told, atMs } }];
+    return resolved.has(keyOf(told.alert)) ? [] : [event];
+  });
+  return joined.sort((a, b) => a.atMs - b.atMs);
 }
 
 /**

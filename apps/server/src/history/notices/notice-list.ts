@@ -1,4 +1,5 @@
 import { NOTICES_KEPT, NOTICES_KEPT_MS, type NoticeFacts, type NoticeView } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 
 /** Lists important events, newest first. A repeated event is one line with a count. */
 export class NoticeList {
@@ -17,11 +18,19 @@ export class NoticeList {
     const known = this.#notices.find((each) => keyOf(each.facts) === key);
     const id = Math.max(0, ...this.#notices.map((each) => each.id)) + 1;
     const notice = { id, atMs, firstAtMs: known?.firstAtMs ?? atMs, count: (known?.count ?? 0) + 1, facts };
-    this.#notices = [notice, ...this.#notices.filter((each) => each !== known)]
+    this.#notices = [
+      notice,
+      ...this.#notices.filter((each) => each !== known && !isPartOf(each.facts, facts)),
+    ]
       .filter((each) => atMs - each.atMs < NOTICES_KEPT_MS)
       .sort((a, b) => b.atMs - a.atMs)
       .slice(0, NOTICES_KEPT);
   }
+}
+
+/** Whether both events are deleted subtrees, the first within the second. A long deletion reports its parts first. */
+function isPartOf(part: NoticeFacts, whole: NoticeFacts): boolean {
+  return part.what === 'subtreeDeleted' && whole.what === 'subtreeDeleted' && isWithin(part.path, whole.path);
 }
 
 /** Returns a key for merging events: all repeats of the same event have the same key. */
@@ -41,6 +50,7 @@ function keyOf(facts: NoticeFacts): string {
       return `${facts.what} ${facts.path} ${facts.name}`;
     case 'roleTaken':
     case 'configured':
+    case 'subtreeDeleted':
       return `${facts.what} ${facts.path}`;
     case 'written':
       return `written ${facts.op} ${facts.path}`;

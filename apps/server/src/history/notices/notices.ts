@@ -10,11 +10,12 @@ import Type from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { DeletedSubtrees } from './deleted-subtrees.ts';
 import type { MemberNotices } from './member-notices.ts';
 import { NoticeList } from './notice-list.ts';
 import { RecipeNotices } from './recipe-notices.ts';
 
-/** Interval at which recipes are checked for changes to report, ms. */
+/** Interval at which recipes and deletions are checked for changes to report, ms. */
 const CHECK_MS = 5_000;
 /** Shortest time between two writes of the file, ms. */
 const SAVE_MS = 30_000;
@@ -40,7 +41,8 @@ export class Notices {
   readonly #file: JsonFile<typeof schema>;
   readonly #list: NoticeList;
   readonly #recipes = new RecipeNotices();
-  readonly #unfollow: () => void;
+  readonly #subtrees = new DeletedSubtrees();
+  readonly #unfollow: readonly (() => void)[];
   readonly #checking: ReturnType<typeof setInterval>;
   #saving: ReturnType<typeof setTimeout> | undefined;
 
@@ -48,9 +50,19 @@ export class Notices {
     this.#deps = deps;
     this.#file = file;
     this.#list = list;
-    this.#unfollow = deps.members.listen((facts, atMs) => this.add(facts, atMs));
+    this.#unfollow = [
+      deps.members.listen((facts, atMs) => this.add(facts, atMs)),
+      deps.hub.follow((changes) => {
+        for (const each of changes ?? []) {
+          if (each.kind !== 'znode') continue;
+          if (each.change === 'created') this.#subtrees.created(each.path);
+          else if (each.change === 'deleted') this.#subtrees.deleted(each.path, deps.hub.nowMs);
+        }
+      }),
+    ];
     this.#checking = setInterval(() => {
       for (const facts of this.#recipes.update(deps.recipes())) this.add(facts);
+      for (const { facts, atMs } of this.#subtrees.take(deps.hub.nowMs)) this.add(facts, atMs);
     }, CHECK_MS);
   }
 
@@ -78,7 +90,7 @@ export class Notices {
   }
 
   async close(): Promise<void> {
-    this.#unfollow();
+    for (const unfollow of this.#unfollow) unfollow();
     clearInterval(this.#checking);
     if (this.#saving !== undefined) this.#save();
     await this.#file.settled();

@@ -1,4 +1,4 @@
-import type { AddEnsembleBody, AddEnsembleResult } from '@vivarium/contract';
+import type { AddEnsembleBody, AddEnsembleResult, ControlOp } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
@@ -97,7 +97,7 @@ function addedIn(deps: EnsemblesRouteDeps): AddedEnsembles {
 async function recorded<T>(
   { audit }: EnsemblesRouteDeps,
   request: FastifyRequest,
-  op: string,
+  op: ControlOp,
   about: string,
   act: () => Promise<T>,
 ): Promise<T> {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { JobKind } from '@vivarium/contract';
+import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
 import type { JsonObject } from '../../base/json.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
@@ -22,7 +22,7 @@ const NOTE_END_MS = 1_000;
  * secrets.
  */
 export interface WriteEntry extends Origin {
-  readonly op: 'create' | 'setData' | 'delete' | 'setACL' | 'setQuota' | 'multi';
+  readonly op: WriteOp;
   readonly path: string;
   readonly expectsVersion: number | null;
   readonly oldSha256: string | null;
@@ -45,7 +45,7 @@ interface Origin {
 
 /** An action that is about to be performed on a session or on members of the embedded ensemble. */
 export interface ControlEntry extends Origin {
-  readonly op: string;
+  readonly op: ControlOp;
   /** Server ids that the action affects: one member, or the members at both ends of a connection. */
   readonly members: readonly number[];
   readonly forMs: number | null;
@@ -58,7 +58,7 @@ export interface ControlEntry extends Origin {
  * approval; revealing masked values; signing in or out.
  */
 export interface GuardEntry extends Origin {
-  readonly op: string;
+  readonly op: GuardOp;
   readonly about: string;
 }
 

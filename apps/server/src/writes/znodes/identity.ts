@@ -59,7 +59,7 @@ export class Identity {
     } finally {
       void trial.close({ deadlineMs: 500 });
     }
-    const entry = { who, from, connection, op: 'addAuth', about: scheme };
+    const entry = { who, from, connection, op: 'addAuth' as const, about: scheme };
     const record = await audit.beginGuard(entry);
     await own.addAuth(scheme, auth);
     if (scheme === 'digest') this.#digestIds.push(digestIdOf(auth));

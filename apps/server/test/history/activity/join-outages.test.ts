@@ -47,10 +47,10 @@ it('lists a member that stays down separately from one that returns', () => {
   ]);
 });
 
-it('shows a resolved problem only once', () => {
+it('shows a resolved problem only once, at the time at which it ended', () => {
   const events = [alert(60_000, 'zk-1', null), alert(61_000, 'zk-2', null), alert(90_000, 'zk-1', 89_000)];
   expect(joinOutages(events).map(textOf)).toEqual([
-    '60000 alert zk-1 until 89000',
     '61000 alert zk-2 until null',
+    '89000 alert zk-1 until 89000',
   ]);
 });

@@ -2,7 +2,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NoticeView, RecipeView } from '@vivarium/contract';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { DeletedSubtrees } from '../../../src/history/notices/deleted-subtrees.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { Notices } from '../../../src/history/notices/notices.ts';
@@ -52,6 +53,43 @@ it('reports a new leader, a member of a group and a changed configuration, but n
   expect(notices.update(views('0x2', moves, 2))).toEqual([]);
 });
 
+describe('deleted subtrees', () => {
+  const children = (path: string, name = 'n') => [1, 2, 3, 4, 5].map((n) => `${path}/${name}${n}`);
+
+  it('are reported at their root, also if the deletion outlasts a report', () => {
+    const subtrees = new DeletedSubtrees();
+    const list = new NoticeList();
+    for (const paths of [
+      [...children('/app/a'), '/app/a'],
+      [...children('/app/b'), '/app/b', '/app'],
+    ]) {
+      for (const path of paths) subtrees.deleted(path, 0);
+      for (const { facts, atMs } of subtrees.take(0)) list.add(facts, atMs);
+    }
+    expect(list.all.map(({ facts }) => facts)).toEqual([
+      { what: 'subtreeDeleted', path: '/app', descendants: 12 },
+    ]);
+  });
+
+  it('exclude locks, and parents that stay, were in use, or were emptied long before', () => {
+    const subtrees = new DeletedSubtrees();
+    const paths = [
+      ...children('/lock', 'lock-000000000'),
+      '/lock',
+      ...children('/stays'),
+      ...children('/late'),
+    ];
+    for (const path of paths) subtrees.deleted(path, 0);
+    for (const path of children('/busy')) {
+      subtrees.created(path);
+      subtrees.deleted(path, 0);
+    }
+    subtrees.deleted('/busy', 0);
+    subtrees.deleted('/late', 60_000);
+    expect(subtrees.take(60_000)).toEqual([]);
+  });
+});
+
 describe('the list of important events', () => {
   const ends: (() => Promise<void> | void)[] = [];
   afterEach(async () => {
@@ -84,6 +122,19 @@ describe('the list of important events', () => {
     ends.push(() => rm(dataDir, { recursive: true, force: true }));
     return dataDir;
   }
+
+  it('mentions a subtree that a client deleted', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    ends.push(() => void vi.useRealTimers());
+    const { hub, notices, latest } = await openIn(await folder(), 0);
+    const sent = new Promise((resolve) => hub.follow(resolve));
+    for (const path of ['/a/1', '/a/2', '/a/3', '/a/4', '/a/5', '/a'])
+      hub.publish({ kind: 'znode', change: 'deleted', path, stat: null });
+    await sent;
+    vi.advanceTimersByTime(5_000);
+    expect(latest()).toMatchObject([{ facts: { what: 'subtreeDeleted', path: '/a', descendants: 5 } }]);
+    await notices.close();
+  });
 
   it('survives a restart for a week', async () => {
     const dataDir = await folder();

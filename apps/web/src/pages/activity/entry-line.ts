@@ -1,4 +1,6 @@
 import { type ActivityClient, type ActivityEntry, type ActivityWrite, hostOf } from '@vivarium/contract';
+import { actionSentence } from '../../shared/actions/action-sentence.ts';
+import type { ActionTranslate } from '../../shared/actions/en.ts';
 import { alertSentence } from '../../shared/alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../../shared/alerts/en.ts';
 import type { ApplicationTranslate } from '../../shared/applications/en.ts';
@@ -7,7 +9,7 @@ import { capital } from '../../shared/i18n/capital.ts';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import type { Explain, Language, Translate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
-import { type ActivityTranslate, en } from './en.ts';
+import type { ActivityTranslate } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
@@ -21,6 +23,7 @@ export interface Speech {
   readonly at: ActivityTranslate;
   readonly t: Translate;
   readonly roles: ApplicationTranslate;
+  readonly actions: ActionTranslate;
   readonly alerts: AlertTranslate;
   readonly explain: Explain;
   readonly language: Language;
@@ -97,20 +100,20 @@ export function entryLine(entry: Single, speech: Speech): EntryLine {
   return entry.kind === 'write' ? writeLine(entry, speech) : eventLine(entry, speech);
 }
 
-function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {
+function alertLine({ alert }: AlertEntry, { at, alerts, language }: Speech): EntryLine {
   const text = alertSentence(alert, alerts);
   return {
     text,
     name: '',
     look: 'plain',
-    detail: '',
+    detail: alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs, language) }),
     doer: alert.about ?? at('ensemble'),
     from: at('alert'),
   };
 }
 
 export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speech): EntryLine {
-  const { at, t, explain } = speech;
+  const { at, t, actions, explain } = speech;
   const done = { doer: who ?? at('vivarium'), from: at('inVivarium') };
   switch (facts.what) {
     case 'elected': {
@@ -141,15 +144,12 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       return { text, name: '', look: 'plain', detail, doer: at('vivarium'), from: '' };
     }
     case 'written': {
-      const op = facts.effect === undefined ? facts.op : `${facts.op}.${facts.effect}`;
-      const key = `${job === null ? 'event' : 'job'}.${op}`;
-      const text = isKey(key) ? at(key) : at('event.other', { op: facts.op });
+      const text = actionSentence(facts, actions, job !== null);
       const detail = writes === null ? '' : at('event.writes', { n: writes });
       return { text, name: visible(facts.path), look: 'path', detail, ...done };
     }
     case 'controlled': {
-      const key = `event.${facts.op}`;
-      const text = isKey(key) ? at(key) : at('event.other', { op: facts.op });
+      const text = actionSentence(facts, actions);
       return { text, name: visible(facts.about), look: 'plain', detail: '', ...done };
     }
     default:
@@ -172,5 +172,3 @@ function memberLine(
 ): EntryLine {
   return { text: at(key), name, look: 'plain', detail, doer: name, from: at('member') };
 }
-
-const isKey = (key: string): key is keyof typeof en => Object.hasOwn(en, key);

@@ -1,3 +1,4 @@
+import { useActionTexts } from '../../shared/actions/en.ts';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { useApplicationTexts } from '../../shared/applications/en.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
@@ -9,6 +10,7 @@ export function useSpeech(): Speech {
     at: useActivityTexts(),
     t: useTranslate(),
     roles: useApplicationTexts(),
+    actions: useActionTexts(),
     alerts: useAlertTexts(),
     explain: useExplain(),
     language: useLanguage(),

@@ -1,5 +1,5 @@
 import { Link } from '@tanstack/react-router';
-import type { NoticeFacts, NoticeView } from '@vivarium/contract';
+import type { NoticeFacts } from '@vivarium/contract';
 import {
   Crown,
   type LucideIcon,
@@ -7,11 +7,13 @@ import {
   Pencil,
   Plug,
   Settings2,
+  Trash2,
   TriangleAlert,
   Unplug,
   UsersRound,
 } from 'lucide-react';
 import { memo } from 'react';
+import { useActionTexts } from '../../../shared/actions/en.ts';
 import { formatStamp, formatTime } from '../../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
@@ -19,7 +21,8 @@ import { Glyph } from '../../../shared/ui/glyph.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
-import { noticeSentence } from './notice-sentence.ts';
+import { foldNotices, type NoticeLine } from './fold-notices.ts';
+import { noticeSentence, shortened } from './notice-sentence.ts';
 import { useNotices } from './use-notices.ts';
 
 const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon>> = {
@@ -31,6 +34,7 @@ const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon
   joined: UsersRound,
   left: UsersRound,
   configured: Settings2,
+  subtreeDeleted: Trash2,
   written: Pencil,
   controlled: Pencil,
 };
@@ -45,23 +49,28 @@ export function NoticeLines() {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
     <ol className={css.list} tabIndex={0} aria-label={et('list')}>
-      {notices.map((notice) => (
-        <Line key={notice.id} notice={notice} />
+      {foldNotices(notices).map((line) => (
+        <Line key={line.notice.id} {...line} />
       ))}
     </ol>
   );
 }
 
-const Line = memo(function Line({ notice }: { readonly notice: NoticeView }) {
+const Line = memo(function Line({ notice, burst }: NoticeLine) {
   const et = useEventTexts();
   const t = useTranslate();
+  const actions = useActionTexts();
   const explain = useExplain();
   const language = useLanguage();
   const { atMs, firstAtMs, count, facts } = notice;
-  const [text, detail] = noticeSentence(facts, et, t, explain);
-  const often = count === 1 ? '' : et('times', { n: count, span: spanText(atMs - firstAtMs, et) });
+  const [text, detail] =
+    burst === null
+      ? noticeSentence(facts, et, t, explain, actions)
+      : [et('configured.many', { n: burst.size }), shortened(burst.path)];
+  const often =
+    count === 1 || burst !== null ? '' : et('times', { n: count, span: spanText(atMs - firstAtMs, et) });
   const Icon = facts.what === 'elected' ? null : ICONS[facts.what];
-  const path = 'path' in facts ? facts.path : null;
+  const path = burst?.path ?? ('path' in facts ? facts.path : null);
   const isToday = Date.now() - atMs < DAY_MS;
   return (
     <li className={css.line} data-what={facts.what}>

@@ -1,8 +1,10 @@
 import type { NoticeFacts } from '@vivarium/contract';
+import { actionSentence } from '../../../shared/actions/action-sentence.ts';
+import type { ActionTranslate } from '../../../shared/actions/en.ts';
 import { formatTook } from '../../../shared/i18n/format.ts';
 import type { Explain, Translate } from '../../../shared/i18n/language.ts';
 import { nameOf, shortPath, visible } from '../../../shared/path.ts';
-import { type EventTranslate, en } from './en.ts';
+import type { EventTranslate } from './en.ts';
 
 const PATH_CHARS = 34;
 
@@ -12,6 +14,7 @@ export function noticeSentence(
   et: EventTranslate,
   t: Translate,
   explain: Explain,
+  actions: ActionTranslate,
 ): readonly [text: string, detail: string] {
   switch (facts.what) {
     case 'elected': {
@@ -48,22 +51,17 @@ export function noticeSentence(
       return [et(facts.what, { name: memberName(facts) }), shortened(facts.path)];
     case 'configured':
       return [et('configured', { name: visible(nameOf(facts.path)), version: facts.version }), ''];
-    case 'written': {
-      const path = shortened(facts.path);
-      const key = `written.${facts.op}`;
-      return [isKey(key) ? et(key, { path }) : et('written.other', { op: facts.op, path }), ''];
-    }
+    case 'subtreeDeleted':
+      return [et('subtreeDeleted', { path: shortened(facts.path), n: facts.descendants }), ''];
+    case 'written':
     case 'controlled': {
-      const key = `controlled.${facts.op}`;
-      const about = visible(facts.about);
-      return [isKey(key) ? et(key, { about }) : et('controlled.other', { op: facts.op, about }), ''];
+      const target = facts.what === 'written' ? shortened(facts.path) : visible(facts.about);
+      return [et('viaVivarium', { action: actionSentence(facts, actions).split('\0').join(target) }), ''];
     }
   }
 }
 
-const isKey = (key: string): key is keyof typeof en => Object.hasOwn(en, key);
-
-const shortened = (path: string): string => shortPath(visible(path), PATH_CHARS);
+export const shortened = (path: string): string => shortPath(visible(path), PATH_CHARS);
 
 /** Returns the display name of a group member. Kafka's broker ids are bare numbers, so they get a prefix. */
 function memberName({ path, name }: Extract<NoticeFacts, { what: 'joined' | 'left' }>): string {
