@@ -67,7 +67,11 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
       ref={dialog}
       className={css.palette}
       aria-label={pt('label')}
-      onCancel={onClose}
+      onCancel={(event) => {
+        // Close the dialog before it is removed, so that the browser returns the focus to where it was.
+        event.currentTarget.close();
+        onClose();
+      }}
       onClose={onClose}
     >
       <input
