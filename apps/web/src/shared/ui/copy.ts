@@ -7,6 +7,7 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
+    const focused = document.activeElement;
     const field = document.createElement('textarea');
     field.value = text;
     field.readOnly = true;
@@ -14,6 +15,7 @@ export async function copyText(text: string): Promise<boolean> {
     field.select();
     const isCopied = document.execCommand('copy');
     field.remove();
+    if (focused instanceof HTMLElement) focused.focus();
     return isCopied;
   }
 }
