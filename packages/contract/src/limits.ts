@@ -66,6 +66,15 @@ export const UNDO_OFFER_MS = 10_000;
 export const UNDO_BYTES_MAX = 10_485_760;
 /** Number of jobs kept with their results. */
 export const JOBS_KEPT = 100;
+
+const READ_ONLY_JOBS = ['copyPlan', 'deletePlan', 'export', 'importPlan', 'search', 'sizes'] as const;
+export type ReadOnlyJob = (typeof READ_ONLY_JOBS)[number];
+
+/** Whether jobs of this kind change nothing. */
+export function isReadOnlyJob(kind: string): boolean {
+  return READ_ONLY_JOBS.some((each) => each === kind);
+}
+
 /** Maximum number of items listed in the result of a job; further items are only counted. */
 export const JOB_ITEMS_MAX = 10_000;
 /** Page size of a job's list of results. */

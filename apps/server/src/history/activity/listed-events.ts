@@ -1,4 +1,5 @@
 import type { ActivityKind, NoticeFacts } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { isAt } from './client-registry.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
@@ -6,9 +7,6 @@ import { joinOutages } from './join-outages.ts';
 import type { Dated, ListedWrite } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
-
-/** Jobs that change nothing. */
-const READING = new Set(['export', 'search', 'sizes', 'copyPlan', 'deletePlan', 'importPlan']);
 
 export interface EventsAsked {
   readonly log: EventLog;
@@ -116,7 +114,7 @@ function factsOf(
     case 'write':
       return isTapped || job !== null || path === null ? null : { what: 'written', op, path };
     case 'job':
-      if (READING.has(op) || path === null) return null;
+      if (isReadOnlyJob(op) || path === null) return null;
       return { what: 'written', op, path, ...(effect === undefined ? {} : { effect }) };
     default:
       return { what: 'controlled', op, about: about ?? members.map(nameOf).join(', ') };

@@ -1,9 +1,7 @@
 import type { NoticeFacts } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import type { AuditedAction } from '../../storage/audit/audit-log.ts';
-
-/** Jobs that change nothing. */
-const READING = new Set(['export', 'search', 'sizes', 'copyPlan', 'deletePlan', 'importPlan']);
 
 /**
  * Converts an action from the audit log to a notice for the event list. Returns null for read-only jobs, for the
@@ -15,7 +13,7 @@ export function actionNotice(action: AuditedAction, nameOf: (member: number) => 
       if (action.job !== undefined || action.path === CANARY_PATH) return null;
       return { what: 'written', op: action.op, path: action.path };
     case 'job':
-      return READING.has(action.op) ? null : { what: 'written', op: action.op, path: action.path };
+      return isReadOnlyJob(action.op) ? null : { what: 'written', op: action.op, path: action.path };
     case 'control':
       return {
         what: 'controlled',

@@ -8,7 +8,7 @@ import type { Approvals } from './approvals.ts';
 import type { GuardedWrites } from './guarded-writes.ts';
 
 /** Kinds of jobs that show or copy znode data. */
-const READING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
+const REVEALING_KINDS: readonly JobKind[] = ['export', 'search', 'copy', 'move'];
 /** Kinds of jobs that compare the data at their target with other data. */
 const COMPARING_KINDS: readonly JobKind[] = ['importPlan', 'import', 'restore'];
 
@@ -58,7 +58,7 @@ export class JobChecks {
     const { rules, may } = this.#options;
     const read = COMPARING_KINDS.includes(kind)
       ? (target ?? path)
-      : READING_KINDS.includes(kind)
+      : REVEALING_KINDS.includes(kind)
         ? path
         : null;
     if (read === null || !rules().hidesBelow(read) || !may(author, 'reveal')) return false;

@@ -1,9 +1,7 @@
-import type { JobKind } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import { isWithin, parentOf } from '@vivarium/jute';
 import type { Inverse } from '../guard/inverse.ts';
 import type { JobSpec } from './job.ts';
-
-const READING: readonly JobKind[] = ['copyPlan', 'deletePlan', 'export', 'importPlan', 'search', 'sizes'];
 
 /** The part of a job's description that says where it works. */
 export type JobScope = Pick<JobSpec, 'kind' | 'path' | 'target' | 'roots'>;
@@ -11,7 +9,7 @@ export type UndoScope = Pick<JobSpec, 'path' | 'roots' | 'effect'>;
 
 /** Returns the roots of the subtrees that a job writes to; empty for a job that only reads. */
 export function writtenPaths({ kind, path, target, roots }: JobScope): readonly string[] {
-  if (READING.includes(kind)) return [];
+  if (isReadOnlyJob(kind)) return [];
   if (target === null) return roots ?? [path];
   return kind === 'move' ? [target, path] : [target];
 }

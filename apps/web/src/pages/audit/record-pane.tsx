@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AuditRecord } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import { useState } from 'react';
 import { auditedDataQuery } from '../../shared/api/history.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
@@ -17,16 +18,6 @@ import { textOfBytes } from '../../shared/wire/bytes.ts';
 import css from './audit.module.css';
 import { Outcome } from './audit-table.tsx';
 import { useAuditTexts } from './en.ts';
-
-/** Jobs that change nothing, so there is nothing to undo. */
-const LOOKS: ReadonlySet<string> = new Set([
-  'search',
-  'sizes',
-  'export',
-  'copyPlan',
-  'deletePlan',
-  'importPlan',
-]);
 
 export interface RecordPaneProps {
   readonly record: AuditRecord;
@@ -48,7 +39,7 @@ export function RecordPane({ record }: RecordPaneProps) {
         <Facts record={record} />
         {isData ? <Change key={record.seq} record={record} /> : null}
         {record.undo === null ? (
-          record.kind === 'write' || (record.kind === 'job' && !LOOKS.has(record.op)) ? (
+          record.kind === 'write' || (record.kind === 'job' && !isReadOnlyJob(record.op)) ? (
             <p className={css.note}>{at('noUndo')}</p>
           ) : null
         ) : (

@@ -1,10 +1,9 @@
-import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
+import type { ControlOp, GuardOp, JobKind, ReadOnlyJob, WriteOp } from '@vivarium/contract';
 import type { Catalogue } from '../i18n/message.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
-/** Jobs that change nothing. No list of events shows them. */
-type ReadingJob = 'export' | 'search' | 'sizes' | 'deletePlan' | 'copyPlan' | 'importPlan';
-type ListedOp = WriteOp | ControlOp | GuardOp | Exclude<JobKind, ReadingJob>;
+/** No list of events shows the jobs that change nothing. */
+type ListedOp = WriteOp | ControlOp | GuardOp | Exclude<JobKind, ReadOnlyJob>;
 
 // One sentence for each audited operation. `\0` marks the place of its target. A key with a colon, for one
 // target or effect of an operation, has priority.

@@ -1,4 +1,5 @@
 import type { CounterPlan, JobItem, JobView } from '@vivarium/contract';
+import { isReadOnlyJob } from '@vivarium/contract';
 import { visible } from '../path.ts';
 import { formatName } from '../transfer/finding-text.ts';
 import type { TranslateJob } from './en.ts';
@@ -64,18 +65,9 @@ export function isPartial(job: JobView): boolean {
   return countOf(job, 'failed') + countOf(job, 'missed') > 0;
 }
 
-const READING: ReadonlySet<JobView['kind']> = new Set([
-  'copyPlan',
-  'deletePlan',
-  'export',
-  'importPlan',
-  'search',
-  'sizes',
-]);
-
 /** Returns the roots of the subtrees that a job writes to; empty for jobs that only read. */
 export function writtenPaths({ kind, path, target }: JobView): readonly string[] {
-  if (READING.has(kind)) return [];
+  if (isReadOnlyJob(kind)) return [];
   if (target === null) return [path];
   return kind === 'move' ? [path, target] : [target];
 }
