@@ -15,13 +15,13 @@ export interface TeamLogin {
 }
 
 export function openTeamLogin(dataDir: string, team: TeamSettings, nowMs: () => number): TeamLogin {
+  // Read both files, so that damage is reported at the start and not at the first sign-in. Use instances of their own,
+  // because a cached list would refuse a token that is added right after the start.
+  new Accounts(dataDir, nowMs).usable();
+  new ApiTokens(dataDir, nowMs).usable();
   const tokens = new ApiTokens(dataDir, nowMs);
-  const accounts = new Accounts(dataDir, nowMs);
-  // Read both files, so that damage is reported at the start and not at the first sign-in.
-  accounts.usable();
-  tokens.usable();
   return {
-    accounts,
+    accounts: new Accounts(dataDir, nowMs),
     tokens,
     attempts: new AttemptLimit(nowMs),
     provider: new OidcProvider(team, nowMs),
