@@ -61,7 +61,13 @@ it.each([
 ])('refuses all writes of the editor %s, and says so', async (token, ensemble, below) => {
   expect(await create(served.as(token), ensemble, '/x/no')).toBe('NO_RIGHT');
   const { access } = await guardOf(token, ensemble);
-  expect(access).toEqual({ role: 'editor', rights: ['view', 'export'], below: [], writesNowhere: true });
+  expect(access).toEqual({
+    id: `token:${token}`,
+    role: 'editor',
+    rights: ['view', 'export'],
+    below: [],
+    writesNowhere: true,
+  });
   const page = (
     await served.as(token).get(`/api/server/access?right=edit&on=${ensemble}`)
   ).json<AccessPage>();
