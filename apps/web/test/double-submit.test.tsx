@@ -1,7 +1,8 @@
 // @vitest-environment happy-dom
+
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { FAULT_TEXTS, type GuardView, type JobView, type NodeView } from '@vivarium/contract';
+import { FAULT_TEXTS, type GuardView, type NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DoubtBanner } from '../src/frame/doubt-banner.tsx';
@@ -14,6 +15,7 @@ import { GuardDialog } from '../src/shared/guard/guard-dialog.tsx';
 import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
 import { live } from '../src/shared/stores/live.ts';
 import { ensemble } from './pages/ensemble/members.ts';
+import { heldJob } from './shared/jobs/held-job.ts';
 
 const guard: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };
 const node: NodeView = {
@@ -36,30 +38,6 @@ const node: NodeView = {
   acl: [{ scheme: 'world', id: 'anyone', perms: 31 }],
   aclFault: null,
   readAtMs: 0,
-};
-const heldJob: JobView = {
-  id: 'j1',
-  kind: 'copy',
-  state: 'waiting',
-  who: 'ada',
-  path: '/a',
-  target: '/b',
-  query: null,
-  startedAtMs: 0,
-  endedAtMs: null,
-  done: 0,
-  total: null,
-  perSecond: 0,
-  leftMs: null,
-  counts: [],
-  items: 0,
-  itemsFound: 0,
-  digest: null,
-  fault: { code: 'APPROVAL_NEEDED', ...FAULT_TEXTS.APPROVAL_NEEDED },
-  fileBytes: null,
-  canResume: false,
-  undo: null,
-  plan: { authorId: 'ada', reason: null, ticket: null, untilMs: 0, paths: ['/b'], nodes: 1, counts: [] },
 };
 const ignore = (): void => {};
 const copyDialog = <CopyDialog way="copy" path="/a" onClose={ignore} onDone={ignore} />;

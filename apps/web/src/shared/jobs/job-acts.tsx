@@ -4,6 +4,8 @@ import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
+import { useStore } from '../store.ts';
+import { live } from '../stores/live.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { fetched } from '../ui/fetched.ts';
@@ -33,6 +35,7 @@ export function JobActs({ job, onFault }: JobActsProps) {
   const { undo } = job;
   const exportBlock = useRightBlock('export');
   const editBlock = useRightBlock('edit', ...neededPaths(job));
+  const isOwn = useStore(live, ({ guard }) => guard?.access?.id === job.who);
   const cancelling = useJobSubmit(cancelJobMutation);
   const file = useSubmit(jobFileMutation);
   const cancel = (): void => {
@@ -50,7 +53,9 @@ export function JobActs({ job, onFault }: JobActsProps) {
     return (
       <div className={css.acts}>
         <span className={css.stays}>{cancelSentence(job, t)}</span>
-        <Button onClick={cancel}>{t('cancel')}</Button>
+        <Button block={isOwn ? null : editBlock} onClick={cancel}>
+          {t('cancel')}
+        </Button>
         {job.plan === undefined ? null : <Approve job={job} plan={job.plan} />}
       </div>
     );

@@ -1,0 +1,33 @@
+// @vitest-environment happy-dom
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { cleanup, render, screen } from '@testing-library/react';
+import type { AccessHere } from '@vivarium/contract';
+import { afterEach, expect, it } from 'vitest';
+import { JobProgress } from '../../../src/shared/jobs/job-progress.tsx';
+import { live } from '../../../src/shared/stores/live.ts';
+import { heldJob } from './held-job.ts';
+
+const initial = live.get();
+afterEach(() => {
+  cleanup();
+  live.set(initial);
+});
+
+it.each([
+  ['ada', '/other', false],
+  ['bob', '/b', false],
+  ['bob', '/other', true],
+])('Cancel of ada’s job, for %s who may write below %s, is disabled: %s', (id, below, isDisabled) => {
+  const access: AccessHere = { id, role: 'operator', rights: ['view', 'edit', 'audit'], below: [below] };
+  live.set({
+    ...initial,
+    guard: { connection: '', mode: 'open', unlockedUntilMs: null, prefixes: [], access },
+  });
+  render(
+    <QueryClientProvider client={new QueryClient()}>
+      <JobProgress job={heldJob} />
+    </QueryClientProvider>,
+  );
+  const { disabled, title } = screen.getByRole<HTMLButtonElement>('button', { name: 'Cancel' });
+  expect([disabled, title.includes(below)]).toEqual([isDisabled, isDisabled]);
+});
