@@ -70,7 +70,7 @@ export const isAboutAccess = (test: string): boolean => /acl|auth|sasl|security/
 export interface Suite {
   readonly name: string;
   /**
-   * What makes the suite depend on timing. If given, CI repeats the suite once after a failure, and lists the checks
+   * Reason why the suite depends on timing. If given, CI repeats it once after a failure, and lists the checks
    * that pass only then as flaky. Not for suites that check durability, undo, audit or access.
    */
   readonly mayRepeat?: string;

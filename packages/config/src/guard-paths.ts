@@ -5,7 +5,7 @@ import { texts } from './field-types.ts';
 const SEPARATOR = /\s+-\s+|[\s,;]+(?=\/|$)|[,;]\s+/;
 const PATTERN = /\*|\{.*,.*\}/;
 
-/** What a path probably means, if it is not what it says. */
+/** Probable meaning of a mistyped path. */
 interface Mistyped {
   readonly mistake: string;
   /** Subtrees that contain all that may have been meant. */

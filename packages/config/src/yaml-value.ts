@@ -4,7 +4,7 @@ import { ConfigError } from './config-error.ts';
 import { decodedText } from './decoded-text.ts';
 import { lookalikeIn, mistakeOf } from './yaml-mistake.ts';
 
-/** What the rules of the keys need from other packages. */
+/** Parsers that the rules of the keys need from other packages. */
 export interface Parsers {
   /** `parseConnectString` of `@vivarium/client`. @throws TypeError that says what is wrong with the text */
   readonly parseConnect: (text: string) => { readonly chroot: string };

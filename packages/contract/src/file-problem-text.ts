@@ -1,4 +1,4 @@
-/** What is lost if a stored file of one kind cannot be read whole, and what to do if it is damaged. */
+/** Texts for one kind of stored file: the loss if it cannot be read whole, and the fix if it is damaged. */
 export interface StoreText {
   readonly lost: string;
   readonly fix: string;

@@ -144,7 +144,7 @@ export type UndoOffer = Static<typeof undoOffer>;
 
 export const undoQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
 
-/** What a restore or an undo will do with the sequence counters of parents. */
+/** Effect of a restore or an undo on the sequence counters of parents. */
 export const counterPlan = Type.Object(
   {
     /** Number of parents whose counter will be raised. */

@@ -40,7 +40,7 @@ export const jobState = Type.Union([
 ]);
 export type JobState = Static<typeof jobState>;
 
-/** What a job that waits for approval will write, who asked for it, and why. */
+/** Plan of a job that waits for approval: its writes, its author and the reason. */
 export const jobPlan = Type.Object(
   {
     /** Id of the person who asked, such as `local:ada`. This person cannot approve the job. */

@@ -1,7 +1,7 @@
 import { accessPage, accessQuery } from '../access.ts';
 import type { RouteTable } from './route.ts';
 
-/** What somebody may do, and why. Only admins may ask about others. */
+/** Routes that explain a person's rights. Only admins may ask about others. */
 export const accessRoutes = {
   'GET /api/server/access': { right: 'view', query: accessQuery, response: accessPage },
 } satisfies RouteTable;

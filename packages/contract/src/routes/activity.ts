@@ -10,7 +10,7 @@ import {
 } from '../activity.ts';
 import type { RouteTable } from './route.ts';
 
-/** What happened, and who did it. */
+/** Routes of the activity list. */
 export const activityRoutes = {
   'GET /api/activity': {
     right: 'view',

@@ -1,7 +1,7 @@
 import { me } from '../me.ts';
 import type { RouteTable } from './route.ts';
 
-/** Who is signed in, and until when. */
+/** Route that names the signed-in person and the end of their session. */
 export const meRoutes = {
   'GET /api/server/me': { right: 'view', response: me },
 } satisfies RouteTable;

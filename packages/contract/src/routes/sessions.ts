@@ -12,7 +12,7 @@ import { watchList, watchQuery, znodeSessions } from '../watch.ts';
 import { wordQuery, wordView } from '../words.ts';
 import type { RouteTable } from './route.ts';
 
-/** What the members report about their clients and themselves: sessions, watches and four-letter commands. */
+/** Routes for sessions, watches and four-letter commands. */
 export const sessionsRoutes = {
   'GET /api/sessions': { right: 'view', response: sessionList },
   'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },

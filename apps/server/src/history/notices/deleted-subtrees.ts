@@ -12,7 +12,7 @@ const SEQUENTIAL = /\d{10}$/;
 /** The recent deletions below a znode. */
 interface Below {
   readonly all: number;
-  /** Those that are not sequential znodes. */
+  /** Number of deleted descendants that are not sequential znodes. */
   readonly named: number;
   readonly atMs: number;
 }

@@ -85,7 +85,7 @@ export abstract class DataFile {
     this.path = path;
   }
 
-  /** What the last read found; null if the file was missing or fully usable. */
+  /** Problem that the last read found; null if the file was missing or fully usable. */
   get problem(): ReadProblem | null {
     return this.#problem;
   }

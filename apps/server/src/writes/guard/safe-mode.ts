@@ -11,7 +11,7 @@ import { type Asker, Unlocks } from './unlocks.ts';
 /** Path of ZooKeeper's own nodes: quotas and configuration. */
 export const ALWAYS_PROTECTED = '/zookeeper';
 
-/** What to do about LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
+/** Advice on LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
 const WITHOUT_UNLOCK =
   'Ask an operator or admin to make the change. Editors can write once vivarium.yaml has "writes: { mode: review }" for this ensemble and nobody has chosen the safe mode Locked.';
 

@@ -17,7 +17,7 @@ const KNOWN_TAG =
   /^tag:yaml\.org,2002:(str|int|float|bool|null|timestamp|binary|merge|map|seq|set|omap|pairs)$/;
 const NULL = /^(~|null|Null|NULL|)$/;
 const JSON_WORD = /^(true|false|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
-/** What follows the key in `color: #fff`, which YAML reads as no value and a comment. */
+/** Matches the text after the key in `color: #fff`, which YAML reads as no value and a comment. */
 const HASH_VALUE = /[ \t]*:[ \t]+#[^\s#]/y;
 
 /** A value with an anchor, and what each alias of it adds to the file. */

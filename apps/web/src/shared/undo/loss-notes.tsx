@@ -6,7 +6,7 @@ import css from './undo-dialog.module.css';
 const PATHS_SHOWN = 3;
 
 export interface LossNotesProps {
-  /** What creates the znodes: a planned job, a later undo, or a job that has run. */
+  /** Creator of the znodes: a planned job, a later undo, or a job that has run. */
   readonly by: 'plan' | 'undo' | 'result';
   readonly counters?: CounterPlan | undefined;
   /** Number of znodes that may be containers or TTL nodes. */

@@ -32,7 +32,7 @@ let team: MaskedTeam;
 let tree: MarkedTree;
 /** A past moment with only the recipes, which is small enough for the outline to name them, and one with everything. */
 const moments: string[] = [];
-/** What people got or began before the masks were set. */
+/** Answers, jobs and pages from before the masks were set. */
 let before: { routes: string[]; applications: string[]; jobs: JobView[]; pages: Page[]; since: Since };
 
 /** A page that shows everything that the stream offers. */
