@@ -2,7 +2,7 @@
 
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { FAULT_TEXTS, type GuardView, type NodeView } from '@vivarium/contract';
+import { FAULT_TEXTS, type GuardView, type JobView, type NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DoubtBanner } from '../src/frame/doubt-banner.tsx';
