@@ -47,6 +47,8 @@ const declaredFacts = Type.Object(
     services: count,
     standbys: count,
     tables: count,
+    /** Estimated number of all ClickHouse tables, if only the first `tables` were read. Each shard counts as one. */
+    tablesEstimate: count,
     topics: count,
     /** Active server of an HDFS name service or a YARN cluster. Standbys have no znodes. */
     active: holder,

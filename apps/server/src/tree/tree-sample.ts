@@ -3,6 +3,8 @@ import { dataOrStat, type Refusal, type TreeReader } from './tree-reader.ts';
 
 /** Maximum number of child names to read. If a node has more children, only their count is available. */
 const NAMES_MAX = 1_000;
+/** The same for a list that grows with an application, such as its tables or topics. As UUIDs, these are 2 MB. */
+export const MANY_NAMES = 50_000;
 
 export interface SampledNode {
   /** Null if the data may not be read, or is masked. */
@@ -18,9 +20,11 @@ export type Unread = 'absent' | 'unknown';
 
 /** Read access to a part of the tree, for example to recognise which software (such as Kafka) uses a subtree. */
 export interface TreeSample {
+  /** Whether a read was refused because the read budget was used up. */
+  readonly isSpent?: boolean;
   node(path: string): Promise<SampledNode | Unread>;
-  /** Returns the names of the children, sorted. */
-  names(path: string): Promise<readonly string[] | Unread>;
+  /** Returns the names of the children, sorted; `unknown` if there are more than `max`, by default 1,000. */
+  names(path: string, max?: number): Promise<readonly string[] | Unread>;
 }
 
 const UNREAD: Readonly<Record<Refusal, Unread>> = { NONODE: 'absent', NOAUTH: 'unknown' };
@@ -53,11 +57,11 @@ export class LimitedSample implements TreeSample {
     });
   }
 
-  names(path: string): Promise<readonly string[] | Unread> {
-    return this.#once(this.#names, path, async () => {
+  names(path: string, max = NAMES_MAX): Promise<readonly string[] | Unread> {
+    return this.#once(this.#names, `${max}${path}`, async () => {
       const stat = await this.#tree.stat(path);
       if (typeof stat === 'string') return UNREAD[stat];
-      if (stat.numChildren > NAMES_MAX) return 'unknown';
+      if (stat.numChildren > max) return 'unknown';
       const read = stat.numChildren === 0 ? { children: [] } : await this.#tree.children(path);
       return typeof read === 'string' ? UNREAD[read] : read.children.sort();
     });

@@ -1,6 +1,8 @@
+import { setImmediate as pause } from 'node:timers/promises';
 import type { AttentionItem } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
-import { replicatedTables } from '../../features/applications/clickhouse.ts';
+import { TableSearch } from '../../features/applications/clickhouse-tables.ts';
+import type { TreeSample } from '../../tree/tree-sample.ts';
 import type { Check } from './check.ts';
 import { GrowthWatch } from './growth.ts';
 import type { ApplicationReads } from './kafka-isr.ts';
@@ -11,38 +13,117 @@ import type { ApplicationReads } from './kafka-isr.ts';
  */
 const LONG = 1_000;
 const NOT_SHORT = 100;
-const LIMITS = { tables: 200, lists: 200 };
+/** Number of long queues that a run rereads from the ensemble. The rest of its reads continues the scan. */
+const RECHECKED_MAX = 100;
+/** Only the longest queues are reported. */
+const REPORTED_MAX = 200;
+/** After a pause of this length, ms, earlier lengths are forgotten: the queues may have shrunk in between. */
+const PAUSE_MS = 300_000;
+
+interface Queue {
+  readonly root: string;
+  readonly path: string;
+  readonly table: string;
+  readonly replica: string;
+}
+
+interface Watched {
+  readonly queue: Queue;
+  readonly growth: GrowthWatch;
+  readonly item: Extract<AttentionItem, { code: 'replicationQueue' }> | null;
+}
 
 /** Finds replicas of ClickHouse tables that do not keep up with their replication queue. */
 export function clickhouseQueueCheck({ applications, sample, isFree }: ApplicationReads): Check {
-  const growth = new GrowthWatch();
+  const scan = new QueueScan();
   return {
     everyMs: 30_000,
     needsPage: () => !isFree(),
     async run(nowMs) {
-      const items: AttentionItem[] = [];
-      const tree = sample();
-      for (const { root, facts } of await applications()) {
-        if (facts.kind !== 'clickhouse') continue;
-        const { tables } = await replicatedTables(root, tree, LIMITS);
-        for (const table of tables) {
-          const replicas = await tree.names(`${table}/replicas`);
-          for (const replica of typeof replicas === 'string' ? [] : replicas) {
-            const path = `${table}/replicas/${replica}/queue`;
-            const queue = await tree.node(path);
-            if (typeof queue === 'string') continue;
-            const entries = queue.childCount;
-            const grows = growth.note(path, entries, nowMs);
-            if (entries < LONG && (grows === null || entries < NOT_SHORT)) continue;
-            const { perSecond, sinceMs } = grows ?? { perSecond: 0, sinceMs: nowMs };
-            const name = tableName(table, root);
-            items.push({ code: 'replicationQueue', path, table: name, replica, entries, perSecond, sinceMs });
-          }
-        }
-      }
-      return items;
+      const roots = (await applications()).flatMap(({ root, facts }) =>
+        facts.kind === 'clickhouse' ? root : [],
+      );
+      const recheckedMax = isFree() ? Number.POSITIVE_INFINITY : RECHECKED_MAX;
+      const watched = await scan.run(roots, sample(), recheckedMax, nowMs);
+      return watched
+        .flatMap(({ item }) => item ?? [])
+        .sort((a, b) => b.entries - a.entries || (a.path < b.path ? -1 : 1))
+        .slice(0, REPORTED_MAX);
     },
   };
+}
+
+/** Reads the replication queues of all tables in turn. Reads per run are limited, so one pass may take several runs. */
+class QueueScan {
+  /** Queues of at least `NOT_SHORT` entries by path, least recently read first. */
+  readonly #watched = new Map<string, Watched>();
+  /** What is left of the current pass: the searches by root, the table that was found last, and its queues. */
+  readonly #searches = new Map<string, TableSearch>();
+  #table: string | null = null;
+  #queues: Queue[] = [];
+  #ranAtMs = 0;
+
+  /** Rereads the queues that were not short, then continues the scan. Returns the queues that are not short. */
+  async run(
+    roots: readonly string[],
+    tree: TreeSample,
+    recheckedMax: number,
+    nowMs: number,
+  ): Promise<Watched[]> {
+    if (nowMs - this.#ranAtMs > PAUSE_MS) this.#watched.clear();
+    this.#ranAtMs = nowMs;
+    for (const { queue } of [...this.#watched.values()].slice(0, recheckedMax))
+      if (!(await this.#read(queue, tree, nowMs))) break;
+    if (this.#searches.size === 0) for (const root of roots) this.#searches.set(root, new TableSearch(root));
+    for (const [root, search] of this.#searches) {
+      if (!(await this.#continue(root, search, tree, nowMs))) break;
+      this.#searches.delete(root);
+    }
+    return [...this.#watched.values()].filter(({ queue }) => roots.includes(queue.root));
+  }
+
+  /** Continues the pass below one root. Returns false if the reads ran out before its end. */
+  async #continue(root: string, search: TableSearch, tree: TreeSample, nowMs: number): Promise<boolean> {
+    while (!tree.isSpent) {
+      const queue = this.#queues.at(-1);
+      if (queue !== undefined) {
+        if (await this.#read(queue, tree, nowMs)) this.#queues.pop();
+      } else if (this.#table !== null) {
+        this.#queues = await queuesOf(root, this.#table, tree);
+        if (!tree.isSpent) this.#table = null;
+        // There can be thousands of tables; let other work run between them.
+        await pause();
+      } else if (search.isDone) return true;
+      else this.#table = await search.step(tree);
+    }
+    return false;
+  }
+
+  /** Reads the length of a queue. Returns false if the reads have run out. */
+  async #read(queue: Queue, tree: TreeSample, nowMs: number): Promise<boolean> {
+    const { path, table, replica } = queue;
+    const node = await tree.node(path);
+    if (tree.isSpent) return false;
+    const growth = this.#watched.get(path)?.growth ?? new GrowthWatch();
+    this.#watched.delete(path);
+    if (typeof node === 'string' || node.childCount < NOT_SHORT) return true;
+    const entries = node.childCount;
+    const grows = growth.note(path, entries, nowMs);
+    const { perSecond, sinceMs } = grows ?? { perSecond: 0, sinceMs: nowMs };
+    const item = { code: 'replicationQueue', path, table, replica, entries, perSecond, sinceMs } as const;
+    this.#watched.set(path, { queue, growth, item: entries >= LONG || grows !== null ? item : null });
+    return true;
+  }
+}
+
+async function queuesOf(root: string, table: string, tree: TreeSample): Promise<Queue[]> {
+  const replicas = await tree.names(`${table}/replicas`);
+  return (typeof replicas === 'string' ? [] : replicas).map((replica) => ({
+    root,
+    path: `${table}/replicas/${replica}/queue`,
+    table: tableName(table, root),
+    replica,
+  }));
 }
 
 /** Returns the table name from a table's znode path: the last component that is not a shard number. */

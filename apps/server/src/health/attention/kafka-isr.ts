@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { AttentionItem, RecognisedApplication } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
-import type { LimitedSample, TreeSample } from '../../tree/tree-sample.ts';
+import { type LimitedSample, MANY_NAMES, type TreeSample } from '../../tree/tree-sample.ts';
 import type { Check } from './check.ts';
 
 /**
@@ -110,7 +110,7 @@ class IsrScan {
 
   async #beginPass(roots: readonly string[], tree: Sample): Promise<void> {
     for (const root of roots) {
-      const topics = await tree.names(joinPath(root, 'brokers/topics'));
+      const topics = await tree.names(joinPath(root, 'brokers/topics'), MANY_NAMES);
       for (const topic of typeof topics === 'string' ? [] : topics) this.#pending.set({ root, topic }, 0);
     }
   }
@@ -132,7 +132,10 @@ function pathOf({ root, topic }: Topic): string {
   return joinPath(root, `brokers/topics/${topic}`);
 }
 
-/** Returns a function that reads the assigned replicas of each partition of a topic. Results are cached per topic. */
+/**
+ * Returns a function that reads the assigned replicas of each partition of a topic. Results are cached per topic.
+ * Replicas that a reassignment is adding do not count, as in Kafka's `OngoingReassignmentState` (Partition.scala).
+ */
 function assignmentReader(tree: TreeSample): (topic: Topic) => Promise<ReadonlyMap<string, unknown>> {
   const parsed = new Map<string, ReadonlyMap<string, unknown>>();
   return async (topic) => {
@@ -141,11 +144,21 @@ function assignmentReader(tree: TreeSample): (topic: Topic) => Promise<ReadonlyM
     if (known !== undefined) return known;
     // There can be thousands of partitions; let other work run between the topics.
     await pause();
-    const field = fieldOf(await dataOf(tree, path), 'partitions');
-    const replicas = new Map<string, unknown>(typeof field === 'object' ? Object.entries(field ?? {}) : []);
+    const data = await dataOf(tree, path);
+    const replicas = byPartition(fieldOf(data, 'partitions'));
+    for (const [partition, adding] of byPartition(fieldOf(data, 'adding_replicas'))) {
+      const all = replicas.get(partition);
+      if (!Array.isArray(all) || !Array.isArray(adding)) continue;
+      const established = all.filter((broker) => !adding.includes(broker));
+      replicas.set(partition, established);
+    }
     parsed.set(path, replicas);
     return replicas;
   };
+}
+
+function byPartition(field: unknown): Map<string, unknown> {
+  return new Map(typeof field === 'object' ? Object.entries(field ?? {}) : []);
 }
 
 async function dataOf(tree: TreeSample, path: string): Promise<Uint8Array | null> {

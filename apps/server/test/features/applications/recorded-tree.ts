@@ -1,7 +1,14 @@
 import { readFileSync } from 'node:fs';
 import type { RecognisedApplication } from '@vivarium/contract';
+import type { Stat } from '@vivarium/jute';
 import { findApplications } from '../../../src/features/applications/application-registry.ts';
-import type { SampledNode, TreeSample, Unread } from '../../../src/tree/tree-sample.ts';
+import type { TreeReader } from '../../../src/tree/tree-reader.ts';
+import {
+  LimitedSample,
+  type SampledNode,
+  type TreeSample,
+  type Unread,
+} from '../../../src/tree/tree-sample.ts';
 
 /** Data as text or base64, and the owner of an ephemeral node. */
 interface RecordedNode {
@@ -17,7 +24,7 @@ export class RecordedTree implements TreeSample {
   readonly #secret = new Set<string>();
 
   constructor(nodes: Readonly<Record<string, RecordedNode>>, above = '') {
-    for (const [path, node] of Object.entries(nodes)) this.#add(`${above}${path}`, node);
+    for (const [path, node] of Object.entries(nodes)) this.add(`${above}${path}`, node);
   }
 
   /** Reads `trees/NAME.json`, and prefixes every path in it with `above`. */
@@ -39,7 +46,7 @@ export class RecordedTree implements TreeSample {
   move(from: string, to: string): this {
     const moved = [...this.#nodes].filter(([path]) => path === from || path.startsWith(`${from}/`));
     this.delete(from);
-    for (const [path, node] of moved) this.#add(`${to}${path.slice(from.length)}`, node);
+    for (const [path, node] of moved) this.add(`${to}${path.slice(from.length)}`, node);
     return this;
   }
 
@@ -66,14 +73,38 @@ export class RecordedTree implements TreeSample {
     return this.#secret.has(path) ? 'unknown' : [...(this.#children.get(path) ?? [])].sort();
   }
 
-  #add(path: string, node: RecordedNode): void {
+  /** Returns this tree with the limits that the server has on reads and on the length of lists. */
+  limited(readsMax: number): LimitedSample {
+    const data = async (path: string) => {
+      const node = await this.node(path);
+      if (typeof node === 'string') return 'NONODE';
+      const stat = { ephemeralOwner: node.session ?? 0n, numChildren: node.childCount } as Stat;
+      return { data: Buffer.from(node.data ?? ''), stat };
+    };
+    const reader: TreeReader = {
+      data,
+      stat: (path) => data(path).then((read) => (typeof read === 'string' ? read : read.stat)),
+      children: async (path) => {
+        const read = await data(path);
+        if (typeof read === 'string') return read;
+        const names = await this.names(path);
+        return typeof names === 'string' ? 'NOAUTH' : { children: [...names], stat: read.stat };
+      },
+      acl: async () => 'NOAUTH',
+    };
+    return new LimitedSample(reader, readsMax);
+  }
+
+  /** Adds a node and its missing ancestors. */
+  add(path: string, node: RecordedNode = {}): this {
     this.#nodes.set(path, node);
-    if (path === '/') return;
+    if (path === '/') return this;
     const slash = path.lastIndexOf('/');
     const parent = path.slice(0, slash) || '/';
-    if (!this.#nodes.has(parent)) this.#add(parent, {});
+    if (!this.#nodes.has(parent)) this.add(parent, {});
     const siblings = this.#children.get(parent) ?? new Set();
     this.#children.set(parent, siblings.add(path.slice(slash + 1)));
+    return this;
   }
 }
 

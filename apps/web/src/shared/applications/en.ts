@@ -47,10 +47,11 @@ export const en = {
   },
 
   'kind.clickhouse': 'ClickHouse',
-  'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial }) =>
+  'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial, tablesEstimate }) =>
     clauses(
-      online(servers, 'server'),
+      atLeast(isPartial && servers !== undefined, online(servers, 'server')),
       replicaState(replicas, inactive, (isPartial ? 'the first ' : '') + counted(tables, 'replicated table')),
+      tablesEstimate === undefined ? null : `an estimated ${many(tablesEstimate, 'table', 'tables')} in all`,
     ),
   'role.replica': ({ name }) => `ClickHouse ${name}`,
   'impact.replica': ({ who, n }) =>

@@ -41,10 +41,11 @@ export const zh: Record<keyof typeof en, Message> = {
   },
 
   'kind.clickhouse': 'ClickHouse',
-  'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial }) =>
+  'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial, tablesEstimate }) =>
     clauses(
-      online(servers, '服务器', '台'),
+      atLeast(isPartial && servers !== undefined, online(servers, '服务器', '台')),
       replicaState(replicas, inactive, (isPartial ? '前 ' : '') + counted(tables, '复制表', '张')),
+      tablesEstimate === undefined ? null : `估计共有 ${count(tablesEstimate)} 张表`,
     ),
   'role.replica': ({ name }) => `ClickHouse ${name}`,
   'impact.replica': ({ who, n }) =>

@@ -65,9 +65,17 @@ it.each<[RecognisedFacts, string, string]>([
     '1 台 region server 在线，0 是 active master，备用 master 数量未知',
   ],
   [
-    { kind: 'clickhouse', servers: 2, tables: 20, replicas: 40, inactive: 1, isPartial: true },
-    '2 servers online, 1 of 40 replicas inactive in the first 20 replicated tables',
-    '2 台服务器在线，前 20 张复制表的 40 个副本中有 1 个离线',
+    {
+      kind: 'clickhouse',
+      servers: 2,
+      tables: 20,
+      replicas: 40,
+      inactive: 1,
+      isPartial: true,
+      tablesEstimate: 2_000,
+    },
+    'at least 2 servers online, 1 of 40 replicas inactive in the first 20 replicated tables, an estimated 2,000 tables in all',
+    '至少 2 台服务器在线，前 20 张复制表的 40 个副本中有 1 个离线，估计共有 2,000 张表',
   ],
   [{ kind: 'group', members: 4 }, '4 group members online', '4 个组成员在线'],
 ])('says in one sentence what %j does', (facts, english, chinese) => {
