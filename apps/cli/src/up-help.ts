@@ -31,6 +31,11 @@ Existing servers
   --connect HOST:PORT,…/CHROOT
   --connect-config FILE        the same, with TLS and logins from a YAML file (docs/connecting.md)
   --ensemble NAME              the ensemble to use if that file has several
+  --kerberos                   logs in with the Kerberos ticket of kinit; each of the next four implies it
+  --keytab FILE                fetches and renews tickets with this keytab
+  --principal NAME             who logs in; without it, the first in the keytab or the owner of the ticket
+  --ticket-cache FILE          a ticket cache other than the default one
+  --service-principal NAME     principal of the servers; without it, zookeeper/_HOST
   --name NAME                  keeps undo, jobs and protections under this name, whatever the hosts are;
                                without it the ensemble is recognised by its hosts and its tree
   --probe                      asks each server's election port for its vote, every 20 ms during an election:

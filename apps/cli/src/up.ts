@@ -3,6 +3,7 @@ import { parseConnectString } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
 import { type DashboardOptions, startDashboard } from '@vivarium/server';
+import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
 import { keptByNpm } from './npm-options.ts';
 import { openPage } from './open-page.ts';
 import { UsageError } from './usage-error.ts';
@@ -92,6 +93,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...(connectConfig === undefined
       ? {}
       : { connectConfig: { file: connectConfig, ensemble: options.ensemble ?? null } }),
+    ...loginOf(options, isElsewhere),
     ...demoOf(options, isElsewhere),
     ...(options.name === undefined ? {} : { name: options.name }),
     ...(probe ? { probe } : {}),
@@ -106,6 +108,15 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...settingsOf(options, isElsewhere),
     ...(options.alerts === undefined ? {} : { alertsFile: options.alerts }),
   };
+}
+
+/** @throws UsageError, or ConfigError if the keytab cannot be read */
+function loginOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 'kerberos'> {
+  const kerberos = kerberosOf(options);
+  if (kerberos === null) return {};
+  if (!isElsewhere)
+    throw new UsageError('Kerberos needs --connect; the embedded ensemble has no Kerberos logins');
+  return { kerberos };
 }
 
 /** @throws UsageError */
@@ -241,6 +252,7 @@ const OPTIONS = {
   connect: { type: 'string' },
   'connect-config': { type: 'string' },
   ensemble: { type: 'string' },
+  ...KERBEROS_OPTIONS,
   name: { type: 'string' },
   members: { type: 'string' },
   observers: { type: 'string' },

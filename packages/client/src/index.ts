@@ -19,6 +19,7 @@ export {
 } from './connection-cause.ts';
 export { type HandOverReport, handOver, measureHandOver } from './hand-over.ts';
 export type { AuthCredentials, SaslCredentials, Secret } from './login/credentials.ts';
+export type { KerberosCredentials } from './login/kerberos-credentials.ts';
 export type { Endpoint } from './machine/host-list.ts';
 export {
   type CreateModeName,

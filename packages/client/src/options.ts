@@ -1,6 +1,7 @@
 import type { ConnectionOptions } from 'node:tls';
 import type { CallOptions } from './call.ts';
 import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
+import type { KerberosCredentials } from './login/kerberos-credentials.ts';
 import type { WatchCallback } from './watch-event.ts';
 
 export interface ZooKeeperOptions {
@@ -26,6 +27,11 @@ export interface ZooKeeperOptions {
   readonly auth?: readonly AuthCredentials[];
   /** Credentials for a SASL DIGEST-MD5 login, which runs on every connection before any request. */
   readonly sasl?: SaslCredentials;
+  /**
+   * Logs in with Kerberos on every connection, instead of `sasl`. Needs the package `koffi` and the system's GSSAPI
+   * library.
+   */
+  readonly kerberos?: KerberosCredentials;
   /** Longest accepted reply. Default: 64 MiB. */
   readonly maxReplyBytes?: number;
   /** Longest request; must not exceed the server's `jute.maxbuffer`. Default: 1,048,575 bytes. */

@@ -1,6 +1,7 @@
 import type { ConnectionOptions } from 'node:tls';
 import { ConfigError } from './config-error.ts';
 import type { DeclaredEnsemble, DeclaredTls } from './ensemble.ts';
+import { checkKerberosFiles, type DeclaredKerberos } from './kerberos.ts';
 import { KeyStores } from './key-store.ts';
 import { type Environment, readSecret, type SecretSource } from './read-secret.ts';
 
@@ -14,6 +15,7 @@ export interface EnsembleConnection {
     readonly tls?: () => ConnectionOptions;
     readonly auth?: readonly { readonly scheme: string; readonly auth: () => string }[];
     readonly sasl?: { readonly username: string; readonly password: () => string };
+    readonly kerberos?: DeclaredKerberos;
   };
 }
 
@@ -25,12 +27,14 @@ export interface EnsembleConnection {
  * @throws ConfigError that names the unusable file or environment variable
  */
 export async function connectionOf(
-  { name, connect, auth, tls }: DeclaredEnsemble,
+  { name, connect, auth, kerberos, tls }: DeclaredEnsemble,
   env: Environment = process.env,
 ): Promise<EnsembleConnection> {
   const logins = auth.filter((login) => !('username' in login));
   const sasl = auth.find((login) => 'username' in login);
+  if (kerberos !== undefined) checkKerberosFiles(kerberos, `${name}: kerberos.`);
   const options = {
+    ...(kerberos === undefined ? {} : { kerberos }),
     ...(tls === null ? {} : { tls: await tlsSource(tls, name, env) }),
     ...(logins.length === 0
       ? {}
@@ -53,6 +57,20 @@ export async function connectionOf(
     secret();
   }
   return { connectString: connect, options };
+}
+
+/**
+ * Returns client options in which the Kerberos flags of a command replace the SASL login of a file. If the flags name a
+ * keytab or a ticket cache, the file's identity is replaced whole; what it says about the servers stays.
+ */
+export function withKerberos<
+  Options extends { readonly sasl?: unknown; readonly kerberos?: DeclaredKerberos },
+>(options: Options, flags: DeclaredKerberos | undefined): Options {
+  if (flags === undefined) return options;
+  const { sasl: _, kerberos = {}, ...others } = options;
+  const { principal, keytab, ticketCache, ...servers } = kerberos;
+  const kept = flags.keytab === undefined && flags.ticketCache === undefined ? kerberos : servers;
+  return { ...others, kerberos: { ...kept, ...flags } } as Options;
 }
 
 async function tlsSource(tls: DeclaredTls, name: string, env: Environment): Promise<() => ConnectionOptions> {

@@ -12,6 +12,7 @@ import {
   texts,
 } from './field-types.ts';
 import { guardedPaths } from './guard-paths.ts';
+import { kerberos } from './kerberos.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 /** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
@@ -31,6 +32,8 @@ const loginKeys = {
     .map((scheme) => scheme.toLowerCase())
     .required('digest, or sasl with a username'),
   secret: secret('user:password, or the password for sasl.').required(({ at, mapping }) => {
+    if (/^(?:kerberos|gssapi)$/.test(schemeOf(mapping) ?? ''))
+      return mapping.wrong('Kerberos has its own key beside auth: write kerberos: { keytab: FILE }');
     const file = schemeOf(mapping) === 'digest' ? 'a file that holds user:password' : 'a file';
     return at.wrong(`is missing: ${file}, as { file: … }`);
   }),
@@ -76,6 +79,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
       ? 'a session has one login of scheme sasl'
       : null,
   ),
+  kerberos,
   /** Null for plain TCP. */
   tls: new Field(
     { description: 'TLS to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
@@ -110,10 +114,16 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
-}).map(({ chroot, ...keys }, at) => {
+}).map(({ chroot, kerberos, ...keys }, at) => {
   if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))
     at.key('tag').warn(`only PROD locks writes, ${keys.tag} does not: write PROD, or set writes.mode`);
-  return { ...keys, connect: withChroot(keys.connect, chroot, at) } as const;
+  if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
+    throw at.key('kerberos').wrong('a session has one SASL login: remove this, or scheme sasl from auth');
+  return {
+    ...keys,
+    ...(kerberos === null ? {} : { kerberos }),
+    connect: withChroot(keys.connect, chroot, at),
+  } as const;
 });
 
 function tlsAt(at: YamlValue): DeclaredTls | null {

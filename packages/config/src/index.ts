@@ -3,8 +3,9 @@ export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind
 export { ConfigError } from './config-error.ts';
 export { destinationAddress } from './destination-address.ts';
 export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
-export { connectionOf, type EnsembleConnection } from './ensemble-connection.ts';
+export { connectionOf, type EnsembleConnection, withKerberos } from './ensemble-connection.ts';
 export { widenedPath } from './guard-paths.ts';
+export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerberos.ts';
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadTeam } from './load.ts';
 export { isLoopback } from './loopback.ts';

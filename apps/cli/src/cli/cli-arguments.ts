@@ -1,3 +1,5 @@
+import type { DeclaredKerberos } from '@vivarium/config';
+import { KERBEROS_OPTIONS, kerberosOf } from '../kerberos-flags.ts';
 import { UsageError } from '../usage-error.ts';
 
 export interface CliArguments {
@@ -13,6 +15,8 @@ export interface CliArguments {
   readonly acceptReadOnly: boolean;
   /** Properties file with the keys of Apache's ZKClientConfig. */
   readonly clientConfiguration: string | null;
+  /** Login from the Kerberos flags; absent if there are none. */
+  readonly kerberos?: DeclaredKerberos;
   /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
   /** Words of the command to run; null to read commands from standard input. */
@@ -21,6 +25,7 @@ export interface CliArguments {
 
 export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROOT] [-timeout MS] [-r]
                     [--connect-config FILE [--ensemble NAME]]
+                    [--kerberos] [--keytab FILE] [--principal NAME] [--ticket-cache FILE] [--service-principal NAME]
                     [-client-configuration FILE] [--json] [command …]
 
 Runs the commands of zkCli.sh, with the same output and exit codes. Without a command, it reads commands from
@@ -33,6 +38,9 @@ standard input; in a terminal there is completion (Tab) and history. "help" list
   auth: [{ scheme: digest, secret: { file: /run/secrets/zk } }]    # user:password; { env: NAME } works too
   # auth: [{ scheme: sasl, username: bob, secret: { file: /run/secrets/bob } }]
   tls: { ca: ca.pem, cert: client.p12, password: { env: STORE_PASSWORD } }
+
+--kerberos logs in with the ticket of kinit, --keytab with a keytab. The servers' principal is zookeeper/_HOST unless
+--service-principal names another.
 
 -client-configuration reads the settings of Apache's client, which CLIENT_JVMFLAGS may also set as -Dkey=value:
 for TLS zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location.
@@ -51,6 +59,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   let acceptReadOnly = false;
   let clientConfiguration: string | null = null;
   let isJson = false;
+  const flags: Record<string, string | boolean> = {};
   let at = 0;
   const value = (option: string): string => {
     at += 1;
@@ -68,6 +77,8 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '--connect-config') connectConfig = value(word);
     else if (word === '--ensemble') ensemble = value(word);
     else if (word === '--json') isJson = true;
+    else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
+      flags[word.slice(2)] = word === '--kerberos' || value(word);
     // `-waitforconnection` is accepted and ignored, because this shell always waits for the connection.
     else if (word !== '-waitforconnection') throw new UsageError(`there is no option ${word}\n${CLI_USAGE}`);
   }
@@ -78,7 +89,18 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
   const command = at < args.length ? args.slice(at) : null;
   if (connectConfig === null) server ??= 'localhost:2181';
-  return { server, connectConfig, ensemble, timeoutMs, acceptReadOnly, clientConfiguration, isJson, command };
+  const kerberos = kerberosOf(flags);
+  return {
+    ...(kerberos === null ? {} : { kerberos }),
+    server,
+    connectConfig,
+    ensemble,
+    timeoutMs,
+    acceptReadOnly,
+    clientConfiguration,
+    isJson,
+    command,
+  };
 }
 
 function milliseconds(text: string): number {

@@ -1,5 +1,5 @@
 import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
-import { connectionOf, loadEnsemble } from '@vivarium/config';
+import { connectionOf, loadEnsemble, withKerberos } from '@vivarium/config';
 import { loadClientConfig } from '@vivarium/host';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
@@ -15,6 +15,11 @@ export interface CliTarget {
  * @throws UsageError if the connect string is invalid, ConfigError if a configuration file is invalid
  */
 export async function targetOf(args: CliArguments): Promise<CliTarget> {
+  const { connectString, options } = await configuredTarget(args);
+  return { connectString, options: withKerberos(options, args.kerberos) };
+}
+
+async function configuredTarget(args: CliArguments): Promise<CliTarget> {
   const { server, connectConfig, ensemble, clientConfiguration } = args;
   if (connectConfig !== null)
     return connectionOf(await loadEnsemble(connectConfig, ensemble, parseConnectString));
@@ -24,11 +29,16 @@ export async function targetOf(args: CliArguments): Promise<CliTarget> {
   } catch (error) {
     throw new UsageError(`-server: ${(error as Error).message}`);
   }
-  const { tls, requestTimeoutMs } = await loadClientConfig(process.env, clientConfiguration);
+  const {
+    tls,
+    requestTimeoutMs,
+    kerberosService = {},
+  } = await loadClientConfig(process.env, clientConfiguration);
   return {
     connectString,
     options: {
       ...(tls === null ? {} : { tls }),
+      ...(args.kerberos === undefined ? {} : { kerberos: kerberosService }),
       ...(requestTimeoutMs === null ? {} : { requestDeadlineMs: requestTimeoutMs }),
     },
   };

@@ -1,3 +1,4 @@
+import type { DeclaredKerberos } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import type { EnsembleSize } from '@vivarium/host';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
@@ -42,6 +43,8 @@ export interface DashboardOptions {
   readonly connect?: string;
   /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
   readonly connectConfig?: ConnectConfig;
+  /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
+  readonly kerberos?: DeclaredKerberos;
   /**
    * Whether to run the election probe, which asks external servers for their votes on their election ports. Embedded
    * members are always probed.

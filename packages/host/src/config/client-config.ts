@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { extname, resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { ConfigError, KeyStores, type StoreContents } from '@vivarium/config';
+import { ConfigError, type DeclaredKerberos, KeyStores, type StoreContents } from '@vivarium/config';
 import { systemProperties } from './java-flags.ts';
 import { readPropertiesFile, withoutPrefix } from './read-zoo-config.ts';
 import { HIDDEN, type Setting, Settings } from './settings.ts';
@@ -20,6 +20,8 @@ export interface ClientConfig {
   readonly tls: ConnectionOptions | null;
   /** zookeeper.request.timeout. Null if unset or 0, which means no limit in Apache's client. */
   readonly requestTimeoutMs: number | null;
+  /** What the settings say about the Kerberos principal of the servers; absent if they say nothing. */
+  readonly kerberosService?: DeclaredKerberos;
 }
 
 /**
@@ -77,7 +79,19 @@ function configOf(settings: Settings, read: ReadStore): ClientConfig {
   return {
     tls: settings.boolean('client.secure', false) ? tlsOf(settings, read) : null,
     requestTimeoutMs: settings.optionalInteger('request.timeout', { unit: 'ms' }) || null,
+    ...kerberosServiceOf(settings),
   };
+}
+
+function kerberosServiceOf(settings: Settings): Pick<ClientConfig, 'kerberosService'> {
+  const given = Object.entries({
+    serviceName: settings.text('sasl.client.username'),
+    servicePrincipal: settings.text('server.principal'),
+    serverRealm: settings.text('server.realm'),
+    canonicalizeHostname: settings.boolean('sasl.client.canonicalize.hostname', true) ? null : false,
+    krb5Conf: settings.text('java.security.krb5.conf'),
+  }).filter(([, value]) => value !== null);
+  return given.length === 0 ? {} : { kerberosService: Object.fromEntries(given) };
 }
 
 function pemStore(settings: Settings, store: Store): StoreContents | null {

@@ -1,5 +1,11 @@
 import { parseConnectString } from '@vivarium/client';
-import { connectionOf, type DeclaredEnsemble, loadEnsemble } from '@vivarium/config';
+import {
+  connectionOf,
+  type DeclaredEnsemble,
+  type DeclaredKerberos,
+  loadEnsemble,
+  withKerberos,
+} from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { seenFrom } from '../../base/chroot.ts';
 import { EnsembleClients } from './ensemble-clients.ts';
@@ -15,6 +21,7 @@ export interface ConnectConfig {
 export interface ConnectedOptions {
   readonly connect?: string;
   readonly connectConfig?: ConnectConfig;
+  readonly kerberos?: DeclaredKerberos;
   readonly name?: string;
   readonly probe?: boolean;
   readonly tap?: boolean;
@@ -69,7 +76,10 @@ export async function connectedEnsemble(
     return declaredEnsemble(await loadEnsemble(file, ensemble, parseConnectString, warn), options);
   }
   if (connect === undefined) return null;
-  const clients = new EnsembleClients({ connectString: connect, options: {} });
+  const clients = new EnsembleClients({
+    connectString: connect,
+    options: withKerberos({}, options.kerberos),
+  });
   return {
     clients,
     label: clients.connectString,
@@ -98,7 +108,10 @@ export async function declaredEnsemble(
   const { connectString, options: login } = await connectionOf(ensemble);
   const { maxReadsPerSecond } = watch;
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
-  const clients = new EnsembleClients({ connectString, options: { ...login, ...pace } });
+  const clients = new EnsembleClients({
+    connectString,
+    options: { ...withKerberos(login, options.kerberos), ...pace },
+  });
   const safeMode = options.safeMode ?? writes.mode;
   const unused = {
     mask: ensemble.mask.length > 0,

@@ -21,7 +21,7 @@ const OPENED_MAX = 1_000;
  */
 export interface EnsembleConnection {
   readonly connectString: string;
-  readonly options: Pick<ZooKeeperOptions, 'tls' | 'auth' | 'sasl' | 'beforeRead'>;
+  readonly options: Pick<ZooKeeperOptions, 'tls' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'>;
 }
 
 /** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, TLS and logins. */
@@ -83,9 +83,9 @@ export class EnsembleClients {
    * servers in the connect string, so that somebody who can add a member cannot capture the credentials.
    */
   reaches({ host, port, tls }: Where): boolean {
-    const { auth, sasl } = this.login;
+    const { auth, sasl, kerberos } = this.login;
     if ((tls === undefined) !== (this.login.tls === undefined)) return false;
-    const hasLogin = (auth?.length ?? 0) > 0 || sasl !== undefined;
+    const hasLogin = (auth?.length ?? 0) > 0 || sasl !== undefined || kerberos !== undefined;
     return !hasLogin || this.servers.some((server) => server.host === host && server.port === port);
   }
 

@@ -38,6 +38,7 @@ const WHOLE: Json = {
       writes: { mode: 'locked', protect: ['/config'] },
       mask: ['/secrets'],
     },
+    { name: 'hbase', connect: 'zk2:2181', kerberos: { principal: 'hbase' } },
   ],
   access: [{ role: 'viewer', to: ['group:sre'], on: ['*'] }],
   alerts: { to: [{ webhook: SECRET }], rules: [{ when: 'no-leader', for: '10s' }] },

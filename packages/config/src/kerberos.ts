@@ -1,0 +1,50 @@
+import { accessSync, constants } from 'node:fs';
+import { ConfigError } from './config-error.ts';
+import { Field, mapping, type ValueOf } from './field.ts';
+import { absolute, filePath, flag, flagAt, text } from './field-types.ts';
+
+type Keys = ValueOf<typeof keys>;
+
+/** A Kerberos login, as the option `kerberos` of `@vivarium/client` takes it. Paths are absolute. */
+export type DeclaredKerberos = { readonly [Key in keyof Keys]?: NonNullable<Keys[Key]> };
+
+/** Matches a ticket cache that is named with its type, such as `KEYRING:persistent:1000`, and not by a path. */
+export const TYPED_CACHE = /^[A-Z]{2,}:/;
+
+const keys = mapping('Without a keytab, the ticket of kinit is used.', {
+  principal: text('Who logs in. Default: the first in the keytab, or the owner of the ticket cache.'),
+  keytab: filePath('Keys of the principal, with which tickets are fetched and renewed.'),
+  ticketCache: text('Path of a ticket cache, or TYPE:name.').map((name, at) =>
+    TYPED_CACHE.test(name) ? name : absolute(name, at),
+  ),
+  servicePrincipal: text('Principal of the servers; _HOST stands for the host. Default: zookeeper/_HOST.'),
+  serviceName: text('Replaces zookeeper in the default principal of the servers.'),
+  serverRealm: text('Realm of the servers, if their principal names none.'),
+  canonicalizeHostname: flag('false uses the host as it is written in connect, without reverse DNS.'),
+  krb5Conf: filePath('Replaces /etc/krb5.conf.'),
+});
+
+/** Reads `true` or a mapping. Null if Kerberos is not used. */
+export const kerberos = new Field(
+  { description: 'Logs in with Kerberos.', anyOf: [{ type: 'boolean' }, keys.schema] },
+  (at): DeclaredKerberos | null => {
+    if (at.kind !== 'mapping') return flagAt(at) === true ? {} : null;
+    return Object.fromEntries(Object.entries(keys.read(at)).filter(([, value]) => value !== null));
+  },
+);
+
+/**
+ * Checks that the keytab and the krb5.conf can be read. A ticket cache may appear later, with `kinit`.
+ *
+ * @throws ConfigError that begins with `place`
+ */
+export function checkKerberosFiles({ keytab, krb5Conf }: DeclaredKerberos, place: string): void {
+  for (const [key, path] of Object.entries({ keytab, krb5Conf })) {
+    try {
+      if (path !== undefined) accessSync(path, constants.R_OK);
+    } catch (cause) {
+      const { code } = cause as NodeJS.ErrnoException;
+      throw new ConfigError(`${place}${key}: ${path} cannot be read: ${code}`, { cause });
+    }
+  }
+}
