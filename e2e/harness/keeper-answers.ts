@@ -19,6 +19,8 @@ export async function keeperAnswer(
       return 'imok';
     case 'isro':
       return keeper.role === 'observer' ? 'ro' : 'rw';
+    case 'ftfl':
+      return [...keeper.features].map(([name, isOn]) => `${name}\t${Number(isOn)}\n`).join('');
     case 'srvr':
       return srvr(keeper, version, await ask('srvr'));
     case 'mntr':
@@ -42,8 +44,8 @@ function figureIn(text: string, name: string): string {
   return new RegExp(`^${name}(?:: |\\t)(.*)$`, 'm').exec(text)?.[1] ?? '0';
 }
 
-function srvr({ clients, role, release }: Keeper, version: string, told: string): string {
-  const zxid = Number(figureIn(told, 'Zxid'));
+function srvr({ clients, mode, release, idleZxids }: Keeper, version: string, told: string): string {
+  const zxid = Number(figureIn(told, 'Zxid')) + idleZxids;
   const isOld = Number.parseFloat(release) < 23.7;
   return [
     `ClickHouse Keeper version: ${version}`,
@@ -52,14 +54,15 @@ function srvr({ clients, role, release }: Keeper, version: string, told: string)
     `Sent${isOld ? ' ' : ''}: ${figureIn(told, 'Sent')}`,
     `Connections: ${clients.length}`,
     'Outstanding: 0',
-    `Zxid: ${isOld ? zxid : `0x${zxid.toString(16)}`}`,
-    `Mode: ${role}`,
+    // `formatZxid` strips all leading zeros, so zxid 0 is `0x`.
+    `Zxid: ${isOld ? zxid : `0x${zxid === 0 ? '' : zxid.toString(16)}`}`,
+    `Mode: ${mode}`,
     `Node count: ${figureIn(told, 'Node count')}`,
     '',
   ].join('\n');
 }
 
-function mntr({ clients, role }: Keeper, version: string, told: string): string {
+function mntr({ clients, mode }: Keeper, version: string, told: string): string {
   const same = ['packets_received', 'packets_sent', 'znode_count', 'watch_count', 'ephemerals_count'];
   return [
     `zk_version\t${version}`,
@@ -68,7 +71,7 @@ function mntr({ clients, role }: Keeper, version: string, told: string): string 
     'zk_min_latency\t0',
     `zk_num_alive_connections\t${clients.length}`,
     'zk_outstanding_requests\t0',
-    `zk_server_state\t${role}`,
+    `zk_server_state\t${mode}`,
     ...same.map((name) => `zk_${name}\t${figureIn(told, `zk_${name}`)}`),
     'zk_key_arena_size\t4096',
     '',

@@ -7,7 +7,9 @@ import {
   NO_SESSION,
   OpCode,
   type SessionId,
+  watchedRequest,
 } from '@vivarium/jute';
+import { encoded, type KeeperStorage, type Treatment, treat } from './keeper-storage.ts';
 
 /** Keeper sends this instead of a protocol version while it has no leader. */
 const REJECTED = 42;
@@ -26,6 +28,14 @@ const NAMES = new Map<number, string>([
   [OpCode.multi, 'Multi'],
 ]);
 
+/** Length of a reply's xid, zxid and error code. */
+const HEADER_BYTES = 16;
+
+export interface KeeperOfClient extends KeeperStorage {
+  /** Is called for each request. Returns false if Keeper closes the connection over this operation. */
+  accepts(op: number): boolean;
+}
+
 /** One client connection of the mock ClickHouse Keeper, proxied to the ZooKeeper server behind it. */
 export class KeeperClient {
   readonly establishedMs = Date.now();
@@ -37,15 +47,17 @@ export class KeeperClient {
   lastOp = 'NA';
   readonly #socket: Socket;
   readonly #backend: Socket;
-  readonly #knows: (op: number) => boolean;
+  readonly #keeper: KeeperOfClient;
+  /** Treatments of the requests that have no reply yet, by xid. */
+  readonly #waiting = new Map<number, Treatment>();
   #fromClient: Buffer = Buffer.alloc(0);
   #fromBackend: Buffer = Buffer.alloc(0);
   #isGreeted = false;
 
-  constructor(socket: Socket, backend: Socket, knows: (op: number) => boolean) {
+  constructor(socket: Socket, backend: Socket, keeper: KeeperOfClient) {
     this.#socket = socket;
     this.#backend = backend;
-    this.#knows = knows;
+    this.#keeper = keeper;
     this.address = `${socket.remoteAddress}:${socket.remotePort}`;
     socket.on('data', (bytes: Buffer) => this.take(bytes));
     backend.on('data', (bytes: Buffer) => {
@@ -80,19 +92,40 @@ export class KeeperClient {
       return;
     }
     const op = frame.readInt32BE(4);
-    if (!this.#knows(op)) {
+    if (!this.#keeper.accepts(op)) {
       this.#socket.destroy();
       return;
     }
     this.received += 1;
     this.lastOp = NAMES.get(op) ?? this.lastOp;
-    this.#backend.write(framed(frame));
+    const treatment = treat(op, frame.subarray(8), this.#keeper);
+    const header = Buffer.from(frame.subarray(0, 8));
+    this.#waiting.set(header.readInt32BE(0), treatment);
+    // Send a read in place of a request that the mock answers itself, so that replies keep their order.
+    if ('err' in treatment) header.writeInt32BE(OpCode.exists, 4);
+    const body =
+      'err' in treatment ? encoded(watchedRequest, { path: '/', watch: false }) : treatment.forward;
+    this.#backend.write(framed(Buffer.concat([header, body])));
+  }
+
+  #treated(frame: Buffer): Buffer {
+    const xid = frame.readInt32BE(0);
+    const treatment = this.#waiting.get(xid);
+    this.#waiting.delete(xid);
+    if (treatment === undefined) return frame;
+    const header = Buffer.from(frame.subarray(0, HEADER_BYTES));
+    if ('err' in treatment) {
+      header.writeInt32BE(treatment.err, 12);
+      return Buffer.concat([header, treatment.body ?? new Uint8Array()]);
+    }
+    if (treatment.rewrite === undefined || header.readInt32BE(12) !== 0) return frame;
+    return Buffer.concat([header, treatment.rewrite(frame.subarray(HEADER_BYTES))]);
   }
 
   #reply(frame: Buffer): void {
     if (this.session !== null) {
       this.sent += 1;
-      this.#socket.write(framed(frame));
+      this.#socket.write(framed(this.#treated(frame)));
       return;
     }
     const granted = connectResponse.read(new ByteReader(frame));

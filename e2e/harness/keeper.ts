@@ -5,6 +5,23 @@ import { fourLetterWord } from './four-letter-word.ts';
 import { keeperAnswer, NOT_ACTIVE } from './keeper-answers.ts';
 import { KeeperClient } from './keeper-client.ts';
 
+type Role = 'standalone' | 'leader' | 'follower' | 'observer';
+
+interface KeeperMember {
+  readonly id: number;
+  /** Host and Raft port. */
+  readonly endpoint: string;
+  readonly isLearner?: boolean;
+}
+
+/** What the mocks with one `backend` share. */
+interface Cluster {
+  readonly members: Map<number, KeeperMember>;
+  running: number;
+  /** Number of zxids that pings and syncs have used. */
+  idleZxids: number;
+}
+
 export interface KeeperOptions {
   /**
    * Client port of the ZooKeeper server that stores the tree and the sessions. It must allow all four-letter
@@ -13,7 +30,12 @@ export interface KeeperOptions {
   readonly backend: number;
   /** Keeper's `server_id`. Default: 1. */
   readonly id?: number;
-  readonly role?: 'standalone' | 'leader' | 'follower' | 'observer';
+  /** An observer is a member with `can_become_leader` set to false. It reports the mode `standalone`. */
+  readonly role?: Role;
+  /** Members in /keeper/config. Default: all mocks that were started with the same `backend`. */
+  readonly members?: readonly KeeperMember[];
+  /** Feature flags that are enabled in addition to `filtered_list` and `multi_read`. */
+  readonly features?: readonly string[];
   /** Version that Keeper reports. Releases before 23.7 print the zxid in decimal. */
   readonly release?: string;
   /** Keeper's `four_letter_word_allow_list`. Defaults to Keeper's default list. */
@@ -23,9 +45,8 @@ export interface KeeperOptions {
 }
 
 const RELEASE = '23.8.9.54';
-const ALLOWED = 'conf,cons,crst,envi,ruok,srst,srvr,stat,wchs,dirs,mntr,isro,rcvr,apiv,csnp,lgif,rqld'.split(
-  ',',
-);
+const ALLOWED =
+  'conf,cons,crst,envi,ruok,srst,srvr,stat,wchs,dirs,mntr,isro,rcvr,apiv,csnp,lgif,rqld,ftfl'.split(',');
 
 /** Operations that release 23.8 supports. On any other operation, Keeper closes the connection without a reply. */
 const KNOWN: ReadonlySet<number> = new Set([
@@ -47,10 +68,25 @@ const KNOWN: ReadonlySet<number> = new Set([
   OpCode.closeSession,
 ]);
 
+/** Feature flags in the order of their bits (src/Common/ZooKeeper/KeeperFeatureFlags.h), and the operations that they add. */
+const FEATURES: Readonly<Record<string, readonly number[]>> = {
+  filtered_list: [],
+  multi_read: [],
+  check_not_exists: [],
+  create_if_not_exists: [],
+  remove_recursive: [],
+  multi_watches: [],
+  check_stat: [],
+  persistent_watches: [OpCode.addWatch, OpCode.checkWatches, OpCode.removeWatches, OpCode.setWatches2],
+  create_with_stats: [OpCode.create2],
+};
+
+const clusters = new Map<number, Cluster>();
+
 /**
  * A mock of one ClickHouse Keeper server, implemented as a proxy to a ZooKeeper server. Like Keeper, it opens a new
  * session for each connection, closes the connection on unknown operations and blocked four-letter commands, and uses
- * Keeper's reply formats. Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
+ * Keeper's reply formats, ACL rules and system nodes (keeper-storage.ts). Source: ClickHouse, src/Server/KeeperTCPHandler.cpp and src/Coordination.
  */
 export class Keeper {
   readonly #options: KeeperOptions;
@@ -58,7 +94,10 @@ export class Keeper {
   readonly #sockets = new Set<Socket>();
   readonly #server: Server;
   readonly #http: HttpServer;
+  readonly #cluster: Cluster;
   #isActive = true;
+  /** A test may change the role, for example after it has closed the leader. */
+  role: Role;
   /** Total number of connections that requested a session. */
   greeted = 0;
   /** Op codes that were refused by closing the connection. */
@@ -66,6 +105,13 @@ export class Keeper {
 
   private constructor(options: KeeperOptions) {
     this.#options = options;
+    this.role = options.role ?? 'standalone';
+    this.#cluster = clusters.get(options.backend) ?? { members: new Map(), running: 0, idleZxids: 0 };
+    clusters.set(options.backend, this.#cluster);
+    const { id } = this;
+    const member = { id, endpoint: `127.0.0.1:${9233 + id}`, isLearner: this.role === 'observer' };
+    this.#cluster.members.set(id, member);
+    this.#cluster.running += 1;
     this.#server = createServer((socket) => this.#arrived(socket));
     this.#http = createHttpServer((request, response) => {
       const isContent = request.url === '/dashboard/content';
@@ -94,8 +140,47 @@ export class Keeper {
     return this.#options.id ?? 1;
   }
 
-  get role(): string {
-    return this.#options.role ?? 'standalone';
+  /**
+   * Mode in `srvr` and `mntr`. Whoever is no follower and has no followers is `standalone`, and that is tested first
+   * (`getPartiallyFilled4LWInfo` in KeeperServer.cpp, `getRole` in Keeper4LWInfo.h).
+   */
+  get mode(): string {
+    return this.role === 'observer' ? 'standalone' : this.role;
+  }
+
+  /** Pings and syncs go through Raft, so each uses a zxid (`isReadRequest` in src/Common/ZooKeeper/ZooKeeperCommon.h). */
+  get idleZxids(): number {
+    return this.#cluster.idleZxids;
+  }
+
+  /** Whether each feature flag is enabled, by name. */
+  get features(): ReadonlyMap<string, boolean> {
+    const enabled = ['filtered_list', 'multi_read', ...(this.#options.features ?? [])];
+    return new Map(Object.keys(FEATURES).map((name) => [name, enabled.includes(name)]));
+  }
+
+  /** Data of the children of /keeper. Sources: the constructor in KeeperContext.cpp, and RaftServerConfig.h. */
+  get systemNodes(): ReadonlyMap<string, Uint8Array> {
+    const lines = (this.#options.members ?? [...this.#cluster.members.values()]).map(
+      ({ id, endpoint, isLearner }) => `server.${id}=${endpoint};${isLearner ? 'learner' : 'participant'};1`,
+    );
+    const flags = Buffer.alloc(2);
+    flags.writeUInt16BE(
+      [...this.features.values()].reduce((bits, isOn, at) => (isOn ? bits | (0x8000 >> at) : bits), 0),
+    );
+    return new Map([
+      ['api_version', Buffer.from('2')],
+      ['feature_flags', flags],
+      ['config', Buffer.from(lines.join('\n'))],
+    ]);
+  }
+
+  /** Counts a request. Returns false if its operation is unknown or its feature flag is off. */
+  accepts(op: number): boolean {
+    if (op === OpCode.ping || op === OpCode.sync) this.#cluster.idleZxids += 1;
+    if (KNOWN.has(op) || this.#options.features?.some((name) => FEATURES[name]?.includes(op))) return true;
+    this.refused.push(op);
+    return false;
   }
 
   get allowed(): readonly string[] {
@@ -122,6 +207,8 @@ export class Keeper {
   }
 
   async close(): Promise<void> {
+    if (this.#server.listening) this.#cluster.running -= 1;
+    if (this.#cluster.running === 0) clusters.delete(this.#options.backend);
     this.cut();
     await new Promise((resolve) => this.#server.close(resolve));
     this.#http.closeAllConnections();
@@ -131,7 +218,7 @@ export class Keeper {
   #content(): object {
     const { cluster } = this.#options;
     if (!this.#isActive) return { ch_version: this.release };
-    const keeper_details = { latency_avg: 0, role: this.role, alive_connections: '1', node_count: '5' };
+    const keeper_details = { latency_avg: 0, role: this.mode, alive_connections: '1', node_count: '5' };
     return { ch_version: this.release, keeper_details, ...(cluster === undefined ? {} : { cluster }) };
   }
 
@@ -163,11 +250,7 @@ export class Keeper {
     const backend = connect({ host: '127.0.0.1', port: this.#options.backend, noDelay: true });
     this.#sockets.add(backend);
     backend.on('error', () => backend.destroy());
-    const client = new KeeperClient(socket, backend, (op) => {
-      if (KNOWN.has(op)) return true;
-      this.refused.push(op);
-      return false;
-    });
+    const client = new KeeperClient(socket, backend, this);
     this.#clients.add(client);
     const end = (): void => {
       socket.destroy();

@@ -64,9 +64,10 @@ function parseLatency(text: string): MemberStatus['latencyMs'] | null {
 
 /**
  * Parses a zxid; returns null if it is invalid. A zxid is printed as 64-bit two's complement in hex, except by
- * ClickHouse Keeper before 23.7, which prints it in decimal.
+ * ClickHouse Keeper before 23.7, which prints it in decimal. Later releases of Keeper print 0 as `0x`.
  */
 function parseZxid(text: string): number | null {
+  if (text === '0x') return 0;
   if (/^\d{1,15}$/.test(text)) return Number(text);
   if (!/^0x[0-9a-fA-F]{1,16}$/.test(text)) return null;
   return Number(BigInt.asIntN(64, BigInt(text)));

@@ -46,6 +46,7 @@ describe('parseSrvr', () => {
       SRVR_LEADER.replace('0/0.0/0', '0/9.0E-4/3'),
       { latencyMs: { min: 0, avg: 0.0009, max: 3 } },
     ],
+    ['a new ClickHouse Keeper', SRVR_KEEPER.replace('Zxid: 34', 'Zxid: 0x'), { zxid: 0 }],
     ['lines of a later version', `${SRVR_STANDALONE}Colour: amber\n`, { mode: 'standalone' }],
   ])('reads %s', (_, text, value) => {
     expect(parseSrvr(text)).toMatchObject({ ok: true, value });

@@ -36,13 +36,15 @@ beforeAll(async () => {
     logger: lineLogger(() => undefined),
   });
   const port = backend.clientPort as number;
+  const members = MEMBERS.map(({ server_id: id, endpoint }) => ({ id, endpoint, isLearner: id === 4 }));
   leader = await Keeper.start({
     backend: port,
     role: 'leader',
     release: '23.3.1.2823',
     cluster: { members: MEMBERS },
+    members,
   });
-  follower = await Keeper.start({ backend: port, id: 2, role: 'follower' });
+  follower = await Keeper.start({ backend: port, id: 2, role: 'follower', members });
   serving = await serve({
     port: 0,
     dataDir,

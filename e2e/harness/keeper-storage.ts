@@ -1,0 +1,155 @@
+import {
+  type Acl,
+  ByteReader,
+  ByteWriter,
+  type Codec,
+  createRequest,
+  createTtlRequest,
+  deleteRequest,
+  ErrorCode,
+  getAclResponse,
+  getChildren2Response,
+  getChildrenResponse,
+  getDataResponse,
+  isWithin,
+  multiHeader,
+  nameOf,
+  OpCode,
+  Perms,
+  STAT_BYTES,
+  setAclRequest,
+  setDataRequest,
+  stat,
+  statResponse,
+} from '@vivarium/jute';
+
+// Where Keeper's tree differs from ZooKeeper's. Sources are in ClickHouse's src/Coordination.
+
+/** What a request needs to know about the Keeper that received it. */
+export interface KeeperStorage {
+  readonly release: string;
+  /** Data of the children of /keeper, by name. */
+  readonly systemNodes: ReadonlyMap<string, Uint8Array>;
+}
+
+/** Keeper's own reply, or the request for the ZooKeeper server and a change to the body of its successful reply. */
+export type Treatment =
+  | { readonly err: number; readonly body?: Uint8Array }
+  | { readonly forward: Uint8Array; readonly rewrite?: (body: Uint8Array) => Uint8Array };
+
+interface Write {
+  readonly path: string;
+  readonly acl?: readonly Acl[];
+}
+
+const OPEN: Acl = { perms: Perms.all, scheme: 'world', id: 'anyone' };
+/** System nodes have zero stats, and /keeper counts no children (`initializeSystemNodes` in KeeperStorage.cpp). */
+const ZERO_STAT = stat.read(new ByteReader(new Uint8Array(STAT_BYTES)));
+const WRITES = new Map([
+  [OpCode.create, createRequest],
+  [OpCode.create2, createRequest],
+  [OpCode.createContainer, createRequest],
+  [OpCode.createTTL, createTtlRequest],
+  [OpCode.delete, deleteRequest],
+  [OpCode.check, deleteRequest],
+  [OpCode.setData, setDataRequest],
+  [OpCode.setACL, setAclRequest],
+] as [number, Codec<Write>][]);
+const LISTS: readonly number[] = [OpCode.getChildren, OpCode.getChildren2];
+const READS: readonly number[] = [OpCode.exists, OpCode.getData, OpCode.getACL, ...LISTS];
+
+/** Decides how the mock answers a request. `body` is the request without its header. */
+export function treat(op: number, body: Uint8Array, keeper: KeeperStorage): Treatment {
+  if (op === OpCode.multi) return treatMulti(body, keeper);
+  if (WRITES.has(op)) {
+    const forward = storedWrite(op, new ByteReader(body), keeper);
+    return typeof forward === 'number' ? { err: forward } : { forward };
+  }
+  if (!READS.includes(op)) return { forward: body };
+  const path = new ByteReader(body).string();
+  // A new tree has only `/` and /keeper (`initializeSystemNodes`).
+  if (isWithin(path, '/zookeeper')) return { err: ErrorCode.noNode };
+  if (isWithin(path, '/keeper')) return readSystemNode(op, path, keeper);
+  if (op === OpCode.getACL) return { forward: body, rewrite: withEmptyAcl };
+  return path === '/' && LISTS.includes(op) ? { forward: body, rewrite: withKeeperChild } : { forward: body };
+}
+
+export function encoded<T>(codec: Codec<T>, value: T): Uint8Array {
+  const out = new ByteWriter();
+  codec.write(out, value);
+  return out.copy();
+}
+
+/** Returns the write as Keeper stores it, or the error code with which Keeper refuses it. */
+function storedWrite(op: number, reader: ByteReader, { release }: KeeperStorage): Uint8Array | number {
+  const codec = WRITES.get(op) as Codec<Write>;
+  const write = codec.read(reader);
+  // Each `preprocess` in KeeperStorageImpl.cpp refuses paths that match `keeper_system_path`.
+  if (op !== OpCode.check && isWithin(write.path, '/keeper')) return ErrorCode.badArguments;
+  if (isWithin(write.path, '/zookeeper')) return ErrorCode.noNode;
+  if (write.acl === undefined) return encoded(codec, write);
+  const acl = fixupAcl(write.acl, release);
+  if (acl === null) return ErrorCode.invalidACL;
+  // An empty ACL permits everything (`checkACL`).
+  return encoded(codec, { ...write, acl: acl.length === 0 ? [OPEN] : acl });
+}
+
+/**
+ * Returns the entries that Keeper stores, or null if it refuses the ACL. Source: `fixupACL` in KeeperStorageImpl.cpp.
+ * It drops other schemes than `auth`, `digest` and `world`, and `world:anyone` with all permissions. Before pull
+ * request 82755 (release 25.7) it dropped every `world` entry.
+ */
+function fixupAcl(asked: readonly Acl[], release: string): Acl[] | null {
+  const [year = 0, month = 0] = release.split('.').map(Number);
+  const keepsWorld = year * 100 + month >= 2507;
+  const known = asked.filter(
+    ({ scheme, id }) => scheme === 'auth' || scheme === 'digest' || (scheme === 'world' && id === 'anyone'),
+  );
+  if (asked.length > 0 && known.length === 0) return null;
+  return known.filter(({ scheme, perms }) => scheme !== 'world' || (keepsWorld && perms !== Perms.all));
+}
+
+function treatMulti(body: Uint8Array, keeper: KeeperStorage): Treatment {
+  const reader = new ByteReader(body);
+  const writes: { readonly type: number; readonly stored: Uint8Array | number }[] = [];
+  for (let header = multiHeader.read(reader); !header.done; header = multiHeader.read(reader))
+    writes.push({ type: header.type, stored: storedWrite(header.type, reader, keeper) });
+  const failed = writes.findIndex(({ stored }) => typeof stored === 'number');
+  const out = new ByteWriter();
+  const parts = writes.flatMap(({ type, stored }, at) => {
+    if (failed === -1) return [encoded(multiHeader, { type, done: false, err: -1 }), stored as Uint8Array];
+    const err = at === failed ? (stored as number) : at < failed ? 0 : ErrorCode.runtimeInconsistency;
+    out.reset().i32(err);
+    return [encoded(multiHeader, { type: OpCode.error, done: false, err }), out.copy()];
+  });
+  const all = Buffer.concat([...parts, encoded(multiHeader, { type: -1, done: true, err: -1 })]);
+  return failed === -1 ? { forward: all } : { err: 0, body: all };
+}
+
+function readSystemNode(op: number, path: string, { systemNodes }: KeeperStorage): Treatment {
+  const isTop = path === '/keeper';
+  const data = isTop ? new Uint8Array() : systemNodes.get(nameOf(path));
+  if (data === undefined || path.split('/').length > 3) return { err: ErrorCode.noNode };
+  const children = isTop ? [...systemNodes.keys()] : [];
+  const found = { data, children, acl: [], stat: ZERO_STAT };
+  if (op === OpCode.getData) return { err: 0, body: encoded(getDataResponse, found) };
+  if (op === OpCode.getACL) return { err: 0, body: encoded(getAclResponse, found) };
+  if (op === OpCode.getChildren) return { err: 0, body: encoded(getChildrenResponse, found) };
+  if (op === OpCode.getChildren2) return { err: 0, body: encoded(getChildren2Response, found) };
+  return { err: 0, body: encoded(statResponse, found) };
+}
+
+/** An open znode has the ACL number 0, which `convertNumber` in ACLMap.cpp turns into an empty list. */
+function withEmptyAcl(body: Uint8Array): Uint8Array {
+  const read = getAclResponse.read(new ByteReader(body));
+  const acl = read.acl.filter(({ scheme, perms }) => scheme !== 'world' || perms !== Perms.all);
+  return encoded(getAclResponse, { ...read, acl });
+}
+
+function withKeeperChild(body: Uint8Array): Uint8Array {
+  const reader = new ByteReader(body);
+  const children = getChildrenResponse
+    .read(reader)
+    .children.map((name) => (name === 'zookeeper' ? 'keeper' : name));
+  return Buffer.concat([encoded(getChildrenResponse, { children }), body.subarray(reader.offset)]);
+}
