@@ -92,6 +92,11 @@ export const memberView = Type.Object(
     pausedUntilMs: orNull(wallMs),
     /** Whether all network links between this member and the others are cut. */
     isolated: Type.Boolean(),
+    /**
+     * Present if several servers answer at `address`, as behind a load balancer. The mode `follower` then means only
+     * that one of them serves, and the figures of a single server are null.
+     */
+    isShared: Type.Optional(Type.Literal(true)),
   },
   closed,
 );
@@ -247,6 +252,8 @@ export const standingView = Type.Object(
     cuts: Type.Array(cutLink),
     /** Start of the current write outage; null while writes are acknowledged. */
     gapSinceMs: orNull(wallMs),
+    /** Present while the servers hold another tree than before, as after a wipe, and nobody has accepted it. */
+    otherTree: Type.Optional(Type.Object({ sinceMs: wallMs, expectedZxid: hex64, foundZxid: hex64 }, closed)),
     /** The dashboard's test session, which keeps writing to a znode to measure write outages; null if there is none. */
     canary: orNull(
       Type.Object(

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { reasonData } from './reason.ts';
-import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
+import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 
@@ -18,6 +18,8 @@ export const noticeFacts = Type.Union([
     closed,
   ),
   Type.Object({ what: Type.Literal('quorumLost') }, closed),
+  /** The servers hold another tree than before: their data was wiped or restored, or they are another ensemble. */
+  Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, closed),
   /** Vivarium did not run. `hasSlept`: only the wall clock advanced, so the machine slept or its clock was set forward. */
   Type.Object({ what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() }, closed),
   Type.Object(

@@ -8,10 +8,11 @@ import {
   type HistoryEntry,
   type TimelineEvent,
 } from '@vivarium/timeline';
+import { AddressSurvey } from './address-survey.ts';
 import { type Clock, systemClock } from './clock.ts';
-import { type Answer, type Ask, askFourLetterWord } from './four-letter-word.ts';
+import { type Answer, type Ask, askFourLetterWord, type Where } from './four-letter-word.ts';
 import { MemberLinks, type MemberLinksOptions } from './member-links.ts';
-import { type PolledMember, StatusPoller } from './status-poller.ts';
+import { addressOf, type PolledMember, StatusPoller } from './status-poller.ts';
 import { SuspensionWatch } from './suspension-watch.ts';
 
 export interface EnsembleObserverOptions {
@@ -27,6 +28,8 @@ export interface EnsembleObserverOptions {
    * such sessions are opened.
    */
   readonly openLink?: MemberLinksOptions['open'];
+  /** Whether to notice addresses at which several servers answer; see AddressSurvey. Default: false. */
+  readonly findsSharedAddresses?: boolean;
   /** Number of events kept for readers that reconnect. Default: 10,000. */
   readonly historyCapacity?: number;
   readonly clock?: Clock;
@@ -56,9 +59,12 @@ export type EnsembleListener = (entry: HistoryEntry, view: EnsembleView) => void
  */
 export class EnsembleObserver {
   private readonly options: EnsembleObserverOptions;
+  private readonly given: readonly string[];
   private poller: StatusPoller;
   private readonly links: MemberLinks | null;
   private linkSeq = 0;
+  /** By address, so that a survey outlasts `relist`. */
+  private readonly surveys = new Map<string, AddressSurvey>();
   private readonly history: History;
   private readonly listeners = new Set<EnsembleListener>();
   private current: EnsembleView;
@@ -66,6 +72,7 @@ export class EnsembleObserver {
 
   constructor(options: EnsembleObserverOptions) {
     this.options = options;
+    this.given = options.members.map(addressOf);
     this.current = { ...EMPTY_VIEW, failovers: options.failovers ?? [] };
     this.history = new History(options.historyCapacity ?? 10_000);
     this.poller = this.pollerOf(options.members);
@@ -84,13 +91,27 @@ export class EnsembleObserver {
       clock,
       ask,
       tellsFaults,
+      ...(this.options.findsSharedAddresses === true ? { surveyOf: (member) => this.surveyOf(member) } : {}),
       onEvent: (event) => {
         if (onPolled === undefined) this.accept(event);
         else onPolled(event);
         const member = members.find(({ id }) => id === event.member);
-        if (event.type === 'statusPolled' && member !== undefined) this.links?.serves(member);
+        if (event.type === 'statusPolled' && member !== undefined)
+          this.links?.serves(member, event.status.zxid);
       },
     });
+  }
+
+  private surveyOf(where: Where): AddressSurvey {
+    const address = addressOf(where);
+    const survey = this.surveys.get(address) ?? new AddressSurvey(this.isAlone(where));
+    this.surveys.set(address, survey);
+    return survey;
+  }
+
+  /** Whether this is the only address that was given for the ensemble. */
+  private isAlone(where: Where): boolean {
+    return this.options.findsSharedAddresses === true && this.given.join() === addressOf(where);
   }
 
   private linksBy(open: MemberLinksOptions['open'], clock: Clock): MemberLinks {
@@ -105,6 +126,13 @@ export class EnsembleObserver {
         this.accept({ ...stamp, type: 'zxidSeen', zxid });
       },
       onSilent: (id, since) => this.poller.silent(id, since),
+      mayBeShared: (member) => this.isAlone(member),
+      onCreated: (member, serverId) => {
+        const survey = this.surveyOf(member);
+        const wasShared = survey.isShared;
+        survey.sessionFrom(serverId);
+        if (survey.isShared !== wasShared) this.poller.hurry();
+      },
     });
   }
 

@@ -1,4 +1,4 @@
-import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { type SessionFacts, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import type { Clock } from './clock.ts';
 import type { Where } from './four-letter-word.ts';
@@ -38,6 +38,13 @@ export interface MemberLinksOptions {
   readonly onAnswer: (id: number, zxid: number | null) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
   readonly onSilent: (id: number, since: Since) => void;
+  /**
+   * Whether another server may have taken over the session at this address. Such a session is replaced after it
+   * reconnects, because only a new one shows the server's id. Its creation also makes followers show a new epoch.
+   */
+  readonly mayBeShared?: (member: LinkedMember) => boolean;
+  /** Called for each new session with the low byte of the id of the server that created it. */
+  readonly onCreated?: (member: LinkedMember, serverId: number) => void;
 }
 
 interface Link {
@@ -85,8 +92,11 @@ export class MemberLinks {
     this.leader = by;
   }
 
-  /** Call when a member serves clients. Opens a session on that member, unless one is already open. */
-  serves(member: LinkedMember): void {
+  /**
+   * Call when a member serves clients. Opens a session on that member, unless one is already open. Replaces a
+   * disconnected session that has seen more than the member's `zxid`, because the member refuses it.
+   */
+  serves(member: LinkedMember, zxid = Number.POSITIVE_INFINITY): void {
     this.stopTimer ??= this.options.clock.every(LEADER_READ_MS, () => {
       this.reads += 1;
       const isRound = this.reads % READS_PER_ROUND === 0;
@@ -97,6 +107,8 @@ export class MemberLinks {
       link = linkTo(member);
       this.links.push(link);
     }
+    if (link.connectedAtMs === null && link.client !== null && link.client.lastZxid > zxid)
+      void this.close(link);
     if (link.client === null && this.options.clock.nowMs() >= link.retryAtMs) this.open(link);
   }
 
@@ -124,7 +136,7 @@ export class MemberLinks {
     link.client = client;
     client.subscribe((state) => {
       if (link.client !== client) return;
-      if (state.name === 'connected' || state.name === 'read-only') this.connected(link, state.sessionId);
+      if (state.name === 'connected' || state.name === 'read-only') this.connected(link, state);
       else if (state.name === 'disconnected') this.lost(link);
       // Either the session expired, or the server cannot resume sessions (ClickHouse Keeper cannot).
       else if (state.name === 'expired' && link.hasAnswered) void this.close(link);
@@ -135,7 +147,14 @@ export class MemberLinks {
     });
   }
 
-  private connected(link: Link, session: string): void {
+  private connected(link: Link, { sessionId: session, reattached }: SessionFacts): void {
+    if (reattached && this.options.mayBeShared?.(link.member) === true) {
+      void this.close(link);
+      this.open(link);
+      return;
+    }
+    if (!reattached)
+      this.options.onCreated?.(link.member, Number(BigInt.asUintN(64, BigInt(session)) >> 56n));
     link.giveUp?.();
     link.giveUp = null;
     link.session = session;

@@ -7,6 +7,8 @@ const BUSY_FOR_MS = 500;
  * duration is then still measured to within ±1 %.
  */
 const QUESTIONS_PER_OUTAGE = 100;
+/** Longest poll interval during an outage, so that its end, or a loss of data, shows within seconds. */
+const BUSY_MAX_MS = 3_000;
 
 export interface PollPaceOptions {
   /** Normal poll interval, ms. */
@@ -66,6 +68,6 @@ export class PollPace {
   private busyMs(nowMs: number): number {
     const { intervalMs, busyIntervalMs = intervalMs } = this.options;
     const outageMs = nowMs - this.busySinceMs;
-    return Math.min(Math.max(busyIntervalMs, outageMs / QUESTIONS_PER_OUTAGE), intervalMs);
+    return Math.min(Math.max(busyIntervalMs, outageMs / QUESTIONS_PER_OUTAGE), intervalMs, BUSY_MAX_MS);
   }
 }

@@ -6,6 +6,7 @@ import {
   type Mode,
   type TimelineEvent,
 } from '@vivarium/timeline';
+import type { AddressSurvey, Polled, SessionSign } from './address-survey.ts';
 import type { Clock } from './clock.ts';
 import type { Answer, Ask, Where } from './four-letter-word.ts';
 import { monitorFigures } from './monitor-figures.ts';
@@ -43,6 +44,8 @@ export interface StatusPollerOptions {
    * false for embedded members, which emit this event themselves. Default: true.
    */
   readonly tellsFaults?: boolean;
+  /** Returns the survey that notices several servers at a member's address. By default, an address is one server. */
+  readonly surveyOf?: (member: PolledMember) => AddressSurvey;
 }
 
 /** If `mntr` is not whitelisted, retry after this many poll rounds: an operator may have allowed it meanwhile. */
@@ -80,6 +83,8 @@ interface Watched {
   readonly member: PolledMember;
   busy: boolean;
   mode: Mode | null;
+  /** Whether the address was last reported as shared by several servers. */
+  isShared: boolean;
   /** Outcome of the last `srvr`. */
   last: Answer['outcome'] | null;
   mntr: Answer | null;
@@ -186,14 +191,34 @@ export class StatusPoller {
     each.busy = true;
     try {
       if (isSpared && !isBusy && (await this.tookTurn(each))) return;
-      const askedAtMs = this.options.clock.nowMs();
-      const answer = await this.options.ask(each.member, 'srvr');
-      const answeredAtMs = this.options.clock.nowMs();
+      const survey = this.options.surveyOf?.(each.member);
+      const ask = (): Promise<Polled> => this.askStatus(each);
+      const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, this.sessionSign(each)) ?? ask());
       if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
-      if (this.pace.isRunning) this.take(each, answer, askedAtMs, answeredAtMs);
+      if (!this.pace.isRunning) return;
+      this.tellShared(each, survey?.isShared === true);
+      this.take(each, answer, askedAtMs, answeredAtMs);
     } finally {
       each.busy = false;
     }
+  }
+
+  private async askStatus({ member }: Watched): Promise<Polled> {
+    const { ask, clock } = this.options;
+    const askedAtMs = clock.nowMs();
+    const answer = await ask(member, 'srvr');
+    return { answer, askedAtMs, answeredAtMs: clock.nowMs() };
+  }
+
+  private sessionSign({ silence, heardAtMs }: Watched): SessionSign {
+    if (silence !== null) return 'broken';
+    return this.options.clock.nowMs() - heardAtMs < HEARD_MS ? 'held' : 'none';
+  }
+
+  private tellShared(each: Watched, isShared: boolean): void {
+    if (each.isShared === isShared) return;
+    Object.assign(each, { isShared, beside: {} });
+    this.emit(each.member.id, { type: 'addressShared', isShared });
   }
 
   /** Whether to send `mntr` right after a `srvr` that the member has answered. */
@@ -215,14 +240,16 @@ export class StatusPoller {
       next.answered(answer);
       return hasAnswered(answer);
     }
-    if ((each.turns / each.linesPerCommand) % TURNS_BETWEEN_MNTR !== 0) return false;
+    if (each.isShared || (each.turns / each.linesPerCommand) % TURNS_BETWEEN_MNTR !== 0) return false;
     const before = each.mntr;
     await this.monitor(each);
     return each.mntr !== before && hasAnswered(each.mntr);
   }
 
   private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
-    if (isMissed(answer) && each.silence === null && answeredAtMs - each.heardAtMs < HEARD_MS) return;
+    // A server that stops serving closes our session, so "not serving" beside a live session came from another server.
+    const isOfAnother = answer.outcome === 'not-serving' && this.options.surveyOf !== undefined;
+    if ((isMissed(answer) || isOfAnother) && this.sessionSign(each) === 'held') return;
     // A status change must have happened between the previous request and this answer.
     const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
     each.askedAtMs = askedAtMs;
@@ -279,9 +306,12 @@ export class StatusPoller {
       this.emit(id, { type: 'statusUnavailable', kind: 'not-zookeeper', cause, reason });
       return;
     }
-    const status = { ...parsed.value, ...this.besideNow(each), answerMs };
+    // A shared address stands for "a member that serves", whichever role the server that answered has.
+    const isAnyMember = each.isShared && (parsed.value.mode === 'leader' || parsed.value.mode === 'observer');
+    const mode = isAnyMember ? 'follower' : parsed.value.mode;
+    const status = { ...parsed.value, ...this.besideNow(each), mode, answerMs };
     each.linesPerCommand = parsed.value.version.startsWith('3.4.') ? LINES_OF_3_4 : 1;
-    this.changeMode(each, parsed.value.mode, seen);
+    this.changeMode(each, mode, seen);
     this.emit(id, { type: 'statusPolled', status }, seen);
   }
 
@@ -348,6 +378,7 @@ function watch(member: PolledMember): Watched {
     member,
     busy: false,
     mode: null,
+    isShared: false,
     last: null,
     mntr: null,
     beside: {},

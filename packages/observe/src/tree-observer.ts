@@ -137,7 +137,7 @@ export class TreeObserver {
 
   private follow(client: ZooKeeper, cause: 'connected' | 'new-session'): void {
     let sessions = 0;
-    const unsubscribe = client.subscribe((state) => {
+    client.subscribe((state) => {
       if (client !== this.client) return;
       this.options.onChange({ type: 'state', state });
       if (state.name === 'connected' || state.name === 'read-only') {
@@ -148,11 +148,7 @@ export class TreeObserver {
           this.options.onChange({ type: 'reset', cause: 'reconnected' });
         else if (this.stream === null) void this.watch(client, 'reconnected');
       } else if (state.name === 'disconnected') {
-        this.freshTimer ??= setTimeout(() => {
-          unsubscribe();
-          void client.close();
-          this.renew();
-        }, this.options.freshAfterMs ?? 60_000);
+        this.freshTimer ??= setTimeout(() => this.replaceSession(), this.options.freshAfterMs ?? 60_000);
       } else if (state.name === 'expired') {
         this.renew();
       } else if (state.name === 'auth-failed') {
@@ -167,6 +163,13 @@ export class TreeObserver {
   private forgetFreshTimer(): void {
     if (this.freshTimer !== null) clearTimeout(this.freshTimer);
     this.freshTimer = null;
+  }
+
+  /** Replaces the session by a new one. Call when the servers refuse it because it has seen a later zxid. */
+  replaceSession(): void {
+    const old = this.client;
+    this.renew();
+    void old.close();
   }
 
   private renew(): void {

@@ -5,6 +5,7 @@ import type {
   FailureKind,
   Mode,
   MonitorFigures,
+  ReplacedZxids,
   ThreadState,
   VoteFacts,
 } from './event.ts';
@@ -39,6 +40,11 @@ export interface MemberView {
   /** host:port of the member's client port, "" when not known. */
   readonly address: string;
   readonly listed: boolean;
+  /**
+   * True if several servers answer at the address. The mode `follower` then means only that one of them serves, and
+   * the figures of a single server are null.
+   */
+  readonly isShared?: boolean;
   readonly mode: Mode | null;
   readonly version: string | null;
   readonly zxid: number | null;
@@ -111,6 +117,8 @@ export interface EnsembleView {
   readonly canary: CanaryView | null;
   /** The latest time in which the observing process did not run, if there was one. */
   readonly suspension?: Suspension;
+  /** Set while the servers hold another tree than before and nobody has accepted it. `sinceMs` is by the wall clock. */
+  readonly otherTree?: ReplacedZxids & { readonly sinceMs: number };
   /** Recorded elections, oldest first, at most `FAILOVERS_KEPT`. The last one may still be running. */
   readonly failovers: readonly FailoverRecord[];
 }

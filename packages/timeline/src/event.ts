@@ -116,6 +116,12 @@ export type FaultEventBody =
   | { readonly type: 'writeAcknowledged'; readonly sentAtMs: number }
   | { readonly type: 'canaryChanged'; readonly enabled: boolean; readonly path: string };
 
+/** Last zxid of the tree that the servers held before, and of the one that they hold instead. */
+export interface ReplacedZxids {
+  readonly expected: number;
+  readonly found: number;
+}
+
 export type EventBody =
   | EnsembleEventBody
   | FaultEventBody
@@ -158,6 +164,10 @@ export type EventBody =
       readonly role?: 'voter' | 'observer';
     }
   | ({ readonly type: 'memberUnlisted' } & Caused)
+  /** Several servers answer at the member's address, as behind a load balancer, or only one does again. */
+  | { readonly type: 'addressShared'; readonly isShared: boolean }
+  /** The servers hold another tree than before, for example after a wipe. Null: that doubt is settled. */
+  | { readonly type: 'treeDoubted'; readonly zxids: ReplacedZxids | null }
   /**
    * The observing process did not run for `forMs` before this event. `hasSlept` is true if the monotonic clock stood
    * still meanwhile, as in a suspended machine.

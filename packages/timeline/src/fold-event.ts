@@ -54,6 +54,8 @@ function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
       const { forMs, hasSlept, wallMs, atMs } = event;
       return { ...view, suspension: { sinceMs: wallMs - forMs, untilAtMs: atMs, forMs, hasSlept } };
     }
+    case 'treeDoubted':
+      return doubted(view, event);
     case 'canaryChanged': {
       const { enabled, path } = event;
       return { ...view, canary: { enabled, path, lastAckMs: null, latencyMs: null } };
@@ -66,6 +68,17 @@ function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
     default:
       return foldMembers(view, event);
   }
+}
+
+function doubted(
+  view: EnsembleView,
+  { zxids, wallMs }: TimelineEvent & { type: 'treeDoubted' },
+): EnsembleView {
+  const { otherTree, ...rest } = view;
+  if (zxids === null) return otherTree === undefined ? view : rest;
+  // Epochs start again with the other tree.
+  const epoch = view.epoch === null ? null : Math.min(view.epoch, epochOf(zxids.found));
+  return { ...rest, epoch, otherTree: { ...zxids, sinceMs: wallMs } };
 }
 
 function foldMembers(view: EnsembleView, event: TimelineEvent): EnsembleView {
@@ -144,7 +157,10 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
         address: event.address,
         listed: true,
         role: event.role ?? member.role,
+        ...(member.isShared === true && member.address !== event.address ? { isShared: false } : {}),
       };
+    case 'addressShared':
+      return { ...member, isShared: event.isShared, ...NO_FIGURES };
     case 'statusPolled':
       return polled(member, event);
     case 'statusUnavailable': {
@@ -187,6 +203,8 @@ function foldMember(member: MemberView, event: TimelineEvent): MemberView {
     case 'sessionClosed':
       return counted(member, 'sessions', -1);
     case 'committed':
+      // The zxids of polled members are read together. A newer one from the tap would make the others seem to lag.
+      if (event.means === 'observer-tap' && member.version !== null) return member;
       return member.zxid !== null && member.zxid >= event.zxid ? member : { ...member, zxid: event.zxid };
     default:
       return foldPart(member, event);
@@ -201,9 +219,25 @@ function withSourceState(member: MemberView, event: TimelineEvent & { type: 'mea
   return isBlind ? { ...next, phase: null, vote: null, stance: null } : next;
 }
 
+/** The figures that belong to one server, and so are unknown at an address that several servers share. */
+const NO_FIGURES = {
+  latencyMs: null,
+  connections: null,
+  outstanding: null,
+  received: null,
+  sent: null,
+  sessions: null,
+  uptimeMs: null,
+  answerMs: null,
+  figures: null,
+} as const;
+
 function polled(member: MemberView, event: TimelineEvent & { type: 'statusPolled' }): MemberView {
   if (isStopped(member)) return member;
-  const status = fromStatus(event.status, member.sessions);
+  const status = {
+    ...fromStatus(event.status, member.sessions),
+    ...(member.isShared === true ? NO_FIGURES : {}),
+  };
   const isOwn = member.thread !== null && member.mode !== null;
   // If a probe of the election port has just shown that the member is electing, ignore the older, polled mode.
   const isLooking = !isOwn && member.phase === 'election';

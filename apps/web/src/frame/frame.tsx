@@ -26,6 +26,10 @@ const ProblemNote = lazy(async () => ({
   default: (await fetched(() => import('../shared/connection/problem-note.tsx'))).ProblemNote,
 }));
 
+const SharedNote = lazy(async () => ({
+  default: (await fetched(() => import('../shared/connection/shared-note.tsx'))).SharedNote,
+}));
+
 const FileProblems = lazy(async () => ({
   default: (await fetched(() => import('./file-problems/file-problems.tsx'))).FileProblems,
 }));
@@ -46,6 +50,7 @@ export function Frame() {
   const isLost = useStore(live, isQuorumLost);
   const isDark = useStore(live, isLeaderless);
   const hasProblem = useStore(live, isUnreached);
+  const isShared = useStore(live, (now) => now.ensemble?.members.some((each) => each.isShared) === true);
   const hasFileProblems = useStore(live, (now) => now.fileProblems.length > 0);
   const isMissing = useStore(live, ({ link }) => link.state === 'refused' && link.fault.code === 'NOT_FOUND');
   const standing = useStandingSigns();
@@ -75,6 +80,11 @@ export function Frame() {
         {hasProblem ? (
           <Suspense fallback={null}>
             <ProblemNote />
+          </Suspense>
+        ) : null}
+        {isShared ? (
+          <Suspense fallback={null}>
+            <SharedNote />
           </Suspense>
         ) : null}
         {hasFileProblems ? (

@@ -23,6 +23,8 @@ export class MemberNotices {
   #wasLed: boolean;
   /** The latest suspension that was reported. */
   #suspension: Suspension | undefined;
+  /** Since when the servers have held the other tree that was last reported. */
+  #otherTreeMs: number | undefined;
   readonly #outages = new Outages();
   readonly #unfollow: () => void;
 
@@ -31,6 +33,7 @@ export class MemberNotices {
     this.#wasLed = viewModel.standing().verdict.kind === 'led';
     this.#unfollow = hub.follow((changes) => {
       this.#suspended(viewModel.current.suspension);
+      if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
       for (const change of changes ?? []) this.#apply(change, hub.nowMs);
     });
   }
@@ -63,6 +66,13 @@ export class MemberNotices {
     this.#suspension = suspension;
     const { sinceMs, forMs, hasSlept } = suspension;
     this.#notify({ what: 'suspended', forMs, hasSlept }, sinceMs + forMs);
+  }
+
+  #treeLost({ otherTree }: StandingView): void {
+    this.#otherTreeMs = otherTree?.sinceMs;
+    if (otherTree === undefined) return;
+    const { sinceMs, ...zxids } = otherTree;
+    this.#notify({ what: 'treeLost', ...zxids }, sinceMs);
   }
 
   #quorum(verdict: StandingView['verdict']['kind'], nowMs: number): void {

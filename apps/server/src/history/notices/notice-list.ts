@@ -41,6 +41,7 @@ function keyOf(facts: NoticeFacts): string {
       return `elected ${facts.epoch ?? ''} ${facts.name}`;
     case 'quorumLost':
     case 'suspended':
+    case 'treeLost':
       return facts.what;
     case 'memberDown':
     case 'memberBack':

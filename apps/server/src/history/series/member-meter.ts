@@ -59,7 +59,7 @@ export class MemberMeter {
       sessions: member.sessions,
       writesPerSecond: this.#writes(member.zxid, nowMs),
       followersInSync: mode === 'leader' ? figures?.followersInSync : null,
-      leads: mode === 'leader' ? 1 : 0,
+      leads: member.isShared === true ? null : Number(mode === 'leader'),
       uptimeMs: member.uptimeMs,
       ...this.#rates,
       ...this.#times,

@@ -32,8 +32,8 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
     gauge('up', 'Whether the member answers.', ({ state }) =>
       state === 'unknown' ? null : Number(state === 'up'),
     ),
-    gauge('leader', 'Whether the member is the leader.', ({ state, mode }) =>
-      mode === null || state !== 'up' ? null : Number(mode === 'leader'),
+    gauge('leader', 'Whether the member is the leader.', ({ state, mode, isShared }) =>
+      mode === null || state !== 'up' || isShared ? null : Number(mode === 'leader'),
     ),
     gauge('epoch', 'The epoch that the member is in.', ({ state, epoch }) => (state === 'up' ? epoch : null)),
     gauge(

@@ -31,6 +31,7 @@ export class MemberNews {
       return;
     }
     if (!before.isUp) this.#hub.addEvent('memberUp', { member: name });
+    if (member.isShared === true && mode !== 'looking') return;
     const now = mode === null ? {} : { mode };
     this.#hub.addEvent('modeChanged', { member: name, detail: `Mode: ${mode ?? 'unknown'}`, ...now });
   }

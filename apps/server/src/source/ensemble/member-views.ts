@@ -47,6 +47,7 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     thread: member.thread,
     pausedUntilMs: member.pausedUntilMs,
     isolated: isIsolated(member, view),
+    ...(member.isShared === true ? { isShared: true } : {}),
   };
 }
 
@@ -75,7 +76,7 @@ function isIsolated(member: MemberView, { members, cuts }: EnsembleView): boolea
  * by comparing the members' configurations.
  */
 export function standingForPage(view: EnsembleView, derived: readonly ReasonView[] = []): StandingView {
-  const { verdict, canary, gap } = view;
+  const { verdict, canary, gap, otherTree } = view;
   return {
     verdict: verdictForPage(verdict),
     reasons: reasonsOf(view, derived),
@@ -83,6 +84,15 @@ export function standingForPage(view: EnsembleView, derived: readonly ReasonView
     leader: verdict.kind === 'led' ? verdict.leader : null,
     cuts: view.cuts.map(({ a, b }): CutLink => ({ a, b })),
     gapSinceMs: gap?.sinceMs ?? null,
+    ...(otherTree === undefined
+      ? {}
+      : {
+          otherTree: {
+            sinceMs: otherTree.sinceMs,
+            expectedZxid: hex64(otherTree.expected),
+            foundZxid: hex64(otherTree.found),
+          },
+        }),
     canary:
       canary === null
         ? null

@@ -31,7 +31,9 @@ export function observeMembers(
     // Events of embedded members arrive slightly late, so send the poll's events through the same stream. Otherwise a
     // failed poll could arrive before the kill event that explains it, and the failover would get the wrong cause.
     ...(ensemble === undefined ? {} : { onPolled: (event) => ensemble.publish(event) }),
-    ...(busyPollMs === undefined ? {} : { busyIntervalMs: busyPollMs, openLink: linkOpener(clients) }),
+    ...(busyPollMs === undefined
+      ? {}
+      : { busyIntervalMs: busyPollMs, openLink: linkOpener(clients), findsSharedAddresses: true }),
   });
 }
 

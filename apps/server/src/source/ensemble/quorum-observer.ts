@@ -174,6 +174,12 @@ export class QuorumObserver {
       : { replica: this.#replica.reader, inSyncAtMs };
   }
 
+  /** Stops serving the local copy of the tree until the tap streams again. Call when the servers have lost that tree. */
+  distrustReplica(): void {
+    this.#lostAtMs = Number.NEGATIVE_INFINITY;
+    this.#inSyncAtMs = null;
+  }
+
   get reader(): ReplicaReader | null {
     return this.#replica?.reader ?? null;
   }

@@ -162,6 +162,7 @@ function isSameStanding(before: EnsembleView, now: EnsembleView): boolean {
     before.cuts === now.cuts &&
     isSameFaults(before, now) &&
     before.gap === now.gap &&
+    before.otherTree === now.otherTree &&
     before.canary === now.canary
   );
 }

@@ -13,6 +13,7 @@ import { connectedBy, DataSourceNews } from './data-source-news.ts';
 import { feedFrom } from './embedded-feed.ts';
 import { FailoverLog } from './failover-log.ts';
 import { fillTxnBuckets } from './fill-txn-buckets.ts';
+import { LostTreeWatch } from './lost-tree-watch.ts';
 import { MemberNews } from './member-news.ts';
 import { observeMembers } from './observe-members.ts';
 import { isFailingOver, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
@@ -118,11 +119,15 @@ export async function watchEnsemble(
   );
   const endFeed =
     ensemble === undefined ? null : feedFrom(ensemble, hub, wallMs, (event) => observer.accept(event));
+  const lostTree = new LostTreeWatch(observer, watched.check ?? null, () => {
+    quorumObserver.distrustReplica();
+    tree.replaceSession();
+  });
   const tree = watchTree(clients, viewModel, hub, wallMs, {
     replica: () => quorumObserver.replica(),
     lastKnown: () => quorumObserver.lastKnown(),
     hides,
-    onState: (state, client) => watched.check?.update(state, client),
+    onState: (state, client) => lostTree.update(state, client),
     onIdentities: (ids) => {
       identities = ids;
     },

@@ -22,6 +22,8 @@ export interface WatchedTree {
   readonly ensembleTree: TreeReader;
   readonly reader: ZnodeReader;
   readonly client: () => ZooKeeper;
+  /** Replaces the session by a new one. */
+  replaceSession(): void;
   stop(): Promise<void>;
 }
 
@@ -86,6 +88,7 @@ export function watchTree(
     ensembleTree,
     reader,
     client,
+    replaceSession: () => tree.replaceSession(),
     async stop() {
       problems.close();
       await tree.stop();

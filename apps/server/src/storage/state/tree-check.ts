@@ -1,6 +1,6 @@
 import { type ClientState, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
-import { ErrorCode, type Stat } from '@vivarium/jute';
+import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
 
@@ -16,6 +16,14 @@ export interface TreeCheckOptions {
   readonly known: TreeFacts | null;
   /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
   readonly store: (sight: TreeSight) => Promise<void>;
+}
+
+/** The part of the dashboard that polls the servers. */
+export interface TreeWitness {
+  /** Resolves with true if the servers are separate standalone servers, each of which has a tree of its own. */
+  hasSeveralTrees(): Promise<boolean>;
+  /** Called when a mismatch appears or is resolved. */
+  onDoubt(doubt: TreeDoubt | null): void;
 }
 
 interface Doubt {
@@ -35,6 +43,11 @@ export class TreeCheck {
   #top: Stat | null = null;
   /** Id of the session that last confirmed that the servers hold the expected znode tree; null if none has. */
   #session: string | null = null;
+  /** Id of the session that connected last. */
+  #latest: string | null = null;
+  /** Newest zxid that a session saw of the expected tree. The fingerprint's zxid may be much older. */
+  #reached = 0;
+  #witness: TreeWitness | null = null;
   #isConnected = false;
   #checking: Promise<void> | null = null;
   #doubt: Doubt | null = null;
@@ -57,16 +70,21 @@ export class TreeCheck {
     this.#onChange = listener;
   }
 
+  set witness(witness: TreeWitness) {
+    this.#witness = witness;
+  }
+
   /** Handles a connection state change of the dashboard's own session. */
   update(state: ClientState, client: ZooKeeper): void {
     clearInterval(this.#refreshing);
     clearTimeout(this.#retrying);
+    if (this.#isConnected && this.#session !== null) this.#reached = client.lastZxid;
     this.#isConnected = state.name === 'connected' || state.name === 'read-only';
     if (state.name !== 'connected' && state.name !== 'read-only') return;
     const { sessionId } = state;
+    this.#latest = sessionId;
     if (sessionId !== this.#session && sessionId !== this.#doubt?.session) {
       this.#session = null;
-      this.#settle(null);
       this.#startCheck(client, sessionId);
     }
     this.#refreshing = setInterval(() => void this.#refresh(client, sessionId), REFRESH_MS);
@@ -95,7 +113,9 @@ export class TreeCheck {
    */
   async accept(): Promise<void> {
     const { sight, session } = this.#doubted();
-    this.#session = session;
+    // A newer session still needs its own check.
+    this.#session = session === this.#latest ? session : null;
+    this.#reached = 0;
     await this.#learn(sight);
     this.#settle(null);
   }
@@ -125,13 +145,15 @@ export class TreeCheck {
   async #check(client: ZooKeeper, session: string): Promise<void> {
     try {
       const sight = await readTreeFacts(client, this.#options.root);
+      const view = this.#misfitOf(sight);
+      const isExpected = view === null || (await this.#witness?.hasSeveralTrees()) === true;
       if (!isCurrent(client, session)) return;
-      const view = this.#known === null ? null : misfitOf(this.#known, sight);
-      if (view !== null) {
+      if (!isExpected) {
         this.#settle({ view, sight, session });
         return;
       }
       this.#session = session;
+      this.#settle(null);
       await this.#learn(sight);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
@@ -140,6 +162,14 @@ export class TreeCheck {
       this.#retrying = setTimeout(() => this.#startCheck(client, session), RETRY_MS);
       this.#retrying.unref();
     }
+  }
+
+  #misfitOf(sight: TreeSight): TreeDoubt | null {
+    const misfit = this.#known === null ? null : misfitOf(this.#known, sight);
+    const zxid = hex64(Math.max(this.#reached, Number(this.#known?.zxid ?? 0)));
+    if (misfit !== null) return { ...misfit, expected: { ...misfit.expected, zxid } };
+    const hasFallen = sight.isSynced && Number(sight.zxid) < this.#reached;
+    return hasFallen ? { expected: { zxid, node: null }, found: { zxid: sight.zxid, node: null } } : null;
   }
 
   /**
@@ -168,7 +198,9 @@ export class TreeCheck {
 
   #settle(doubt: Doubt | null): void {
     if (this.#doubt === doubt) return;
+    const isNews = this.#doubt === null || doubt === null;
     this.#doubt = doubt;
+    if (isNews) this.#witness?.onDoubt(this.doubt);
     this.#onChange();
   }
 }

@@ -89,6 +89,44 @@ async function takeOver(): Promise<void> {
   });
 }
 
+describe('a wiped server', () => {
+  it('is noticed although it refuses the session, also if the fingerprint has no znode that is gone', async () => {
+    await inTree((client) => client.delete('/app'));
+    await dashboard.close();
+    await open({ dataDir: join(folder, 'fresh') });
+    await writeAgain('/new');
+    for (let at = 0; at < 20; at += 1) await create(`/new/${at}`);
+    const port = server.clientPort ?? 0;
+    await server.stop();
+    server = await start('empty', port);
+    const { doubt } = await until(guard, (view) => view.doubt !== undefined);
+    expect(Number(doubt?.expected.zxid)).toBeGreaterThan(20);
+    expect(Number(doubt?.found.zxid)).toBeLessThan(20);
+    expect((await asker.get('/api/tree/node?path=/new')).json<Fault>().code).toBe('NONODE');
+  });
+});
+
+describe('several standalone servers', () => {
+  it('are not taken for another ensemble when the session lands on another one', async () => {
+    const second = await start('second', 0);
+    await dashboard.close();
+    const port = server.clientPort ?? 0;
+    const both = { dataDir: join(folder, 'both'), connect: `${member},127.0.0.1:${second.clientPort}` };
+    await second.stop();
+    await open(both);
+    await writeAgain('/first');
+    const again = await start('second', second.clientPort ?? 0);
+    await server.stop();
+    try {
+      await writeAgain('/second');
+      expect((await guard()).doubt).toBeUndefined();
+    } finally {
+      await again.stop();
+      server = await start('ours', port);
+    }
+  });
+});
+
 describe('another ensemble at the known address', () => {
   it('receives no writes, and the page shows the expected and the found tree', async () => {
     await takeOver();

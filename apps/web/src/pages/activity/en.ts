@@ -85,6 +85,7 @@ export const en = {
   'event.epoch': ({ epoch }) => `epoch ${epoch}`,
   'event.gap': ({ took }) => `writes stopped for ${took}`,
   'event.quorumLost': 'Quorum lost',
+  'event.treeLost': 'The tree was lost or replaced',
   'event.memberDown': '\0 stopped answering',
   'event.memberBack': '\0 is reachable again',
   'event.backAfter': ({ took }) => `reachable again after ${took}`,

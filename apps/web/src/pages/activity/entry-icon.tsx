@@ -47,6 +47,7 @@ function signOf(entry: Single): [LucideIcon, string | undefined] {
     case 'memberBack':
       return [Plug, css.good];
     case 'quorumLost':
+    case 'treeLost':
       return [CircleAlert, css.bad];
     case 'written':
       return [job === null ? (OPS[facts.op] ?? Pencil) : ListChecks, undefined];

@@ -143,6 +143,10 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
       return { text, name: '', look: 'plain', detail, doer: at('vivarium'), from: '' };
     }
+    case 'treeLost': {
+      const detail = `zxid ${facts.expectedZxid} → ${facts.foundZxid}`;
+      return { text: at('event.treeLost'), name: '', look: 'plain', detail, doer: at('ensemble'), from: '' };
+    }
     case 'written': {
       const text = actionSentence(facts, actions, job !== null);
       const detail = writes === null ? '' : at('event.writes', { n: writes });

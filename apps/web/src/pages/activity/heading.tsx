@@ -81,5 +81,11 @@ function rankOf(entry: ActivityEntry): number | null {
   }
   if (entry.kind !== 'event') return null;
   const { what } = entry.facts;
-  return what === 'quorumLost' ? 0 : what === 'elected' ? 2 : what === 'memberDown' ? 3 : 4;
+  return what === 'quorumLost' || what === 'treeLost'
+    ? 0
+    : what === 'elected'
+      ? 2
+      : what === 'memberDown'
+        ? 3
+        : 4;
 }

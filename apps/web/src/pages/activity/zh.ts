@@ -84,6 +84,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.epoch': ({ epoch }) => `epoch ${epoch}`,
   'event.gap': ({ took }) => `写入中断 ${took}`,
   'event.quorumLost': '失去多数派',
+  'event.treeLost': '节点树已丢失或被替换',
   'event.memberDown': '\0 停止应答',
   'event.memberBack': '\0 恢复应答',
   'event.backAfter': ({ took }) => `已恢复，历时 ${took}`,

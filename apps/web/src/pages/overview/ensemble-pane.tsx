@@ -83,7 +83,11 @@ function Row({ member, kind, ensemble }: RowProps) {
           <span className="mono">{member.name}</span>
         </Link>
       </th>
-      <td className={css.role}>{isSilent(member) ? ct('members.silent') : t(`glyph.${kind}`)}</td>
+      <td className={css.role}>
+        {isSilent(member)
+          ? ct('members.silent')
+          : t(member.isShared && kind === 'follower' ? 'member.shared' : `glyph.${kind}`)}
+      </td>
       <td className="mono">{lag()}</td>
     </tr>
   );

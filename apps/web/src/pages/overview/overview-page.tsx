@@ -58,7 +58,9 @@ function LiveOverview() {
   const troubles = useTroubles(items);
   const ct = useOverviewTexts();
   const kind = ensemble?.standing.verdict.kind;
-  const isServing = kind === 'led' || kind === 'standalone';
+  // Without a session on the expected tree, the page cannot say that all is well.
+  const isOurs = ensemble?.client.state === 'connected' && ensemble.standing.otherTree === undefined;
+  const isServing = (kind === 'led' || kind === 'standalone') && (isOurs || items.length > 0);
   const { search, go } = useOverviewPlace();
   return (
     <>

@@ -196,6 +196,7 @@ export const en = {
   'members.copied': 'Status of all members copied',
   'member.notRunning': 'not running',
   'member.noAnswer': 'no answer',
+  'member.shared': 'several servers',
   'member.notServing': 'not serving',
   'member.behind': ({ n }) => `lag ${n} ${Number(n) === 1 ? 'txn' : 'txns'}`,
   'member.inStep': 'in sync',

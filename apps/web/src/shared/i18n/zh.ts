@@ -188,6 +188,7 @@ export const zh = {
   'members.copied': '所有成员的状态已复制',
   'member.notRunning': '未运行',
   'member.noAnswer': '无应答',
+  'member.shared': '多台服务器',
   'member.notServing': '未提供服务',
   'member.behind': ({ n }) => `落后 ${n} 个事务`,
   'member.inStep': '已同步',

@@ -41,12 +41,13 @@ export function modeLine(member: MemberView, t: Translate): string {
   if (member.state === 'unknown') return t('member.noMode');
   if (isSilent(member)) return t('member.noAnswer');
   if (member.mode === null || member.mode === 'looking') return t('member.notServing');
-  return `Mode: ${member.mode}`;
+  return member.isShared ? t('member.shared') : `Mode: ${member.mode}`;
 }
 
 /** Returns the member's role in one or two words, for the ring diagram. */
 export function roleWord(member: MemberView, standing: StandingView, t: Translate): string {
   const kind = glyphOf(member, standing);
+  if (kind === 'follower' && member.isShared) return t('member.shared');
   if (kind !== 'looking') return t(`glyph.${kind}`);
   return member.vote === null ? t('glyph.looking') : t('ring.lookingRound', { round: member.vote.round });
 }

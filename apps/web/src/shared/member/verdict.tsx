@@ -105,6 +105,8 @@ function Counts({ ensemble }: { readonly ensemble: EnsembleView | null }) {
     const s = Math.max(0, Math.round((nowMs + skewMs - last) / 1_000));
     return <span className="caption">{t('verdict.down.since', { s })}</span>;
   }
+  // Behind a shared address, nobody knows the number of connections.
+  if (ensemble.members.some(({ isShared }) => isShared)) return null;
   const nodes = ensemble.members.reduce((most, { nodeCount }) => Math.max(most, nodeCount ?? 0), 0);
   const connections = ensemble.members.reduce((sum, each) => sum + (each.connections ?? 0), 0);
   return <span className="caption">{t('verdict.counts', { nodes, connections })}</span>;

@@ -13,6 +13,7 @@ export const en = {
   'elected.epoch': ({ epoch }) => `epoch ${epoch}`,
   'elected.gap': ({ took }) => `no writes for ${took}`,
   quorumLost: 'Quorum lost',
+  treeLost: 'The tree was lost or replaced',
   memberDown: ({ name }) => `${name} stopped answering`,
   memberBack: ({ name }) => `${name} is answering again`,
   'memberBack.away': ({ took }) => `did not answer for ${took}`,

@@ -27,6 +27,7 @@ import { useNotices } from './use-notices.ts';
 
 const ICONS: Readonly<Record<Exclude<NoticeFacts['what'], 'elected'>, LucideIcon>> = {
   quorumLost: TriangleAlert,
+  treeLost: TriangleAlert,
   suspended: Moon,
   memberDown: Unplug,
   memberBack: Plug,

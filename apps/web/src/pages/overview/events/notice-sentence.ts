@@ -27,6 +27,8 @@ export function noticeSentence(
     }
     case 'quorumLost':
       return [et('quorumLost'), ''];
+    case 'treeLost':
+      return [et('treeLost'), `zxid ${facts.expectedZxid} → ${facts.foundZxid}`];
     case 'suspended':
       return [
         t('cause.suspended', { took: formatTook(facts.forMs, t) }),

@@ -13,6 +13,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'elected.epoch': ({ epoch }) => `epoch ${epoch}`,
   'elected.gap': ({ took }) => `写入中断 ${took}`,
   quorumLost: '失去多数派',
+  treeLost: '节点树已丢失或被替换',
   memberDown: ({ name }) => `${name} 停止应答`,
   memberBack: ({ name }) => `${name} 恢复应答`,
   'memberBack.away': ({ took }) => `无应答持续了 ${took}`,

@@ -1,0 +1,27 @@
+import { useTranslate } from '../i18n/language.ts';
+import { createTexts } from '../i18n/texts.ts';
+import { useStore } from '../store.ts';
+import { live } from '../stores/live.ts';
+import css from '../ui/banner.module.css';
+import { en } from './shared-en.ts';
+
+const useSharedTexts = createTexts(en, async () => (await import('./shared-zh.ts')).zh);
+
+/** Note on every page while several servers answer at one address. It says what is unknown then, and what to do. */
+export function SharedNote() {
+  const st = useSharedTexts();
+  const between = useTranslate()('between.items');
+  const names = useStore(live, ({ ensemble }) =>
+    (ensemble?.members ?? []).flatMap(({ name, isShared }) => (isShared ? [name] : [])).join(between),
+  );
+  const isStandalone = useStore(live, ({ ensemble }) =>
+    ensemble?.members.some(({ isShared, mode }) => isShared && mode === 'standalone'),
+  );
+  return (
+    <div role="status" className={css.note} data-testid="shared-address">
+      <strong>{st('title', { names })}</strong>
+      <span>{st(isStandalone ? 'standalone' : 'effect')}</span>
+      <span>{st('fix')}</span>
+    </div>
+  );
+}
