@@ -52,6 +52,7 @@ export {
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
 export { History, type HistoryEntry } from './history.ts';
 export { isCut, isVoter, largestGroup, neededOf, supportersOf } from './reach.ts';
+export { zhReasons } from './reason/chinese-reasons.ts';
 export {
   because,
   type Caused,

@@ -47,7 +47,7 @@ export async function speak(language: Language, remember: boolean): Promise<void
     const [{ zh }, { zhFaultText }, { zhReasons }] = await Promise.all([
       import('./zh.ts'),
       import('./zh-faults.ts'),
-      import('./zh-reasons.ts'),
+      import('./zh-timeline.ts'),
       ...[...areas].map((load) => load()),
     ]);
     speech.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });

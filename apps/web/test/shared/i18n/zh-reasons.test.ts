@@ -1,7 +1,7 @@
 import { type Reason, textOf } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { RELEASED_TEXTS } from '../../../../../packages/timeline/test/reason/released-texts.ts';
-import { zhReasons } from '../../../src/shared/i18n/zh-reasons.ts';
+import { zhReasons } from '../../../src/shared/i18n/zh-timeline.ts';
 
 const reasons = Object.entries(RELEASED_TEXTS).flatMap(([code, texts]) =>
   texts.map(([facts]) => ({ code, ...facts }) as Reason),

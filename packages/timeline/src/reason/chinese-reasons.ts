@@ -1,4 +1,5 @@
-import { type ReasonTexts, type StorageAction, textOf } from '@vivarium/timeline';
+import { textOf } from './english-reasons.ts';
+import type { ReasonTexts, StorageAction } from './reason.ts';
 
 const ACTIONS: Readonly<Record<StorageAction, string>> = {
   makeDirectory: '创建目录',
