@@ -1,5 +1,6 @@
 import { ZooKeeper } from '@vivarium/client';
 import { SlowNetwork, startServer } from '../harness/index.ts';
+import { openPage } from './menu.ts';
 import { expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
 /** Number of children of the node whose deletion is cancelled. */
@@ -83,7 +84,7 @@ test('a cancelled delete reports the remaining nodes, also after a reload', asyn
     expect(left).toBeGreaterThan(0);
     expect(left).toBeLessThan(NODES);
     await dialog.getByRole('button', { name: 'Close' }).click();
-    await page.getByRole('link', { name: /Jobs/ }).click();
+    await openPage(page, 'Jobs');
     await page.getByRole('link', { name: 'Delete /long and all below it' }).click();
     await expect(page.getByTestId('job')).toHaveAttribute('data-state', 'cancelled');
     await page.reload();

@@ -1,5 +1,6 @@
 import type { Page, Route } from '@playwright/test';
 import { mayRepeat } from './may-repeat.ts';
+import { openPage } from './menu.ts';
 import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
 mayRepeat('races typing against the loading of code');
@@ -36,7 +37,7 @@ test('a page whose code was removed by an upgrade reloads at the requested addre
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
   await serveNewer(page, /\/assets\/watches-page-.*\.js$/);
   const loaded = page.waitForEvent('load');
-  await page.getByRole('link', { name: /^Watches/ }).click();
+  await openPage(page, 'Watches');
   await loaded;
   await expect(page).toHaveURL(/\/c\/local\/watches/);
   await expect(page.getByRole('heading', { name: 'Watches' }).first()).toBeVisible();

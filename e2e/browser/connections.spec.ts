@@ -1,5 +1,6 @@
 import { startEnsemble } from '../harness/index.ts';
 import { mayRepeat } from './may-repeat.ts';
+import { openPage } from './menu.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
 mayRepeat('waits for probe and tap to connect');
@@ -63,11 +64,11 @@ test('an ensemble that runs elsewhere shows its data sources, and hides what the
 
     await page.getByTitle('Failover (G F)').click();
     await expect(chip('status-poll')).toBeVisible();
-    await page.getByRole('link', { name: /^Sessions/ }).click();
+    await openPage(page, 'Sessions');
     await expect(page.getByTestId('blind')).toContainText('4lw.commands.whitelist=srvr, cons, dump');
-    await page.getByRole('link', { name: /^Watches/ }).click();
+    await openPage(page, 'Watches');
     await expect(page.getByText('No member reports its number of watches.')).toBeVisible();
-    await page.getByRole('link', { name: /^Connections/ }).click();
+    await openPage(page, 'Settings');
     await expect(page.getByTestId('data-source-election-probe')).toContainText('with --probe');
     await expect(page.getByTestId('safe-mode')).toHaveText('Confirm first');
   } finally {

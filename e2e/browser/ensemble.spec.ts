@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { FailoverView } from '@vivarium/contract';
 import { mayRepeat } from './may-repeat.ts';
+import { openPage } from './menu.ts';
 import { amber, confirm, expect, pressAtOnce, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 mayRepeat('elections take a random time');
@@ -137,7 +138,7 @@ test('isolating members loses the quorum, and reconnecting them restores it', as
   await expect(create).toBeDisabled();
   await expect(create).toHaveAttribute('title', /Writing is off/);
 
-  await page.getByRole('link', { name: /^Ensemble/ }).click();
+  await openPage(page, 'Ensemble');
   await act('zk-1', 'Rejoin');
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led', patience);
   await expect(page.getByTestId('gap-note')).toBeVisible();

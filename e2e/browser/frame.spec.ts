@@ -1,4 +1,4 @@
-import { confirm, expect, found, test } from './vivarium.ts';
+import { confirm, expect, found, test, treeUrl } from './vivarium.ts';
 
 const RAIL = { name: 'Pages' } as const;
 
@@ -10,7 +10,8 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   const rail = page.getByRole('navigation', RAIL);
   const width = async () => (await rail.boundingBox())?.width;
   await expect.poll(width).toBe(196);
-  await expect(rail.getByRole('group', { name: 'Recipes' }).getByRole('link')).toHaveCount(6);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect.poll(() => rail.evaluate((menu) => menu.scrollHeight - menu.clientHeight)).toBe(0);
   await page.getByRole('button', { name: 'Collapse the sidebar' }).click();
   await expect.poll(width).toBe(52);
   await page.reload();
@@ -23,7 +24,21 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   await expect.poll(width).toBe(196);
 });
 
-test('a phone has four tabs, all other pages and settings behind More, and at least 80 % for the page', async ({
+test('a tab marks its menu entry, and keeps its selection while another tab is open', async ({
+  page,
+  vivarium,
+}) => {
+  await vivarium.open(page, treeUrl('/zookeeper/quota'));
+  const tabs = page.getByRole('navigation', { name: 'Tabs of Tree' });
+  const current = page.getByRole('navigation').locator('[aria-current=page]');
+  for (const name of ['Search', 'Largest', 'Search', 'Browse']) {
+    await tabs.getByRole('link', { name }).click();
+    await expect(current).toHaveText(['Tree', name]);
+  }
+  await expect(page.getByTestId('node-path')).toHaveText('/zookeeper/quota');
+});
+
+test('a phone has the main entries in a bar, all other pages and settings behind More, and at least 80 % for the page', async ({
   browser,
   vivarium,
 }) => {
@@ -33,17 +48,18 @@ test('a phone has four tabs, all other pages and settings behind More, and at le
   });
   const page = await context.newPage();
   await vivarium.open(page, '/c/local');
-  const tabs = page.getByRole('navigation', { name: '页面' });
-  await expect(tabs.getByRole('link')).toHaveText(['概览', '节点树', '活动', '集群']);
+  const tabs = page.getByRole('navigation', { name: '页面', exact: true });
+  await expect(tabs.getByRole('link')).toHaveText(['概览', '节点树', '集群']);
   const height = async () => (await page.getByRole('main').boundingBox())?.height;
   await expect.poll(height).toBeGreaterThan(0.8 * 844);
   const more = tabs.getByRole('button', { name: '更多' });
   await more.click();
   const pages = page.getByRole('dialog', { name: '页面' });
-  await expect(pages.getByRole('link')).toHaveCount(23);
-  await pages.getByRole('link', { name: 'Kafka' }).click();
-  await expect(page).toHaveURL(/\/c\/local\/kafka/);
+  await expect(pages.getByRole('link')).toHaveCount(10);
+  await pages.getByRole('link', { name: '应用场景' }).click();
   await expect(pages).toHaveCount(0);
+  await page.getByRole('link', { name: 'Kafka', exact: true }).click();
+  await expect(page).toHaveURL(/\/c\/local\/kafka/);
   await more.click();
   await pages.getByRole('button', { name: 'English' }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
@@ -62,11 +78,12 @@ test('a phone has four tabs, all other pages and settings behind More, and at le
     await pageList.getByRole('link', { name }).click();
     await expect(pageList).toHaveCount(0);
   };
-  await choose('Kafka');
-  await choose('Jobs');
-  await expect(page).toHaveURL(/\/jobs$/);
+  await choose('Metrics');
+  await choose('Metrics');
+  await choose('Failover');
+  await expect(page).toHaveURL(/\/failover$/);
   await page.goBack();
-  await expect(page).toHaveURL(/\/c\/local\/kafka/);
+  await expect(page).toHaveURL(/\/c\/local\/metrics/);
   await expect(pageList).toHaveCount(0);
 
   await choose('Access');
@@ -139,7 +156,7 @@ test('a page in Chinese stays visible until the next one is ready', async ({ bro
   await vivarium.open(page, '/c/local');
   const heading = page.getByRole('main').getByRole('heading', { level: 1 });
   await expect(heading).toBeVisible();
-  const links = page.getByRole('navigation', { name: '页面' }).getByRole('link');
+  const links = page.getByRole('navigation', { name: '页面', exact: true }).getByRole('link');
   for (let at = 0; at < (await links.count()); at += 1) {
     const link = links.nth(at);
     await link.click();

@@ -154,11 +154,15 @@ async function checkEverywhere(page: Page, check: Check): Promise<string[]> {
     expect.poll(() => page.evaluate(() => localStorage.getItem('vivarium.motion'))).toBe('paused'),
   );
   const menu = page.getByRole('navigation', { name: 'Pages' });
-  for (const { keys, does } of rows.filter((each) => each.keys.startsWith('G '))) {
+  const shortcuts = rows.filter((each) => each.keys.startsWith('G '));
+  // Sorted, the shell comes last. It takes the focus when it has loaded, and would get the next shortcut.
+  for (const { keys, does } of shortcuts.toSorted((a, b) => a.keys.localeCompare(b.keys))) {
     // Move the focus out of any text field of the previous page.
     await menu.getByRole('link').first().focus();
+    // A page is marked in the menu or in its tabs; Jobs is in neither.
+    const marked = page.getByTitle(`${does} (${keys})`).and(page.locator('[aria-current=page]'));
     await check(pressName(keys), () =>
-      expect(menu.getByTitle(`${does} (${keys})`)).toHaveAttribute('aria-current', 'page'),
+      does === 'Jobs' ? expect(page).toHaveURL(/\/jobs$/) : expect(marked.first()).toBeVisible(),
     );
   }
   return rows.flatMap(({ heading, keys }) =>

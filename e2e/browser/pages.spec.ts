@@ -36,13 +36,21 @@ async function furnish(page: Page, vivarium: Vivarium, other: ZooKeeper): Promis
   await post('/api/tree/create', { path: '/app/made-here', data: '', kind: 'persistent' });
 }
 
-/** Returns the URLs in the navigation, which lists every page, and those of views within pages. */
+/** Returns the URLs of the menu's entries and their tabs, of Jobs, and of views within pages. */
 async function addresses(page: Page): Promise<string[]> {
-  const rail = await page.getByRole('navigation').first().getByRole('link').all();
-  const all = await Promise.all(rail.map((link) => link.getAttribute('href')));
-  const pages = all.filter((href): href is string => href !== null);
-  expect(pages.length).toBeGreaterThan(4);
-  return [...pages, '/c/local/tree?path=%2Fapp%2Fconfig', '/c/local/ensemble?member=1'];
+  const pages = new Set<string>();
+  const links = page.getByRole('navigation').getByRole('link');
+  for (const entry of await page.getByRole('navigation').first().getByRole('link').all()) {
+    if ((await entry.getAttribute('aria-current')) === 'page') continue;
+    const heading = await page.locator('main h1').evaluateHandle((element) => element);
+    await entry.click();
+    // The heading is replaced together with the tabs.
+    await expect.poll(() => heading.evaluate((element) => element.isConnected)).toBe(false);
+    for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href') ?? '')))
+      pages.add(href.replace(/\?(?!view=).*/, ''));
+  }
+  expect([...pages]).toEqual(expect.arrayContaining(['/c/local', '/c/local/members', '/c/local/kafka']));
+  return [...pages, '/c/local/jobs', '/c/local/tree?path=%2Fapp%2Fconfig', '/c/local/ensemble?member=1'];
 }
 
 const nameOf = (address: string): string => address.replace(/^.*\/c\/local/, 'page').replace(/[^\w]+/g, '-');

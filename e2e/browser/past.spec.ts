@@ -1,4 +1,5 @@
 import type { ConnectionView } from '@vivarium/contract';
+import { openPage } from './menu.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
@@ -120,10 +121,10 @@ test('other pages stay at the moment, and a time before the first record offers 
   await other.delete('/kept');
   await page.goto(`${vivarium.origin}${treeUrl('/kept', `&at=${at}`)}`);
   await expect(page.getByTestId('past-band')).toBeVisible();
-  await page.getByRole('link', { name: 'Overview' }).click();
+  await openPage(page, 'Overview');
   await expect(page.getByTestId('past-band')).toBeVisible();
   await expect(page.locator('[data-plants]')).toContainText('/kept');
-  await page.getByRole('link', { name: 'Locks' }).click();
+  await openPage(page, 'Locks');
   await expect(page.getByTestId('past-band')).toBeVisible();
   await page.setViewportSize(PHONE);
   await page.goto(`${vivarium.origin}${treeUrl('/', '&at=2020-01-01T00:00:00Z')}`);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { ControlBody } from '@vivarium/contract';
+import { openPage } from './menu.ts';
 import { editor, expect, found, keepMessages, row, test, treeUrl, type Vivarium } from './vivarium.ts';
 
 /** Sends a request that controls a member, such as kill or start. Uses the session cookie of `page`. */
@@ -55,9 +56,9 @@ test('writing is off with the reason without a quorum, and on again when the quo
     await control(page, vivarium, { action: 'restart', member: 1 });
     await control(page, vivarium, { action: 'restart', member: 2 });
   }
-  await page.getByRole('link', { name: /^Ensemble/ }).click();
+  await openPage(page, 'Ensemble');
   await expect(verdict(page)).toContainText('Quorum held by 3 of 3 voters.');
-  await page.getByRole('link', { name: /^Tree/ }).click();
+  await openPage(page, 'Tree');
   await row(page, '/lost').click();
   await expect(editor(page)).toHaveText('typed');
   for (const write of writes) await expect(write).toBeEnabled();

@@ -1,3 +1,4 @@
+import { openPage } from './menu.ts';
 import { accessibilityProblems, expectFitting, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { confirm, expect, keepMessages, test, treeUrl } from './vivarium.ts';
 
@@ -207,7 +208,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await vivarium.open(page, SESSIONS);
   const rows = page.getByTestId('sessions').locator('[data-testid^=session-]');
   await expect(rows.nth(1)).toBeVisible();
-  await page.getByRole('link', { name: /^Ensemble/ }).click();
+  await openPage(page, 'Ensemble');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const isolate = async (name: string, stopsWrites: boolean) => {
     const card = page.getByTestId(`member-card-${name}`);
@@ -219,13 +220,13 @@ test('the last known sessions are shown with their age without a quorum, and can
   await isolate('zk-2', true);
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'noQuorum');
   await expect(page.getByTestId('reasons')).toContainText('zk-1 is isolated');
-  await page.getByRole('link', { name: /^Sessions/ }).click();
+  await openPage(page, 'Sessions');
   await expect(page.getByTestId('no-timeouts')).toBeVisible();
   await expect(page.getByTestId('last-known')).toBeVisible();
   await rows.first().getByRole('button').click();
   await expect(page.getByText('Members do not list sessions while there is no leader.')).toBeVisible();
   await expect(page.getByRole('button', { name: 'Close session' })).toHaveCount(0);
-  await page.getByRole('link', { name: /^Ensemble/ }).click();
+  await openPage(page, 'Ensemble');
   for (const name of ['zk-1', 'zk-2']) {
     await page.getByTestId(`member-card-${name}`).locator('button[aria-expanded]').click();
     await page.getByTestId(`actions-${name}`).getByRole('button', { name: 'Rejoin' }).click();

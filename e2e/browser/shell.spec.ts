@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { openPage } from './menu.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, row, test } from './vivarium.ts';
 
@@ -146,8 +147,8 @@ test('text typed after a click into the shell output goes to the input', async (
   await expect(field(page)).toHaveValue('get /');
   await expect(page).toHaveURL(/\/c\/local\/cli$/);
   // Unsent input is kept while another page is open.
-  await page.getByRole('link', { name: /^Ensemble/ }).click();
-  await page.getByRole('link', { name: 'zkCli' }).click();
+  await openPage(page, 'Ensemble');
+  await openPage(page, 'Shell');
   await expect(field(page)).toHaveValue('get /');
 });
 

@@ -26,12 +26,10 @@ export async function measureRest(browser: Browser, restMs: number, outcomes: Ou
     await tab.setSize(SIZE.width, SIZE.height);
     await tab.goto(vivarium.url);
     await tab.waitFor('nav a');
-    const links = (await tab.evaluate(
-      `[...document.querySelectorAll('nav a')].map(({ title, href }) => ({ title, url: href }))`,
-    )) as { title: string; url: string }[];
+    const links = await linksToPages(tab);
     // Keep one link per page; all recipe links lead to the same page.
-    const pages = new Map(links.map((link) => [new URL(link.url).pathname.split('/')[3], link]));
-    for (const { title, url } of pages.values()) {
+    const pages = new Map(links.toReversed().map((link) => [new URL(link.url).pathname.split('/')[3], link]));
+    for (const { title, url } of [...pages.values()].reverse()) {
       const shares = {} as Record<Mode, number>;
       for (const mode of ['moving', 'paused', 'hidden'] as const) {
         await tab.evaluate(
@@ -73,4 +71,26 @@ async function coreShare(control: CDPSession, forMs: number): Promise<number> {
 async function cpuSeconds(control: CDPSession): Promise<ReadonlyMap<number, number>> {
   const { processInfo } = await control.send('SystemInfo.getProcessInfo');
   return new Map(processInfo.map(({ id, cpuTime }) => [id, cpuTime]));
+}
+
+interface PageLink {
+  readonly title: string;
+  readonly url: string;
+}
+
+/** Returns the links of the menu and of the tabs in its pages, and one to Jobs. */
+async function linksToPages(tab: PlainTab): Promise<PageLink[]> {
+  const linksIn = async (selector: string) =>
+    (await tab.evaluate(
+      `[...document.querySelectorAll('${selector} a')].map((a) => ({ title: a.title || a.firstChild.textContent, url: a.href }))`,
+    )) as PageLink[];
+  const entries = await linksIn('nav');
+  const links: PageLink[] = [];
+  for (const entry of entries) {
+    await tab.goto(entry.url);
+    await tab.waitFor('main h1');
+    const tabs = await linksIn('main nav');
+    links.push(...(tabs.length > 0 ? tabs : [entry]));
+  }
+  return [...links, { title: 'Jobs', url: `${entries[0]?.url}/jobs` }];
 }

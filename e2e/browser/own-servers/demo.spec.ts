@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { mayRepeat } from '../may-repeat.ts';
+import { openPage } from '../menu.ts';
 import { overlappingNames } from '../overlaps.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
@@ -28,19 +29,19 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
   const recipe = page.getByTestId('recipe');
   await expect(recipe.getByText(/^held for/).first()).toBeVisible();
   await expect(recipe.getByText(/^lock-\d{4}$/).first()).toBeVisible();
-  await page.getByRole('link', { name: /^Elections/ }).click();
+  await openPage(page, 'Elections');
   await expect(page).toHaveURL(/\/c\/local\/recipes\/elections$/);
   await expect(recipe.getByText(/^leading for/)).toBeVisible();
   await expect(recipe.getByRole('list', { name: 'Leaders so far' })).toContainText('master-');
-  await page.getByRole('link', { name: /^Queues/ }).click();
+  await openPage(page, 'Queues');
   await expect(recipe.getByText('Queue length')).toBeVisible();
-  await page.getByRole('link', { name: /^Groups/ }).click();
+  await openPage(page, 'Groups');
   await page
     .getByRole('link', { name: /\/demo\/group\/search/ })
     .first()
     .click();
   await expect(recipe.getByRole('row', { name: /^search-\d .* s-/ }).first()).toBeVisible();
-  await page.getByRole('link', { name: /^Config/ }).click();
+  await openPage(page, 'Config');
   await expect(recipe.getByText(/^version \d+, written/)).toBeVisible();
   await expect(recipe.getByRole('link', { name: /^s-/ }).first()).toBeVisible();
 });

@@ -14,6 +14,7 @@ import { LinkBanner } from './link-banner.tsx';
 import { Logo } from './logo.tsx';
 import { NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
+import { PageTabs } from './page-tabs.tsx';
 import { PhoneTabs } from './phone/phone-tabs.tsx';
 import { Rail } from './rail.tsx';
 import { GapNote, useStandingSigns } from './standing-signs.tsx';
@@ -59,6 +60,12 @@ export function Frame() {
   const at = useAt();
   const { isMoving } = useMotion();
   usePageKeys();
+  const page = (
+    <>
+      <PageTabs />
+      <Outlet />
+    </>
+  );
   return (
     <div
       className={css.frame}
@@ -95,15 +102,7 @@ export function Frame() {
         <VersionNote />
         <GapNote />
         <Suspense fallback={null}>
-          {isMissing ? (
-            <NoEnsemble />
-          ) : at === null ? (
-            <Outlet />
-          ) : (
-            <PastView at={at}>
-              <Outlet />
-            </PastView>
-          )}
+          {isMissing ? <NoEnsemble /> : at === null ? page : <PastView at={at}>{page}</PastView>}
         </Suspense>
       </main>
       <TimelineBar />

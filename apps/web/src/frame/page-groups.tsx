@@ -1,25 +1,36 @@
-import { Link } from '@tanstack/react-router';
-import { memo } from 'react';
+import { Link, useLocation } from '@tanstack/react-router';
+import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
 import { type Key, useLanguage, useTranslate } from '../shared/i18n/language.ts';
-import { PAGES, type PageEntry, type PageGroup, pageKeyOf, paramsOf } from './pages.ts';
-import { usePageCounts } from './use-page-counts.ts';
+import css from './page-tabs.module.css';
+import {
+  type Counted,
+  entryOf,
+  linkTo,
+  type MenuEntry,
+  type MenuGroup,
+  nameOfEntry,
+  pageAt,
+} from './pages.ts';
 
-const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
-const GROUPS: readonly { readonly group: PageGroup; readonly name: Key | null }[] = [
+const GROUPS: readonly { readonly group: MenuGroup; readonly name: Key | null }[] = [
   { group: 'main', name: null },
-  { group: 'wild', name: 'rail.wild' },
-  { group: 'record', name: 'rail.record' },
+  { group: 'diagnose', name: 'rail.diagnose' },
   { group: 'tools', name: 'rail.tools' },
 ];
 
 /** CSS module with the classes `group`, `title`, `entry`, `name` and `count`. */
-type Look = Readonly<Record<string, string>>;
+type Look = Readonly<Record<string, string | undefined>>;
 
-/** Navigation menu: links to all pages, arranged in groups. */
-export function PageGroups({ look }: { readonly look: Look }) {
+/** Links to entries of the menu, arranged in groups. */
+export function PageGroups({
+  entries,
+  look,
+}: {
+  readonly entries: readonly MenuEntry[];
+  readonly look: Look;
+}) {
   const t = useTranslate();
-  const counts = usePageCounts();
   return GROUPS.map(({ group, name }) => (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
     <div key={group} role="group" aria-label={name === null ? undefined : t(name)} className={look.group}>
@@ -28,38 +39,65 @@ export function PageGroups({ look }: { readonly look: Look }) {
           {t(name)}
         </span>
       )}
-      {PAGES.filter((page) => page.group === group).map((page) => (
-        <Entry key={pageKeyOf(page)} page={page} count={counts.get(pageKeyOf(page))} look={look} />
-      ))}
+      {entries
+        .filter((entry) => entry.group === group)
+        .map((entry) => (
+          <EntryLink key={nameOfEntry(entry)} entry={entry} look={look} />
+        ))}
     </div>
   ));
 }
 
-interface EntryProps {
-  readonly page: PageEntry;
-  readonly count: number | undefined;
-  readonly look: Look;
+/** Returns the entry of the menu that the address belongs to. */
+export function useCurrentEntry(): MenuEntry | undefined {
+  return entryOf(pageAt(useLocation()));
 }
 
-/** Link to one page. Memoised, because the counts are recomputed on every member update. */
-const Entry = memo(function Entry({ page, count, look }: EntryProps) {
+interface EntryLinkProps {
+  readonly entry: MenuEntry;
+  readonly look: Look;
+  /** In the bottom bar of phones: a larger icon, and no number unless it counts problems. */
+  readonly isInBar?: boolean;
+}
+
+/** Link to the first page of an entry. It is marked as current on all pages of the entry. */
+export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
-  const language = useLanguage();
-  const { to, name, letter, icon: Icon } = page;
+  const name = t(nameOfEntry(entry));
+  const [page] = entry.pages;
   return (
     <Link
-      to={to}
-      params={paramsOf(page)}
+      {...linkTo(page)}
       className={look.entry}
-      // The Overview link needs an exact match, because its URL is a prefix of every other page's URL.
-      activeOptions={{ includeSearch: false, exact: to === '/c/$conn' }}
-      title={letter === null ? t(name) : `${t(name)} (G ${letter})`}
+      // Match exactly, because the Overview's URL is a prefix of every other page's URL.
+      activeOptions={{ includeSearch: false, exact: true }}
+      aria-current={useCurrentEntry() === entry ? 'page' : undefined}
+      title={page.letter === undefined ? name : `${name} (G ${page.letter})`}
     >
-      <Icon {...ICON} />
-      <span className={look.name}>{t(name)}</span>
-      {count === undefined ? null : (
-        <span className={`mono ${look.count}`}>{formatCount(count, language)}</span>
-      )}
+      <entry.icon size={isInBar ? 20 : 16} strokeWidth={1.75} aria-hidden="true" />
+      <span className={look.name}>{name}</span>
+      {isInBar && !entry.countsProblems ? null : <Count of={entry} className={look.count} />}
     </Link>
   );
-});
+}
+
+/** The number beside an entry or a tab. `of` must not change, because it provides a hook. */
+export function Count({ of, className }: { readonly of: Counted; readonly className: string | undefined }) {
+  const language = useLanguage();
+  const { useCount = () => undefined, countsProblems } = of;
+  const count = useCount();
+  if (count === undefined || (countsProblems && count === 0)) return null;
+  const text = formatCount(count, language);
+  return (
+    <span className={`mono ${className}`}>
+      {countsProblems ? (
+        <b className={css.problems}>
+          <TriangleAlert size={13} strokeWidth={1.75} aria-hidden="true" />
+          {text}
+        </b>
+      ) : (
+        text
+      )}
+    </span>
+  );
+}

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
 import { takesLetters } from '../shared/ui/letter-keys.ts';
 import { here } from '../shared/wire/address.ts';
-import { PAGES, paramsOf } from './pages.ts';
+import { linkTo, PAGES } from './pages.ts';
 
 /** Timeout for the second key of a "G, then a letter" navigation shortcut, ms. */
 const WAIT_MS = 1_500;
@@ -36,7 +36,7 @@ export function usePageKeys(): void {
       const page = PAGES.find(({ letter }) => letter?.toLowerCase() === key);
       if (!isArmed || page === undefined) return;
       event.preventDefault();
-      void navigate({ to: page.to, params: paramsOf(page) });
+      void navigate(linkTo(page));
     };
     const onComposed = (event: CompositionEvent) => {
       composedAtMs = event.timeStamp;

@@ -1,77 +1,163 @@
 import type { LinkProps } from '@tanstack/react-router';
 import {
-  Cable,
+  Blocks,
   ChartLine,
-  Crown,
-  Eye,
   History,
-  ListChecks,
   ListTree,
-  Lock,
   type LucideIcon,
   Orbit,
   Plug,
-  Replace,
-  Rows3,
-  ScrollText,
-  Search,
   Settings2,
   Sprout,
   SquareTerminal,
   Timer,
-  UsersRound,
-  Waypoints,
 } from 'lucide-react';
 import type { Key } from '../shared/i18n/language.ts';
-import type { RecipePageName } from '../shared/recipes/recipe-kinds.ts';
+import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { here } from '../shared/wire/address.ts';
+import { useFailoverCount, useMemberCount, useRecipeCount, useSessionCount } from './page-counts.ts';
 
-/** Sections of the navigation menu: main pages, recipes (`wild`), history (`record`) and tools. */
-export type PageGroup = 'main' | 'wild' | 'record' | 'tools';
-
-/** An entry in the navigation menu, with the letter of its "G, then a letter" shortcut. */
-export interface PageEntry {
-  readonly group: PageGroup;
-  readonly to: NonNullable<LinkProps['to']>;
-  /** Tells apart the recipe pages, which share one route. */
-  readonly kind?: RecipePageName;
-  readonly name: Key;
-  readonly letter: string | null;
-  readonly icon: LucideIcon;
+/** Something that can show a number beside its name. */
+export interface Counted {
+  /** A hook; returns undefined while the number is unknown. */
+  readonly useCount?: () => number | undefined;
+  /** Shows the number as a warning, and hides it at zero. Only such numbers appear in the bottom bar of phones. */
+  readonly countsProblems?: true;
 }
 
-const RECIPES = '/c/$conn/recipes/$kind';
+/** A page with an address of its own. */
+export interface Page extends Counted {
+  readonly to: NonNullable<LinkProps['to']>;
+  /** Route parameter of the recipe pages, which share one route. */
+  readonly kind?: RecipePageName;
+  /** Value of the query parameter `view`, for pages that share a path. */
+  readonly view?: 'sizes';
+  readonly name: Key;
+  /** Text of its tab, if that differs from `name`. */
+  readonly tab?: Key;
+  /** Second key of its shortcut, which begins with G. */
+  readonly letter?: string;
+}
 
-/** All pages, in the order of the navigation menu. The command palette and the shortcuts use the same order. */
-export const PAGES: readonly PageEntry[] = [
-  { group: 'main', to: '/c/$conn', name: 'nav.overview', letter: 'C', icon: Sprout },
-  { group: 'main', to: '/c/$conn/ensemble', name: 'nav.ensemble', letter: 'E', icon: Orbit },
-  { group: 'main', to: '/c/$conn/members', name: 'nav.members', letter: null, icon: Replace },
-  { group: 'main', to: '/c/$conn/failover', name: 'nav.failover', letter: 'F', icon: Timer },
-  { group: 'main', to: '/c/$conn/tree', name: 'nav.tree', letter: 'T', icon: ListTree },
-  { group: 'main', to: '/c/$conn/sessions', name: 'nav.sessions', letter: 'S', icon: Plug },
-  { group: 'main', to: '/c/$conn/watches', name: 'nav.watches', letter: 'W', icon: Eye },
-  { group: 'main', to: '/c/$conn/search', name: 'nav.search', letter: null, icon: Search },
-  { group: 'wild', to: RECIPES, kind: 'locks', name: 'nav.locks', letter: 'L', icon: Lock },
-  { group: 'wild', to: RECIPES, kind: 'elections', name: 'nav.elections', letter: null, icon: Crown },
-  { group: 'wild', to: RECIPES, kind: 'queues', name: 'nav.queues', letter: null, icon: Rows3 },
-  { group: 'wild', to: RECIPES, kind: 'groups', name: 'nav.groups', letter: null, icon: UsersRound },
-  { group: 'wild', to: RECIPES, kind: 'config', name: 'nav.config', letter: null, icon: Settings2 },
-  { group: 'wild', to: '/c/$conn/kafka', name: 'nav.kafka', letter: 'K', icon: Waypoints },
-  { group: 'record', to: '/c/$conn/activity', name: 'nav.activity', letter: 'H', icon: History },
-  { group: 'record', to: '/c/$conn/metrics', name: 'nav.metrics', letter: 'M', icon: ChartLine },
-  { group: 'record', to: '/c/$conn/audit', name: 'nav.audit', letter: 'A', icon: ScrollText },
-  { group: 'tools', to: '/c/$conn/jobs', name: 'nav.jobs', letter: 'J', icon: ListChecks },
-  { group: 'tools', to: '/c/$conn/cli', name: 'nav.cli', letter: 'Z', icon: SquareTerminal },
-  { group: 'tools', to: '/c/$conn/connections', name: 'nav.connections', letter: null, icon: Cable },
+export type MenuGroup = 'main' | 'diagnose' | 'tools';
+
+/** An entry of the menu. It opens its first page; several pages are shown as tabs. */
+export interface MenuEntry extends Counted {
+  readonly group: MenuGroup;
+  /** Defaults to the name of the first page. */
+  readonly name?: Key;
+  readonly icon: LucideIcon;
+  /** Whether phones show it in the bottom bar, which has room for four, instead of under More. */
+  readonly isOnPhone?: true;
+  readonly pages: readonly [Page, ...Page[]];
+}
+
+const recipes = (kind: RecipePageName): Page => ({
+  to: '/c/$conn/recipes/$kind',
+  kind,
+  name: `nav.${kind}`,
+  useCount: () => useRecipeCount(kind),
+});
+
+/** The menu: at most 12 entries, so that it fits 1280x720. Tabs, shortcuts and palette commands follow from it. */
+export const MENU: readonly MenuEntry[] = [
+  {
+    group: 'main',
+    icon: Sprout,
+    isOnPhone: true,
+    pages: [{ to: '/c/$conn', name: 'nav.overview', letter: 'C' }],
+  },
+  {
+    group: 'main',
+    icon: ListTree,
+    isOnPhone: true,
+    pages: [
+      { to: '/c/$conn/tree', name: 'nav.tree', tab: 'nav.browse', letter: 'T' },
+      { to: '/c/$conn/search', name: 'nav.search' },
+      { to: '/c/$conn/search', view: 'sizes', name: 'nav.largest' },
+    ],
+  },
+  {
+    group: 'main',
+    icon: Orbit,
+    isOnPhone: true,
+    useCount: useMemberCount,
+    pages: [
+      { to: '/c/$conn/ensemble', name: 'nav.ensemble', tab: 'nav.status', letter: 'E' },
+      { to: '/c/$conn/members', name: 'nav.members' },
+    ],
+  },
+  {
+    group: 'main',
+    icon: Timer,
+    useCount: useFailoverCount,
+    pages: [{ to: '/c/$conn/failover', name: 'nav.failover', letter: 'F' }],
+  },
+  {
+    group: 'diagnose',
+    name: 'nav.clients',
+    icon: Plug,
+    useCount: useSessionCount,
+    pages: [
+      { to: '/c/$conn/sessions', name: 'nav.sessions', letter: 'S' },
+      { to: '/c/$conn/watches', name: 'nav.watches', letter: 'W' },
+    ],
+  },
+  {
+    group: 'diagnose',
+    name: 'nav.recipes',
+    icon: Blocks,
+    useCount: useRecipeCount,
+    pages: [
+      { ...recipes('locks'), letter: 'L' },
+      ...RECIPE_PAGES.slice(1).map(recipes),
+      { to: '/c/$conn/kafka', name: 'nav.kafka', letter: 'K' },
+    ],
+  },
+  {
+    group: 'diagnose',
+    icon: History,
+    pages: [
+      { to: '/c/$conn/activity', name: 'nav.activity', letter: 'H' },
+      { to: '/c/$conn/audit', name: 'nav.audit', letter: 'A' },
+    ],
+  },
+  {
+    group: 'diagnose',
+    icon: ChartLine,
+    pages: [{ to: '/c/$conn/metrics', name: 'nav.metrics', letter: 'M' }],
+  },
+  { group: 'tools', icon: SquareTerminal, pages: [{ to: '/c/$conn/cli', name: 'nav.cli', letter: 'Z' }] },
+  { group: 'tools', icon: Settings2, pages: [{ to: '/c/$conn/connections', name: 'nav.connections' }] },
 ];
 
-/** Returns the route parameters of a page. */
-export function paramsOf({ kind }: PageEntry): { readonly conn: string; readonly kind?: string } {
-  return kind === undefined ? { conn: here } : { conn: here, kind };
+/** All pages: those of the menu, and Jobs, which the top bar opens. */
+export const PAGES: readonly Page[] = [
+  ...MENU.flatMap(({ pages }) => pages),
+  { to: '/c/$conn/jobs', name: 'nav.jobs', letter: 'J' },
+];
+
+interface PageLink {
+  readonly to: Page['to'];
+  readonly params: { readonly conn: string; readonly kind?: string };
+  readonly search: { readonly view?: 'sizes' };
 }
 
-/** Returns a unique key for a page. */
-export function pageKeyOf({ to, kind }: PageEntry): string {
-  return kind === undefined ? to : `${to} ${kind}`;
+/** Returns the options of a link to a page. */
+export function linkTo({ to, kind, view }: Page): PageLink {
+  return { to, params: { conn: here, ...(kind && { kind }) }, search: { ...(view && { view }) } };
 }
+
+/** Returns the page that an address shows; undefined if there is none. */
+export function pageAt({ pathname, search }: { pathname: string; search: object }): Page | undefined {
+  const [, , , area = '', kind] = pathname.split('/');
+  const { view } = search as { readonly view?: unknown };
+  const inArea = PAGES.filter(({ to }) => (to.split('/')[3] ?? '') === area);
+  return inArea.find((page) => page.kind === kind && page.view === view) ?? inArea[0];
+}
+
+export function entryOf(page: Page | undefined): MenuEntry | undefined {
+  return MENU.find(({ pages }) => pages.some((each) => each === page));
+}
+
+export const nameOfEntry = ({ name, pages }: MenuEntry): Key => name ?? pages[0].name;

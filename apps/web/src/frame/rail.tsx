@@ -3,6 +3,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { keptChoice } from '../shared/stores/kept-choice.ts';
 import { PageGroups } from './page-groups.tsx';
+import { MENU } from './pages.ts';
 import css from './rail.module.css';
 
 const ICON = { size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
@@ -16,7 +17,7 @@ export function Rail() {
   const isNarrow = width === 'narrow';
   return (
     <nav aria-label={t('nav.label')} className={css.rail} data-width={width}>
-      <PageGroups look={css} />
+      <PageGroups entries={MENU} look={css} />
       <button
         type="button"
         className={css.width}

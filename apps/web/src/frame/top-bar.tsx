@@ -2,6 +2,7 @@ import { useMatch } from '@tanstack/react-router';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { DemoButton, useDemo } from './demo/demo-button.tsx';
+import { JobsButton } from './jobs/jobs-button.tsx';
 import { PaletteButton } from './palette/palette-button.tsx';
 import { PathBar } from './path-bar.tsx';
 import { Settings } from './settings.tsx';
@@ -9,7 +10,7 @@ import { Switcher } from './switcher/switcher.tsx';
 import css from './top-bar.module.css';
 
 /**
- * Top bar with the ensemble switcher, the safe-mode indicator, the znode path and the search. Except on phones, it also
+ * Top bar with the ensemble switcher, the safe-mode indicator, the znode path, the jobs and the search. Except on phones, it also
  * has the demo button and the settings.
  */
 export function TopBar() {
@@ -23,6 +24,7 @@ export function TopBar() {
       <GuardButton />
       {isPhone ? null : <DemoButton />}
       {isTree ? <PathBar /> : null}
+      <JobsButton />
       <PaletteButton />
       {isPhone ? null : (
         <div className={css.switches}>

@@ -6,7 +6,6 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import moreCss from '../phone/more-pages.module.css';
 import css from '../phone/phone-tabs.module.css';
 import { Settings } from '../settings.tsx';
-import ownCss from './home-frame.module.css';
 import { HomePages } from './home-pages.tsx';
 
 /** Bottom tab bar on phones for the pages that belong to no ensemble. The last tab opens the settings. */
@@ -14,7 +13,7 @@ export function HomeTabs() {
   const t = useTranslate();
   const [isOpen, setOpen] = useState(false);
   return (
-    <nav aria-label={t('nav.label')} className={`${css.tabs} ${ownCss.tabs}`}>
+    <nav aria-label={t('nav.label')} className={css.tabs}>
       <HomePages look={{ ...(css.tab === undefined ? {} : { entry: css.tab }) }} iconSize={20} />
       <button type="button" className={css.tab} aria-haspopup="dialog" onClick={() => setOpen(true)}>
         <SettingsIcon size={20} strokeWidth={1.6} aria-hidden="true" />

@@ -13,7 +13,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
   const pt = usePaletteTexts();
   const areLettersOn = useLetterKeys();
   const pages = PAGES.flatMap(({ letter, name }) =>
-    letter === null ? [] : [[`G ${letter}`, t(name)] as const],
+    letter === undefined ? [] : [[`G ${letter}`, t(name)] as const],
   );
   const groups: readonly (readonly [string, readonly (readonly [string, string])[]])[] = [
     [

@@ -56,6 +56,7 @@ export function PaletteButton() {
       >
         <Search size={14} strokeWidth={1.75} aria-hidden="true" />
         <span className={css.words}>{t('palette.open')}</span>
+        <span className={css.word}>{t('nav.search')}</span>
         <kbd className={css.keys}>Ctrl K</kbd>
       </button>
       <Part fallback={null}>

@@ -14,7 +14,7 @@ import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { say } from '../../shared/ui/toast.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import { PAGES, pageKeyOf, paramsOf } from '../pages.ts';
+import { linkTo, MENU, PAGES } from '../pages.ts';
 import { chooseTheme } from '../theme.ts';
 import type { Command } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
@@ -33,11 +33,16 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
   const { isPaused, isReduced } = useMotion();
   return useMemo(() => {
     const pages = (isHome ? [] : PAGES).map((page) => ({
-      id: `go ${pageKeyOf(page)}`,
+      id: `go ${page.name}`,
       text: pt('go', { page: t(page.name) }),
-      keys: page.letter === null ? undefined : `G ${page.letter}`,
-      run: () => void navigate({ to: page.to, params: paramsOf(page) }),
+      keys: page.letter && `G ${page.letter}`,
+      run: () => void navigate(linkTo(page)),
     }));
+    const entries = (isHome ? [] : MENU).flatMap(({ name, pages: [first] }) =>
+      name === undefined
+        ? []
+        : { id: `go ${name}`, text: pt('go', { page: t(name) }), run: () => void navigate(linkTo(first)) },
+    );
     const members = (ensemble?.members ?? []).map(({ id, name }) => ({
       id: `member ${id}`,
       text: pt('member', { name }),
@@ -70,7 +75,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       { id: 'keys', text: pt('keys'), keys: '?', run: onHelp },
     ];
     const controls = memberCommands(ensemble, ct, faultText, send).map((command) => ({ ...command, block }));
-    return [...pages, ...members, ...controls, ...looks];
+    return [...pages, ...entries, ...members, ...controls, ...looks];
   }, [ensemble, t, pt, ct, faultText, send, block, language, navigate, isPaused, isReduced, onHelp]);
 }
 

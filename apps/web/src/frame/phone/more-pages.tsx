@@ -5,10 +5,11 @@ import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { DemoButton } from '../demo/demo-button.tsx';
 import { HomePages } from '../home/home-pages.tsx';
 import { PageGroups } from '../page-groups.tsx';
+import { MENU } from '../pages.ts';
 import { Settings } from '../settings.tsx';
 import css from './more-pages.module.css';
 
-/** Navigation menu for phones. It lists all pages, and the settings that larger screens show in the top bar. */
+/** Navigation menu for phones. It lists the entries that the bottom bar lacks, and the settings that larger screens show in the top bar. */
 export function MorePages({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
   // Close the menu on any link click. Navigation closes it too, but a link to the current page does not navigate.
@@ -19,7 +20,7 @@ export function MorePages({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={t('nav.label')} onClose={onClose}>
       {/* biome-ignore lint/a11y: only receives the clicks of its links, which Enter also causes. */}
       <div className={css.pages} onClick={closeOnLink}>
-        <PageGroups look={css} />
+        <PageGroups entries={MENU.filter(({ isOnPhone }) => !isOnPhone)} look={css} />
         <div className={css.group}>
           <HomePages look={css} iconSize={16} />
         </div>

@@ -1,20 +1,20 @@
-import { Link, useLocation } from '@tanstack/react-router';
+import { useLocation } from '@tanstack/react-router';
 import { Menu } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
 import { Part } from '../../shared/ui/part.tsx';
-import { PAGES, paramsOf } from '../pages.ts';
+import { EntryLink, useCurrentEntry } from '../page-groups.tsx';
+import { MENU, nameOfEntry } from '../pages.ts';
 import css from './phone-tabs.module.css';
 
 const MorePages = lazy(async () => ({
   default: (await fetched(() => import('./more-pages.tsx'))).MorePages,
 }));
 
-const ICON = { size: 20, strokeWidth: 1.6, 'aria-hidden': true } as const;
-const TABS = ['/c/$conn', '/c/$conn/tree', '/c/$conn/activity', '/c/$conn/ensemble'].flatMap((to) =>
-  PAGES.filter((page) => page.to === to),
-);
+const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
+const TABS = MENU.filter(({ isOnPhone }) => isOnPhone);
+const LOOK = { entry: css.tab, count: css.count };
 
 /** Bottom tab bar on phones, with the main pages. The last tab opens the other pages and the settings. */
 export function PhoneTabs() {
@@ -23,20 +23,11 @@ export function PhoneTabs() {
   /** URL at which the page list was opened. Navigating away from this URL, even with Back, closes the list. */
   const [openOn, setOpenOn] = useState<string | null>(null);
   if (openOn !== null && openOn !== address) setOpenOn(null);
-  const isElsewhere = !/^\/c\/[^/]+(\/(tree|activity|ensemble))?\/?$/.test(address);
+  const isElsewhere = useCurrentEntry()?.isOnPhone !== true;
   return (
     <nav aria-label={t('nav.label')} className={css.tabs}>
-      {TABS.map((page) => (
-        <Link
-          key={page.to}
-          to={page.to}
-          params={paramsOf(page)}
-          className={css.tab}
-          activeOptions={{ includeSearch: false, exact: page.to === '/c/$conn' }}
-        >
-          <page.icon {...ICON} />
-          <span>{t(page.name)}</span>
-        </Link>
+      {TABS.map((entry) => (
+        <EntryLink key={nameOfEntry(entry)} entry={entry} look={LOOK} isInBar />
       ))}
       <button
         type="button"

@@ -11,7 +11,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
-import { PAGES, paramsOf } from '../pages.ts';
+import { pageAt } from '../pages.ts';
 import { openThere, samePage } from './same-page.ts';
 import css from './switcher.module.css';
 
@@ -48,7 +48,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
       : []),
   ];
   const cursor = Math.min(at, rows.length - 1);
-  const page = PAGES.find((each) => pathOf(each) === place.pathname.replace(/\/$/, ''));
+  const page = isHome ? undefined : pageAt(place);
   const open = ({ address, card }: Row, isNewTab: boolean) => {
     if (isNewTab) window.open(address, '_blank', 'noopener');
     else if (card === null) location.assign(address);
@@ -161,10 +161,4 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
       </p>
     </div>
   );
-}
-
-/** Returns the route path of a page with its parameters filled in. */
-function pathOf(page: (typeof PAGES)[number]): string {
-  const { conn, kind = '' } = paramsOf(page);
-  return page.to.replace('$conn', encodeURIComponent(conn)).replace('$kind', kind);
 }

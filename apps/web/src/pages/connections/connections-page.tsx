@@ -23,7 +23,7 @@ export function ConnectionsPage() {
   const t = useTranslate();
   const ct = useConnectionTexts();
   const { data, error } = useConnection();
-  usePageTitle(ct('title'));
+  usePageTitle(t('nav.connections'));
   return (
     <>
       <Verdict />

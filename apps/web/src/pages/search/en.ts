@@ -4,9 +4,6 @@ import { createTexts } from '../../shared/i18n/texts.ts';
 export const en = {
   title: 'Search',
   caption: 'names and data of all readable nodes',
-  'view.label': 'What to look for',
-  'view.find': 'Find text',
-  'view.sizes': 'Largest nodes',
   query: 'Text to find',
   queryGlob: 'Text with wildcards: * is any text, ? is one character',
   under: 'Under path',

@@ -8,7 +8,6 @@ import { useJob, useJobItems, useJobSubmit } from '../../shared/jobs/use-job.ts'
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { useStore } from '../../shared/store.ts';
 import { live } from '../../shared/stores/live.ts';
-import { Choice } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -39,23 +38,7 @@ export function SearchPage() {
     <>
       <Verdict />
       <div className={css.page}>
-        <Pane
-          title={t('title')}
-          caption={t('caption')}
-          className={css.form}
-          end={
-            <Choice
-              label={t('view.label')}
-              value={isSizes ? 'sizes' : 'find'}
-              onChoose={(view) => {
-                const { under } = search;
-                const kept = under === undefined ? {} : { under };
-                void navigate({ search: view === 'sizes' ? { ...kept, view } : kept });
-              }}
-              options={(['find', 'sizes'] as const).map((value) => ({ value, text: t(`view.${value}`) }))}
-            />
-          }
-        >
+        <Pane title={t('title')} caption={t('caption')} className={css.form}>
           <SearchForm
             key={JSON.stringify([search.q, search.under, search.view])}
             search={search}

@@ -3,7 +3,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 /** Texts of the zkCli page. Commands and their output are the same in every language. */
 export const en = {
-  title: 'zkCli',
+  title: 'Shell',
   caption: 'zkCli.sh commands, run in this page’s own session',
   log: 'Commands and output',
   line: 'Command',

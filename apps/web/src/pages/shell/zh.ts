@@ -2,7 +2,7 @@ import type { Message } from '../../shared/i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  title: 'zkCli',
+  title: '命令行',
   caption: '与 zkCli.sh 相同的命令，在本页自己的会话中执行',
   log: '命令与输出',
   line: '命令',

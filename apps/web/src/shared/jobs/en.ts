@@ -4,6 +4,7 @@ import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Jobs',
+  showAll: 'Show all jobs',
   heading: ({ n }) => (n === 0 ? 'No job is running.' : `${many(n, 'job is', 'jobs are')} running.`),
   'heading.held': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for approval.`,
   'heading.waiting': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for the ensemble.`,

@@ -4,6 +4,7 @@ import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '任务',
+  showAll: '查看全部任务',
   heading: ({ n }) => (n === 0 ? '没有任务在运行。' : `${count(n)} 个任务正在运行。`),
   'heading.held': ({ n }) => `${count(n)} 个任务等待批准。`,
   'heading.waiting': ({ n }) => `${count(n)} 个任务等待集群应答。`,

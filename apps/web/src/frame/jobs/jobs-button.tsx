@@ -1,0 +1,51 @@
+import { ListChecks } from 'lucide-react';
+import { lazy, useRef, useState } from 'react';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useStore } from '../../shared/store.ts';
+import { live } from '../../shared/stores/live.ts';
+import { Button } from '../../shared/ui/button.tsx';
+import { fetched } from '../../shared/ui/fetched.ts';
+import { Part } from '../../shared/ui/part.tsx';
+import css from './jobs-button.module.css';
+
+const JobsMenu = lazy(async () => ({ default: (await fetched(() => import('./jobs-menu.tsx'))).JobsMenu }));
+
+/** Button in the top bar that counts the unfinished jobs, and opens the list of the latest ones. */
+export function JobsButton() {
+  const t = useTranslate();
+  const open = useStore(live, (now) => now.jobs).filter(({ endedAtMs }) => endedAtMs === null);
+  const [isOpen, setOpen] = useState(false);
+  const menu = useRef<HTMLDivElement>(null);
+  const [only] = open.length === 1 ? open : [];
+  return (
+    <>
+      <Button
+        className={css.button}
+        data-busy={open.length > 0}
+        aria-expanded={isOpen}
+        title={`${t('nav.jobs')} (G J)`}
+        popoverTarget="jobs-menu"
+      >
+        <ListChecks size={14} strokeWidth={1.75} aria-hidden="true" />
+        <span className={css.words}>{t('nav.jobs')}</span>
+        {open.length > 0 ? <b className="mono">{open.length}</b> : null}
+        {only?.state === 'running' && only.total ? (
+          <span className={css.bar}>
+            <span style={{ width: `${Math.min(100, (100 * only.done) / only.total)}%` }} />
+          </span>
+        ) : null}
+      </Button>
+      <div
+        ref={menu}
+        id="jobs-menu"
+        popover="auto"
+        className={css.menu}
+        onToggle={({ newState }) => setOpen(newState === 'open')}
+      >
+        <Part fallback={null}>
+          {isOpen ? <JobsMenu onClose={() => menu.current?.hidePopover()} /> : null}
+        </Part>
+      </div>
+    </>
+  );
+}

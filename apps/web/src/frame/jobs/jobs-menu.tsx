@@ -1,0 +1,69 @@
+import { Link } from '@tanstack/react-router';
+import type { JobView } from '@vivarium/contract';
+import { useState } from 'react';
+import { formatAge } from '../../shared/i18n/format.ts';
+import { useTranslate } from '../../shared/i18n/language.ts';
+import { useJobTexts } from '../../shared/jobs/en.ts';
+import { JobProgress } from '../../shared/jobs/job-progress.tsx';
+import { isHeld, jobsHeading, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
+import { useStore } from '../../shared/store.ts';
+import { useNowMs } from '../../shared/stores/clock.ts';
+import { live } from '../../shared/stores/live.ts';
+import { here } from '../../shared/wire/address.ts';
+import css from './jobs-menu.module.css';
+
+const ENDED_MAX = 4;
+
+/** Lists all unfinished jobs with their progress, then the latest finished ones. */
+export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
+  const t = useTranslate();
+  const jt = useJobTexts();
+  const jobs = useStore(live, (now) => now.jobs);
+  const isKnown = useStore(live, (now) => now.ensemble !== null);
+  // A job that ends while the list is open keeps its place.
+  const [endedBefore] = useState(() =>
+    jobs.filter(({ endedAtMs }) => endedAtMs !== null).map(({ id }) => id),
+  );
+  const newestFirst = jobs.toReversed();
+  const current = jobs.filter(({ id }) => !endedBefore.includes(id));
+  const ended = newestFirst.filter(({ id }) => endedBefore.includes(id)).slice(0, ENDED_MAX);
+  return (
+    <section aria-label={jt('title')}>
+      <div className={css.line}>
+        <strong>{jt('title')}</strong>
+        <span className="caption">{isKnown ? jobsHeading(jobs, jt).join(t('between.sentences')) : null}</span>
+        <Link to="/c/$conn/jobs" params={{ conn: here }} className={css.end} onClick={onClose}>
+          {jt('showAll')}
+        </Link>
+      </div>
+      <ul className={css.jobs}>
+        {[...current, ...ended].map((job) => (
+          <li key={job.id}>
+            <div className={css.line}>
+              <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job.id }} onClick={onClose}>
+                {jobTitle(job, jt)}
+              </Link>
+              {job.endedAtMs !== null || isHeld(job) ? <Outcome job={job} /> : null}
+            </div>
+            {job.endedAtMs === null && !isHeld(job) ? (
+              <div className={css.progress}>
+                <JobProgress job={job} />
+              </div>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Outcome({ job }: { readonly job: JobView }) {
+  const t = useTranslate();
+  const jt = useJobTexts();
+  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  return (
+    <span className={`label ${css.end}`}>
+      {jt(stateKey(job))} · {formatAge(nowMs - (job.endedAtMs ?? job.startedAtMs), t)}
+    </span>
+  );
+}

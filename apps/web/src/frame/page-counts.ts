@@ -1,0 +1,39 @@
+import { useEffect } from 'react';
+import { found, searchEvery } from '../shared/recipes/found-store.ts';
+import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
+import { useStore } from '../shared/store.ts';
+import { useCan } from '../shared/stores/capabilities.ts';
+import { live } from '../shared/stores/live.ts';
+
+/** Interval at which recipes are counted, ms. */
+const COUNT_MS = 15_000;
+
+export function useMemberCount(): number | undefined {
+  return useStore(live, ({ ensemble }) => ensemble?.members.length);
+}
+
+export function useFailoverCount(): number | undefined {
+  return useStore(
+    live,
+    ({ ensemble }) => ensemble?.failovers.filter(({ cause }) => cause.kind !== 'started').length,
+  );
+}
+
+export function useSessionCount(): number | undefined {
+  return useStore(live, ({ ensemble }) => {
+    const counts = ensemble?.members.flatMap(({ sessions }) => sessions ?? []) ?? [];
+    // Every member reports the sessions of the whole ensemble; one that lags may report fewer, so take the maximum.
+    return counts.length === 0 ? undefined : Math.max(...counts);
+  });
+}
+
+/** Counts the recipes of one page, or of all pages. */
+export function useRecipeCount(page?: RecipePageName): number | undefined {
+  const isFree = useCan('freeQueries');
+  // If requests cost the members something, search for recipes only when the user asks.
+  useEffect(() => (isFree ? searchEvery(COUNT_MS) : undefined), [isFree]);
+  return useStore(
+    found,
+    ({ list }) => list?.recipes.filter(({ kind }) => page === undefined || kind === KIND_OF[page]).length,
+  );
+}

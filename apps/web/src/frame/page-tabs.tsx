@@ -1,0 +1,58 @@
+import { Link, useMatches } from '@tanstack/react-router';
+import { useEffect, useState } from 'react';
+import { useTranslate } from '../shared/i18n/language.ts';
+import { Count } from './page-groups.tsx';
+import css from './page-tabs.module.css';
+import { entryOf, linkTo, type MenuEntry, nameOfEntry, type Page, pageAt } from './pages.ts';
+
+/** Tabs for the pages of the current menu entry; nothing if it has only one page. */
+export function PageTabs() {
+  // Use the matched route, not the URL: during a navigation, the URL changes before the page does.
+  const match = useMatches().at(-1);
+  const page = match && pageAt(match);
+  const entry = entryOf(page);
+  if (!match || !page || !entry || entry.pages.length === 1) return null;
+  return <Tabs key={nameOfEntry(entry)} entry={entry} current={page} search={match.search as TabsProps['search']} />;
+}
+
+interface TabsProps {
+  readonly entry: MenuEntry;
+  readonly current: Page;
+  readonly search: { readonly at?: string | undefined; readonly under?: string };
+}
+
+function Tabs({ entry, current, search }: TabsProps) {
+  const t = useTranslate();
+  // Each tab keeps its selection while another one is open, except for the past time, which follows the user.
+  const [left] = useState(() => new Map<Page, object>());
+  useEffect(() => {
+    const { at: _, ...kept } = search;
+    left.set(current, kept);
+  });
+  const { under } = search;
+  return (
+    <div className={css.row}>
+      <nav aria-label={t('nav.tabs', { name: t(nameOfEntry(entry)) })} className={css.tabs}>
+        {entry.pages.map((page) => (
+          <Link
+            key={page.name}
+            {...linkTo(page)}
+            search={
+              page === current
+                ? true
+                : (left.get(page) ?? { ...linkTo(page).search, ...(under && { under }) })
+            }
+            // Compare the whole query, because Search and Largest differ only in it.
+            activeOptions={{ exact: true }}
+            aria-current={page === current ? 'page' : undefined}
+            className={css.tab}
+            title={page.letter && `${t(page.name)} (G ${page.letter})`}
+          >
+            {t(page.tab ?? page.name)}
+            <Count of={page} className={css.count} />
+          </Link>
+        ))}
+      </nav>
+    </div>
+  );
+}
