@@ -53,6 +53,16 @@ export const memberView = Type.Object(
     polledAtMs: orNull(wallMs),
     /** Role in the configuration; null if unknown. */
     role: orNull(Type.Union([Type.Literal('voter'), Type.Literal('observer')])),
+    /**
+     * Server id in the configuration. Null for an address that matches no server line, which is not counted as a voter.
+     * Absent while the configuration is unknown.
+     */
+    server: Type.Optional(orNull(Type.Integer())),
+    /** From the `group.G` and `weight.N` lines; absent if the configuration has none. */
+    group: Type.Optional(Type.Integer()),
+    weight: Type.Optional(Type.Integer()),
+    /** False for a member of the configuration that is not polled. Unless others report on it, its `state` is unknown. */
+    isPolled: Type.Optional(Type.Literal(false)),
     /** Current epoch; null if unknown. */
     epoch: orNull(Type.Integer()),
     /** Number of committed transactions by which this member is behind the leader; null if there is no leader. */
@@ -108,6 +118,8 @@ export const clientView = Type.Object(
     state: Type.Union([Type.Literal('connecting'), Type.Literal('connected'), Type.Literal('lost')]),
     session: orNull(sessionName),
     sinceMs: wallMs,
+    /** Set while the session is on a member in read-only mode. */
+    isReadOnly: Type.Optional(Type.Literal(true)),
     /**
      * Why the dashboard cannot connect, or cannot read over its connection. Absent if there is no problem or the reason
      * is unknown.
@@ -123,46 +135,46 @@ const silentMember = Type.Object(
   closed,
 );
 
-/** Overall health of the ensemble, as data that the page renders as a sentence. `needed` is the quorum size. */
+const count = {
+  voters: Type.Integer(),
+  /** Size of the smallest quorum. */
+  needed: Type.Integer(),
+  /** Set if groups or weights decide the quorum, so that not every `needed` voters form one. */
+  isWeighted: Type.Optional(Type.Literal(true)),
+  /** Voters whose mode is unknown, for example because they are not observed; absent if there are none. */
+  unobserved: Type.Optional(Type.Integer()),
+  silent: Type.Array(silentMember),
+};
+
+const serving = {
+  inStep: Type.Integer(),
+  /**
+   * Voters that may fail, whichever they are, before writes stop; null if that depends on unobserved voters. If absent,
+   * it is `inStep - needed`.
+   */
+  margin: Type.Optional(orNull(Type.Integer())),
+  ...count,
+};
+
+/** Set if the unobserved voters could have a quorum of their own, so that the verdict may be true only of the rest. */
+const isUncertain = Type.Optional(Type.Literal(true));
+
+/** Overall health of the ensemble, as data that the page renders as a sentence. */
 export const verdictView = Type.Union([
   Type.Object({ kind: Type.Literal('unknown') }, closed),
   Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, closed),
   /** The ensemble has a serving leader. `inStep` is the number of voters in sync, including the leader. */
   Type.Object(
-    {
-      kind: Type.Literal('led'),
-      leader: Type.Integer(),
-      leaderName: Type.String(),
-      inStep: Type.Integer(),
-      voters: Type.Integer(),
-      needed: Type.Integer(),
-      silent: Type.Array(silentMember),
-    },
+    { kind: Type.Literal('led'), leader: Type.Integer(), leaderName: Type.String(), ...serving },
     closed,
   ),
-  /** The voters are electing a leader, and enough of them answer to form a quorum. */
-  Type.Object(
-    {
-      kind: Type.Literal('electing'),
-      answering: Type.Integer(),
-      voters: Type.Integer(),
-      needed: Type.Integer(),
-      silent: Type.Array(silentMember),
-    },
-    closed,
-  ),
+  /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
+  Type.Object({ kind: Type.Literal('leaderUnseen'), ...serving }, closed),
+  /** The voters are electing a leader, and enough of them answer, or are not observed, to form a quorum. */
+  Type.Object({ kind: Type.Literal('electing'), answering: Type.Integer(), isUncertain, ...count }, closed),
   /** Too few voters reach each other to elect a leader. */
-  Type.Object(
-    {
-      kind: Type.Literal('noQuorum'),
-      answering: Type.Integer(),
-      voters: Type.Integer(),
-      needed: Type.Integer(),
-      silent: Type.Array(silentMember),
-    },
-    closed,
-  ),
-  Type.Object({ kind: Type.Literal('unreachable'), silent: Type.Array(silentMember) }, closed),
+  Type.Object({ kind: Type.Literal('noQuorum'), answering: Type.Integer(), isUncertain, ...count }, closed),
+  Type.Object({ kind: Type.Literal('unreachable'), silent: Type.Array(silentMember), isUncertain }, closed),
   /** The servers do not form one ensemble: at least one of them runs standalone, or there are several leaders. */
   Type.Object(
     {

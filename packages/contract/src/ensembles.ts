@@ -38,6 +38,8 @@ export const ensembleCard = Type.Object(
           /** Null while the member's state is not known yet. */
           isDown: orNull(Type.Boolean()),
           isBehind: Type.Boolean(),
+          /** Set if the member is known only from the configuration. */
+          isUnobserved: Type.Optional(Type.Literal(true)),
         },
         closed,
       ),

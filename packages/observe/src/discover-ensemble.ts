@@ -1,5 +1,6 @@
-import { type MemberAddress, readMembership } from '@vivarium/engine';
+import type { MemberAddress } from '@vivarium/engine';
 import { englishReason, type Reason } from '@vivarium/timeline';
+import { readConfiguration } from './configured-members.ts';
 import type { Ask, Where } from './four-letter-word.ts';
 
 /** The members of a running ensemble, and the server id of each address that was queried. */
@@ -36,7 +37,7 @@ export async function discoverEnsemble({ targets, ask, config }: DiscoveryOption
   const answers = await Promise.all(targets.map((target) => ask(target, 'conf')));
   const texts = answers.map((answer) => (answer.outcome === 'text' ? answer.text : ''));
   const told = texts.find((text) => /^server\.\d+=/m.test(text));
-  const { members } = readMembership(told ?? (await config()) ?? '');
+  const { members } = readConfiguration(told ?? (await config()) ?? '');
   const list = [...members.values()];
   const found = targets.map(
     (target, at) => sidOf(texts[at] ?? '') ?? bySocket(list, target) ?? byHost(list, targets, target),
@@ -86,7 +87,8 @@ function withLast(sids: readonly (number | null)[], list: readonly MemberAddress
 }
 
 function sidOf(conf: string): number | null {
-  const match = /^serverId=(\d{1,15})$/m.exec(conf);
+  // ClickHouse Keeper writes `server_id`.
+  const match = /^(?:serverId|server_id)=(\d{1,15})$/m.exec(conf);
   // A standalone server reports 0.
   return match === null || match[1] === '0' ? null : Number(match[1]);
 }

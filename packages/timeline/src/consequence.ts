@@ -1,5 +1,6 @@
 import type { CutLink } from './event.ts';
-import { isCut, isVoter, largestGroup, neededOf, type Standing, supportersOf } from './reach.ts';
+import { Quorum } from './quorum.ts';
+import { isCut, largestGroup, marginOfNext, type Standing, supportersOf } from './reach.ts';
 
 /** Actions that the dashboard offers for members of an embedded ensemble. */
 export type Control =
@@ -91,8 +92,8 @@ function presentAfter(
 /** Predicts the effects of an action if nothing else happens. The page calls it before the user confirms. */
 export function consequenceOf(ensemble: ControlledEnsemble, control: Control): Consequence {
   const { members, cuts, leader } = ensemble;
-  const voters = members.filter(isVoter).length;
-  const needed = neededOf(voters);
+  const quorum = new Quorum(members);
+  const { voters, needed } = quorum;
   const present = members.filter(isPresent);
   const { goes, comes } = presentAfter(members, control);
   const laterCuts = cutsAfter(
@@ -105,7 +106,7 @@ export function consequenceOf(ensemble: ControlledEnsemble, control: Control): C
   const before = largestGroup(present, cuts);
   const after = largestGroup(later, laterCuts);
   const leading = staying.find(({ id }) => id === leader);
-  const leaderHolds = leading !== undefined && supportersOf(leading, staying, laterCuts).length >= needed;
+  const leaderHolds = leading !== undefined && quorum.holds(supportersOf(leading, staying, laterCuts));
   const cutOff = later
     .filter((member) => member.id !== leader && leading !== undefined && leaderHolds)
     .filter(({ id }) => isCut(laterCuts, id, leading?.id ?? id))
@@ -115,7 +116,9 @@ export function consequenceOf(ensemble: ControlledEnsemble, control: Control): C
   const isSame = later.length === present.length && goes === null && laterCuts.length === cuts.length;
   const base = { voters, needed, before, after, cutOff };
   if (isSame) return { ...base, outcome: 'nothing', clientsMove: 0 };
-  const outcome = outcomeOf(before >= needed, after >= needed, leaderHolds || leader === null);
+  const had = marginOfNext(quorum, present, cuts) >= 0;
+  const has = marginOfNext(quorum, later, laterCuts) >= 0;
+  const outcome = outcomeOf(had, has, leaderHolds || leader === null);
   const clientsMove = members
     .filter(({ id }) => moving.has(id) && leader !== null)
     .reduce((sum, { connections }) => sum + (connections ?? 0), 0);

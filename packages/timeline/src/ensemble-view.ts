@@ -10,6 +10,7 @@ import type {
   VoteFacts,
 } from './event.ts';
 import type { FailoverRecord, Suspension } from './failover.ts';
+import type { Seat } from './quorum.ts';
 import type { Reason } from './reason/reason.ts';
 import type { StandingFault } from './standing-fault.ts';
 import type { Verdict } from './verdict.ts';
@@ -34,7 +35,7 @@ export interface SyncView {
 }
 
 /** State of one member. A null field means unknown, not zero. A failed member keeps its last values. */
-export interface MemberView {
+export interface MemberView extends Seat {
   readonly id: number;
   readonly name: string;
   /** host:port of the member's client port, "" when not known. */
@@ -45,6 +46,13 @@ export interface MemberView {
    * the figures of a single server are null.
    */
   readonly isShared?: boolean;
+  /** False for a member that is in the configuration but gets no status poll. */
+  readonly isPolled?: false;
+  /**
+   * Set on a follower or observer whose leader was lost, which it may not have noticed yet. Until this wall-clock time,
+   * its mode does not prove a leader.
+   */
+  readonly doubtedUntilMs?: number;
   readonly mode: Mode | null;
   readonly version: string | null;
   readonly zxid: number | null;

@@ -122,6 +122,18 @@ export interface ReplacedZxids {
   readonly found: number;
 }
 
+/** A server line of the ensemble's configuration, and the member of the view that it describes. */
+export interface ConfiguredMember {
+  /** Id of the member in the view. */
+  readonly id: number;
+  readonly server: number;
+  readonly role: 'voter' | 'observer';
+  readonly group?: number;
+  readonly weight?: number;
+  /** Present if the member is not polled. `address` is its client address, or "" if the line has none. */
+  readonly unpolled?: { readonly name: string; readonly address: string };
+}
+
 export type EventBody =
   | EnsembleEventBody
   | FaultEventBody
@@ -168,6 +180,12 @@ export type EventBody =
   | { readonly type: 'addressShared'; readonly isShared: boolean }
   /** The servers hold another tree than before, for example after a wipe. Null: that doubt is settled. */
   | { readonly type: 'treeDoubted'; readonly zxids: ReplacedZxids | null }
+  /** The whole configuration; it replaces the previous one. `strays` are polled members that match no server line. */
+  | {
+      readonly type: 'membersConfigured';
+      readonly members: readonly ConfiguredMember[];
+      readonly strays: readonly number[];
+    }
   /**
    * The observing process did not run for `forMs` before this event. `hasSlept` is true if the monotonic clock stood
    * still meanwhile, as in a suspended machine.

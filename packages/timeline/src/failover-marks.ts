@@ -3,7 +3,8 @@ import { epochOf } from './epoch-of.ts';
 import type { CutLink, TimelineEvent, VoteFacts } from './event.ts';
 import type { FailoverRecord, MarkFacts } from './failover.ts';
 import { isElectionNew, isEpochNew } from './fold-probe.ts';
-import { isCut, isVoter } from './reach.ts';
+import { isVoter } from './quorum.ts';
+import { isCut } from './reach.ts';
 import { because } from './reason/english-reasons.ts';
 import { compareVotes } from './vote-order.ts';
 

@@ -168,3 +168,8 @@ export interface FailoverRecord {
 export function electionMsOf({ lookingTMs, establishedTMs }: FailoverRecord): number | null {
   return lookingTMs === null || establishedTMs === null ? null : establishedTMs - lookingTMs;
 }
+
+/** Whether a record is of an election, and not of a leader that was silent for a while and then went on. */
+export function isElection(record: Pick<FailoverRecord, 'fromLeader' | 'toLeader' | 'toEpoch'>): boolean {
+  return record.toEpoch !== null || record.toLeader === null || record.toLeader !== record.fromLeader;
+}

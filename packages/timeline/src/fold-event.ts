@@ -1,6 +1,8 @@
 import { type EnsembleView, type MemberView, unknownMember } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { FailureKind, MemberStatus, TimelineEvent } from './event.ts';
+import { configured, withKeeperModes } from './fold-configuration.ts';
+import { doubtFollowers, settleDoubt } from './fold-doubt.ts';
 import { foldFailovers } from './fold-failover.ts';
 import { foldGap } from './fold-gap.ts';
 import { probed, tapped } from './fold-probe.ts';
@@ -50,6 +52,8 @@ function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {
       return { ...view, means: { ...view.means, [event.means]: event.state } };
     case 'linksChanged':
       return { ...view, cuts: event.cuts, verdict: verdictOf(view.members, event.cuts) };
+    case 'membersConfigured':
+      return withMembers(view, configured(view.members, event));
     case 'suspended': {
       const { forMs, hasSlept, wallMs, atMs } = event;
       return { ...view, suspension: { sinceMs: wallMs - forMs, untilAtMs: atMs, forMs, hasSlept } };
@@ -92,14 +96,13 @@ function foldMembers(view: EnsembleView, event: TimelineEvent): EnsembleView {
     );
   }
   const before = found ?? unknownMember(event.member);
-  const after = foldMember(before, event);
+  const after = settleDoubt(before, foldMember(before, event), event);
   const told = foldLearner(view, event);
   if (found !== undefined && after === found && told === view) return view;
   const members = [...told.members];
   members.splice(at < 0 ? members.length : at, found === undefined ? 0 : 1, after);
-  const isSameVerdict = found !== undefined && sameStanding(found, after);
-  const next = withMembers(told, members, isSameVerdict);
-  const epoch = epochTold(event);
+  const next = withMembers(view, doubtFollowers(members, before, after, event));
+  const epoch = epochTold(event) ?? epochOfFollower(next, before, after);
   return epoch === null || (view.epoch ?? -1) >= epoch ? next : { ...next, epoch };
 }
 
@@ -115,7 +118,25 @@ function epochTold(event: TimelineEvent): number | null {
   return isLeaders ? epochOf(event.status.zxid) : null;
 }
 
-function withMembers(view: EnsembleView, members: readonly MemberView[], sameVerdict = false): EnsembleView {
+/**
+ * Returns the epoch that a follower's zxid reveals while the leader is not seen, or null. A follower keeps the zxid of
+ * an earlier epoch until the next transaction, so the first epoch is taken only from a zxid that has just risen.
+ */
+function epochOfFollower(
+  { verdict, epoch }: EnsembleView,
+  before: MemberView,
+  after: MemberView,
+): number | null {
+  if (verdict.kind !== 'leaderUnseen' || after.epoch === null || after.zxid === null) return null;
+  if (after.failure !== null || (after.mode !== 'follower' && after.mode !== 'observer')) return null;
+  return epoch !== null || after.zxid > (before.zxid ?? after.zxid) ? epochOf(after.zxid) : null;
+}
+
+function withMembers(view: EnsembleView, given: readonly MemberView[]): EnsembleView {
+  const members = withKeeperModes(given);
+  const sameVerdict =
+    members.length === view.members.length &&
+    members.every((each, at) => sameStanding(each, view.members[at]));
   return { ...view, members, verdict: sameVerdict ? view.verdict : verdictOf(members, view.cuts) };
 }
 
@@ -137,8 +158,14 @@ function foldLearner(view: EnsembleView, event: TimelineEvent): EnsembleView {
 }
 
 /** Whether two states of a member agree in all fields that `verdictOf` (the ensemble's overall health) depends on. */
-function sameStanding(a: MemberView, b: MemberView): boolean {
+function sameStanding(a: MemberView, b: MemberView | undefined): boolean {
   return (
+    a.id === b?.id &&
+    a.server === b.server &&
+    a.group === b.group &&
+    a.weight === b.weight &&
+    a.isPolled === b.isPolled &&
+    a.doubtedUntilMs === b.doubtedUntilMs &&
     a.mode === b.mode &&
     a.epoch === b.epoch &&
     a.failure === b.failure &&
@@ -150,15 +177,13 @@ function sameStanding(a: MemberView, b: MemberView): boolean {
 
 function foldMember(member: MemberView, event: TimelineEvent): MemberView {
   switch (event.type) {
-    case 'memberListed':
-      return {
-        ...member,
-        name: event.name,
-        address: event.address,
-        listed: true,
-        role: event.role ?? member.role,
-        ...(member.isShared === true && member.address !== event.address ? { isShared: false } : {}),
-      };
+    case 'memberListed': {
+      // An id moves to another server when ids are replaced by server ids.
+      const isOther = member.address !== '' && member.address !== event.address && member.thread === null;
+      const { isPolled: _isPolled, ...known } = isOther ? unknownMember(member.id) : member;
+      const { name, address, role = known.role } = event;
+      return { ...known, name, address, listed: true, role };
+    }
     case 'addressShared':
       return { ...member, isShared: event.isShared, ...NO_FIGURES };
     case 'statusPolled':

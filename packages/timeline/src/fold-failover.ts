@@ -7,13 +7,15 @@ import {
   type FailoverCause,
   type FailoverMark,
   type FailoverRecord,
+  isElection,
   type Lane,
   type LanePhase,
 } from './failover.ts';
 import { marksOf } from './failover-marks.ts';
 import { blameSuspension, gapLengthMs, gapStartMs, withSuspension } from './fold-suspension.ts';
-import { isVoter } from './reach.ts';
-import { isSilent } from './verdict.ts';
+import { isVoter } from './quorum.ts';
+import { isSilent, isUnobserved } from './verdict.ts';
+import { hasQuorum } from './verdict-facts.ts';
 
 /** An election counts as ended this long after the new epoch was established, even if a voter has not joined yet. */
 const STRAGGLERS_MS = 5_000;
@@ -57,14 +59,46 @@ export function foldFailovers(
     const next = withMarks(last, before, event, event.atMs - last.startedAtMs);
     return next === last ? records : [...records.slice(0, -1), next];
   }
-  if (!begins(before, after, event)) return records;
+  if (!begins(before, after, event)) return withRisenEpoch(before, after, event);
   const begun = blameSuspension(begin((last?.id ?? 0) + 1, before, after, event), after);
   const record = advance(begun, before, after, event);
   return [...records, record].slice(-FAILOVERS_KEPT);
 }
 
+/**
+ * Records an election of which only the result was seen: a later epoch. Its times stay unknown. If the last record still
+ * lacks its epoch, this is the same election.
+ */
+function withRisenEpoch(
+  before: EnsembleView,
+  after: EnsembleView,
+  event: TimelineEvent,
+): readonly FailoverRecord[] {
+  const { failovers: records, epoch: toEpoch, verdict, members } = after;
+  if (before.epoch === null || toEpoch === null || toEpoch <= before.epoch) return records;
+  if (members.some(({ thread }) => thread !== null)) return records;
+  const toLeader = verdict.kind === 'led' ? verdict.leader : null;
+  const last = records.at(-1);
+  if (last !== undefined && last.isKept !== true && last.toEpoch === null && isElection(last))
+    return [...records.slice(0, -1), { ...last, toEpoch, toLeader: last.toLeader ?? toLeader }];
+  // A member that does not answer keeps its last mode.
+  const fromLeader =
+    before.members.find(({ mode, epoch }) => mode === 'leader' && epoch === before.epoch)?.id ?? null;
+  const record: FailoverRecord = {
+    ...begin((last?.id ?? 0) + 1, after, after, event),
+    cause: { kind: 'leaderLost', member: fromLeader, text: '' },
+    state: 'ended',
+    endedMs: event.wallMs,
+    fromEpoch: before.epoch,
+    toEpoch,
+    fromLeader,
+    toLeader,
+  };
+  return [...records, record].slice(-FAILOVERS_KEPT);
+}
+
 function begins(before: EnsembleView, after: EnsembleView, event: TimelineEvent): boolean {
-  if (before.gap === null && after.gap !== null && before.verdict.kind === 'led') return true;
+  if (before.gap === null && after.gap !== null && before.verdict.kind !== 'standalone') return true;
   return event.type === 'electionStarted' && after.verdict.kind !== 'led' && isVoterOf(after, event.member);
 }
 
@@ -127,7 +161,7 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
     case 'modeChanged':
     case 'diskFailed':
     case 'voteSeen': {
-      const isFirst = before.epoch === null && before.verdict.kind !== 'led';
+      const isFirst = before.epoch === null && hasQuorum(before.verdict) !== true;
       if (event.type !== 'voteSeen' && event.reason.code === 'handedOver')
         return { ...leaderLost(before, member), kind: 'handedOver' };
       const text = event.type === 'voteSeen' ? `${event.state} (election probe)` : event.cause;
@@ -143,7 +177,7 @@ function causeOf(before: EnsembleView, event: TimelineEvent): FailoverCause {
  * `member` is often just the first member to notice the loss.
  */
 function leaderLost({ verdict }: EnsembleView, member: number): FailoverCause {
-  const seen = member === 0 ? null : member;
+  const seen = member === 0 || verdict.kind === 'leaderUnseen' ? null : member;
   return { kind: 'leaderLost', member: verdict.kind === 'led' ? verdict.leader : seen, text: '' };
 }
 
@@ -159,7 +193,23 @@ function advance(
   next = withLanes(next, after, Math.max(0, (event.sinceAtMs ?? event.atMs) - record.startedAtMs));
   next = withFacts(next, after, event, tMs);
   next = withGap(next, before, after, event, tMs);
-  return isOver(next, after, tMs) ? { ...next, state: 'ended', endedMs: event.wallMs } : next;
+  if (!isOver(next, after, tMs)) return next;
+  return {
+    ...(wasOnlyHidden(next, after) ? withoutOutage(next) : next),
+    state: 'ended',
+    endedMs: event.wallMs,
+  };
+}
+
+/** Whether the followers served throughout, so that the leader is still there and only stopped answering us. */
+function wasOnlyHidden({ lanes, toEpoch, fromLeader }: FailoverRecord, { verdict }: EnsembleView): boolean {
+  if (verdict.kind !== 'leaderUnseen' || toEpoch !== null || fromLeader === null) return false;
+  return lanes.every(({ bands }) => bands.every(({ phase }) => phase !== 'election'));
+}
+
+function withoutOutage(record: FailoverRecord): FailoverRecord {
+  const gap = { gapMs: null, gapSinceMs: null, gapBy: null, gapResolutionMs: null };
+  return { ...record, ...gap, toLeader: record.fromLeader };
 }
 
 function withMarks(
@@ -242,10 +292,11 @@ function withFacts(
     }
     default: {
       const { verdict } = after;
-      if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
-      // A status poll reveals only who the new leader is and, from the leader's zxid, the new epoch.
+      // A status poll reveals only who the new leader is and, from a zxid, the new epoch.
       const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
       const toEpoch = isLater ? after.epoch : record.toEpoch;
+      if (verdict.kind === 'leaderUnseen' && toEpoch !== record.toEpoch) return { ...record, toEpoch };
+      if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
       return { ...record, toLeader: verdict.leader, toEpoch };
     }
   }
@@ -307,14 +358,18 @@ function withGap(
  * STRAGGLERS_MS has passed.
  */
 function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boolean {
-  if (after.gap !== null || after.verdict.kind !== 'led') return false;
-  const sinceMs = tMs - (record.establishedTMs ?? 0);
+  const { kind } = after.verdict;
+  if (after.gap !== null || (kind !== 'led' && kind !== 'leaderUnseen')) return false;
   const settled = after.members.every(
     (member) =>
       isSilent(member) ||
+      isUnobserved(member) ||
       member.mode === 'leader' ||
       member.mode === 'follower' ||
       member.mode === 'observer',
   );
-  return settled || sinceMs >= STRAGGLERS_MS;
+  if (kind === 'led') return settled || tMs - (record.establishedTMs ?? 0) >= STRAGGLERS_MS;
+  // Wait for the epoch, and for members that may yet turn out to lead.
+  const servedTMs = record.marks.filter((mark) => mark.kind === 'gapClosed').at(-1)?.tMs ?? 0;
+  return (settled && record.toEpoch !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }

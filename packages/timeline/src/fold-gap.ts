@@ -1,6 +1,7 @@
 import type { EnsembleView, Gap } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
+import { hasQuorum } from './verdict-facts.ts';
 
 /**
  * Tracks the write outage (`gap`). The outage starts when an event leaves no leader with a quorum. It ends with the
@@ -19,7 +20,7 @@ export function foldGap(before: EnsembleView, after: EnsembleView, event: Timeli
   const noted = lastWriteAtMs === after.lastWriteAtMs ? after : { ...after, lastWriteAtMs };
   const { gap } = after;
   if (gap === null) {
-    if (!couldWrite || canWrite) return noted;
+    if (!couldWrite || !isOutage(after, event)) return noted;
     return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
   }
   if (isEarlierEnd(after, event, gap)) return { ...noted, gap: beginningOf(event, noted.lastWriteAtMs) };
@@ -71,7 +72,14 @@ function isNew(event: TimelineEvent, { epoch }: EnsembleView, gap: Gap): boolean
 }
 
 function isLed({ verdict }: EnsembleView): boolean {
-  return verdict.kind === 'led' || verdict.kind === 'standalone';
+  return hasQuorum(verdict) === true;
+}
+
+/** Whether the view shows that writes have stopped. It does not if unobserved voters may go on without the others. */
+function isOutage({ verdict }: EnsembleView, event: TimelineEvent): boolean {
+  if (event.type === 'membersConfigured' || (verdict.kind === 'split' && verdict.standalone.length > 0))
+    return false;
+  return hasQuorum(verdict) === false;
 }
 
 /**

@@ -18,6 +18,7 @@ export {
   unknownMember,
 } from './ensemble-view.ts';
 export type {
+  ConfiguredMember,
   CutLink,
   DataSourceName,
   DataSourceName as MeansName,
@@ -51,7 +52,8 @@ export {
 } from './failover.ts';
 export { foldEvent, POLLED_MODE } from './fold-event.ts';
 export { History, type HistoryEntry } from './history.ts';
-export { isCut, isVoter, largestGroup, neededOf, supportersOf } from './reach.ts';
+export { isVoter, neededOf, Quorum } from './quorum.ts';
+export { isCut, largestGroup, supportersOf } from './reach.ts';
 export { zhReasons } from './reason/chinese-reasons.ts';
 export {
   because,
@@ -82,5 +84,6 @@ export {
   violations,
   zxidsRise,
 } from './trace.ts';
-export { isSilent, type SilentMember, type Verdict, verdictOf } from './verdict.ts';
+export { isSilent, isUnobserved, type SilentMember, stateOf, type Verdict, verdictOf } from './verdict.ts';
+export { hasQuorum, marginOf } from './verdict-facts.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './vote-order.ts';

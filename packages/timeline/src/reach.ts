@@ -1,24 +1,13 @@
 import type { CutLink, Mode, ThreadState } from './event.ts';
+import { canLead, isVoter, type Quorum, type Seat } from './quorum.ts';
 
 /**
  * The fields of a member that decide whether it can be part of a quorum. Both this package's `MemberView` and the API's
  * `MemberView` have these fields.
  */
-export interface Standing {
-  readonly id: number;
-  readonly role: 'voter' | 'observer' | null;
+export interface Standing extends Seat {
   readonly mode: Mode | null;
   readonly thread: ThreadState | null;
-}
-
-/** Whether a member votes. An unknown role counts as a voter, so that the quorum size is never underestimated. */
-export function isVoter(member: { readonly role: 'voter' | 'observer' | null }): boolean {
-  return member.role !== 'observer';
-}
-
-/** Returns the size of a majority. */
-export function neededOf(voters: number): number {
-  return Math.floor(voters / 2) + 1;
 }
 
 export function isCut(cuts: readonly CutLink[], one: number, other: number): boolean {
@@ -45,4 +34,10 @@ export function supportersOf<M extends Standing>(
 export function largestGroup(present: readonly Standing[], cuts: readonly CutLink[]): number {
   const sizes = present.filter(isVoter).map((member) => supportersOf(member, present, cuts).length);
   return Math.max(0, ...sizes);
+}
+
+/** Returns the margin of the best leader that `present` could elect; negative if they cannot elect one. */
+export function marginOfNext(quorum: Quorum, present: readonly Standing[], cuts: readonly CutLink[]): number {
+  const margins = present.filter(canLead).map((each) => quorum.margin(supportersOf(each, present, cuts)));
+  return Math.max(quorum.margin([]), ...margins);
 }

@@ -1,6 +1,8 @@
 import type { MemberFailure, MemberView } from './ensemble-view.ts';
 import type { CutLink } from './event.ts';
-import { isVoter, largestGroup, neededOf, supportersOf } from './reach.ts';
+import { isVoter, Quorum } from './quorum.ts';
+import { marginOfNext, supportersOf } from './reach.ts';
+import { knownMarginOf, type StoppableMember } from './stop-safety.ts';
 
 export interface SilentMember {
   readonly id: number;
@@ -10,10 +12,25 @@ export interface SilentMember {
 
 interface Count {
   readonly voters: number;
-  /** Size of a quorum. */
+  /** Size of the smallest quorum. */
   readonly needed: number;
+  /** Set if groups or weights decide the quorum, so that not every `needed` voters form one. */
+  readonly isWeighted?: true;
+  /** Voters whose mode is unknown, for example because they are not observed; absent if there are none. */
+  readonly unobserved?: number;
   /** Members that do not answer, observers included. */
   readonly silent: readonly SilentMember[];
+}
+
+interface Serving {
+  readonly inStep: number;
+  /** Read it with `marginOf`. Present only if it may differ from `inStep - needed`. */
+  readonly margin?: number | null;
+}
+
+interface Leaderless {
+  /** Set if the unobserved voters could have a quorum of their own, so that the verdict may be true only of the rest. */
+  readonly isUncertain?: true;
 }
 
 /** Overall health of the ensemble, as data that the page renders as a sentence. */
@@ -27,14 +44,16 @@ export type Verdict =
       readonly kind: 'led';
       readonly leader: number;
       readonly leaderName: string;
-      readonly inStep: number;
-    } & Count)
+    } & Serving &
+      Count)
+  /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
+  | ({ readonly kind: 'leaderUnseen' } & Serving & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
-  | ({ readonly kind: 'electing'; readonly answering: number } & Count)
+  | ({ readonly kind: 'electing'; readonly answering: number } & Leaderless & Count)
   /** Too few voters answer or reach each other to elect a leader. */
-  | ({ readonly kind: 'noQuorum'; readonly answering: number } & Count)
+  | ({ readonly kind: 'noQuorum'; readonly answering: number } & Leaderless & Count)
   /** No member answers. */
-  | { readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] }
+  | ({ readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] } & Leaderless)
   /** The servers are not one ensemble: at least one of them runs standalone, or there are several leaders. */
   | { readonly kind: 'split'; readonly standalone: readonly number[]; readonly leaders: readonly number[] };
 
@@ -44,26 +63,41 @@ export function isSilent(member: MemberView): member is MemberView & { failure: 
   return failure !== null && failure.kind !== 'not-serving' && failure.kind !== 'not-whitelisted';
 }
 
+/** Whether a member is known only from the configuration. */
+export function isUnobserved({ isPolled, mode, failure }: MemberView): boolean {
+  return isPolled === false && mode === null && failure === null;
+}
+
+/** Returns `up` if a member answers, `down` if it does not, and `unknown` if nothing was heard of it. */
+export function stateOf(member: MemberView): StoppableMember['state'] {
+  if (isSilent(member)) return 'down';
+  return member.mode === null && member.failure === null ? 'unknown' : 'up';
+}
+
 export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink[] = []): Verdict {
-  const heard = members.filter((member) => member.mode !== null || member.failure !== null);
+  const heard = members.filter((member) => stateOf(member) !== 'unknown');
   if (heard.length === 0) return { kind: 'unknown' };
   const silent = heard.filter(isSilent).map(({ id, name, failure }) => ({ id, name, failure }));
-  if (silent.length === members.length) return { kind: 'unreachable', silent };
+  const quorum = new Quorum(members);
+  const open = members.filter(
+    (each) => isVoter(each) && each.mode === null && each.thread === null && !isSilent(each),
+  );
+  const doubt = quorum.holds(open) ? { isUncertain: true as const } : {};
+  if (members.every((each) => isSilent(each) || isUnobserved(each)))
+    return { kind: 'unreachable', silent, ...doubt };
   const serving = heard.filter((member) => member.failure === null);
   const standalone = serving.filter((member) => member.mode === 'standalone');
   const leaders = serving.filter((member) => member.mode === 'leader');
   const [only] = standalone;
   if (only !== undefined && members.length === 1) return { kind: 'standalone', id: only.id, name: only.name };
   const present = heard.filter((member) => !isSilent(member));
-  const voters = members.filter(isVoter).length;
-  const needed = neededOf(voters);
   // Ignore leaders that cannot commit. Such a leader may be cut off without having noticed yet. Or it may belong to an
   // earlier epoch, while a quorum has already promised to follow a later leader.
   const newest = Math.max(...leaders.map(({ epoch }) => epoch ?? 0));
   const able = leaders.filter(
     (leader) =>
       (leader.epoch ?? newest) === newest &&
-      supportersOf(leader, followersOf(leader, present), cuts).length >= needed,
+      quorum.holds(supportersOf(leader, [...followersOf(leader, present), ...open], cuts)),
   );
   if (standalone.length > 0 || able.length > 1) {
     return {
@@ -72,18 +106,38 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
       leaders: leaders.map(({ id }) => id),
     };
   }
-  const count = { voters, needed, silent };
+  const count: Count = {
+    voters: quorum.voters,
+    needed: quorum.needed,
+    ...(quorum.isWeighted ? { isWeighted: true } : {}),
+    ...(open.length > 0 ? { unobserved: open.length } : {}),
+    silent,
+  };
+  const marginUnder = (leader: number | null): number | null => {
+    const stoppable = members.map((each) => ({ ...each, state: stateOf(each) }));
+    return knownMarginOf({ members: stoppable, cuts, leader, isLeaderUnseen: leader === null });
+  };
   const [leader] = able;
   if (leader !== undefined) {
     const inStep = supportersOf(leader, present, cuts).filter(
       ({ mode }) => mode === 'leader' || mode === 'follower',
     ).length;
-    return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...count };
+    const margin = quorum.isWeighted || open.length > 0 ? { margin: marginUnder(leader.id) } : {};
+    return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...margin, ...count };
   }
-  const answering = present.filter(isVoter).length;
+  if (leaders.length === 0 && serving.some(provesLeader)) {
+    const inStep = serving.filter((each) => isVoter(each) && each.mode === 'follower').length;
+    return { kind: 'leaderUnseen', inStep, margin: marginUnder(null), ...count };
+  }
   if (present.length === 0) return { kind: 'unknown' };
-  const kind = largestGroup(present, cuts) >= needed ? 'electing' : 'noQuorum';
-  return { kind, answering, ...count };
+  const kind = marginOfNext(quorum, [...present, ...open], cuts) >= 0 ? 'electing' : 'noQuorum';
+  return { kind, answering: present.filter(isVoter).length, ...doubt, ...count };
+}
+
+/** A follower or observer stops serving when it loses its leader. Embedded members need no such conclusion. */
+function provesLeader({ mode, thread, phase, doubtedUntilMs }: MemberView): boolean {
+  const isSettled = thread === null && (phase === null || phase === 'broadcast');
+  return (mode === 'follower' || mode === 'observer') && isSettled && doubtedUntilMs === undefined;
 }
 
 /**

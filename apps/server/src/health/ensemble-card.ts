@@ -40,11 +40,12 @@ export function cardState({ nowMs, ensemble, txnBuckets, alerts }: CardFacts): C
   return {
     ...stateOf(nowMs, ensemble, sorted),
     verdict,
-    members: members.map(({ name, state, mode, lagTxns }) => ({
+    members: members.map(({ name, state, mode, lagTxns, isPolled }) => ({
       name,
       mode: state === 'up' ? mode : null,
       isDown: state === 'unknown' ? null : state === 'down',
       isBehind: state === 'up' && (lagTxns ?? 0) > LAG_MIN,
+      ...(isPolled === false && state === 'unknown' ? { isUnobserved: true as const } : {}),
     })),
     leader: isLed ? verdict.leaderName : null,
     lag: isLed && last !== null ? { member: last.name, txns: last.lagTxns ?? 0 } : null,
@@ -69,6 +70,8 @@ function stateOf(
     return { state: isLong ? 'unknown' : 'attention', sinceMs: lastKnown };
   }
   const began = alerts.find(({ rule }) => rule === 'no-leader')?.sinceMs;
+  if (verdict.kind === 'electing' && verdict.isUncertain)
+    return { state: 'attention', sinceMs: began ?? lastKnown };
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing')
     return { state: 'noQuorum', sinceMs: gapSinceMs ?? began ?? failovers.at(-1)?.startedAtMs ?? lastKnown };
   const silent = members.filter(({ state }) => state === 'down');

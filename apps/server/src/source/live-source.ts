@@ -36,7 +36,7 @@ export async function openLiveSource(
   const endKeepers =
     adminPorts === undefined
       ? () => {}
-      : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, accept: status.report });
+      : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, status });
   const sessions = new SessionSources({
     words: new FourLetterClient({ members: status.members, admin, isKeeper }),
     chroot: writer.clients.chroot,

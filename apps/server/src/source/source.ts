@@ -6,6 +6,7 @@ import type { TimelineEvent } from '@vivarium/timeline';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZnodeReader } from '../tree/znode-reader.ts';
 import type { EnsembleClients } from './connection/ensemble-clients.ts';
+import type { Membership } from './ensemble/membership.ts';
 import type { QuorumObserver } from './ensemble/quorum-observer.ts';
 import type { ServerIds } from './ensemble/server-ids.ts';
 import type { EnsembleViewModel } from './ensemble/view-model.ts';
@@ -45,6 +46,7 @@ export interface Status {
   /** The polled members, with the ids that the page uses for them. Updated in place when server ids become known. */
   readonly members: readonly PolledMember[];
   readonly serverIds: ServerIds;
+  readonly membership: Pick<Membership, 'offer'>;
   readonly viewModel: EnsembleViewModel;
   /** Whether members report their own events, such as opened and closed sessions. */
   readonly hasMemberEvents: boolean;

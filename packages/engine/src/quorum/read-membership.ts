@@ -49,8 +49,8 @@ function weighted(
 function readAddress(sid: number, text: string): MemberAddress | null {
   const [addresses = '', clientText] = text.split(';', 2);
   const first = addresses.split('|', 1)[0] ?? '';
-  // If a server has several addresses, its role is written after the last one.
-  const role = addresses.endsWith(':observer') ? 'observer' : 'participant';
+  // If a server has several addresses, its role may stand after any of them.
+  const role = /:observer(?:\||$)/.test(addresses) ? 'observer' : 'participant';
   const match = ADDRESS.exec(first);
   if (match === null) return null;
   const host = match[1] ?? match[2] ?? '';

@@ -80,7 +80,7 @@ export class FactSource {
       elections: failovers
         .filter(({ cause, toLeader, fromLeader, toEpoch }) => {
           const isSilence = toEpoch === null && toLeader === fromLeader;
-          return cause.kind !== 'started' && toLeader !== null && !isSilence;
+          return cause.kind !== 'started' && (toLeader !== null || toEpoch !== null) && !isSilence;
         })
         .map(({ startedAtMs }) => startedAtMs),
       znodes: znodes === 0 ? null : znodes,
@@ -114,5 +114,7 @@ export class FactSource {
 
 /** Returns whether members accept writes; null if that is unknown. */
 function isLedBy(kind: VerdictView['kind']): boolean | null {
-  return kind === 'unknown' ? null : kind === 'led' || kind === 'standalone' || kind === 'split';
+  return kind === 'unknown'
+    ? null
+    : kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone' || kind === 'split';
 }

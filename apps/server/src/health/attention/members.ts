@@ -1,4 +1,5 @@
 import type { AttentionItem, TxnBucket } from '@vivarium/contract';
+import { marginOf } from '@vivarium/timeline';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Check } from './check.ts';
 import { Lasting } from './lasting.ts';
@@ -25,7 +26,7 @@ export function memberCheck(viewModel: EnsembleViewModel): Check {
     async run(nowMs) {
       const { members, standing } = viewModel.view();
       const { verdict } = standing;
-      const losable = verdict.kind === 'led' ? Math.max(0, verdict.inStep - verdict.needed) : null;
+      const losable = marginOf(verdict);
       const silent = members.filter(({ state, thread }) => state === 'down' || thread === 'killed');
       const silentSince = down.note(
         silent.map(({ id }) => String(id)),

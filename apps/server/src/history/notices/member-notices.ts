@@ -1,5 +1,5 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
-import type { Suspension } from '@vivarium/timeline';
+import { hasQuorum, type Suspension } from '@vivarium/timeline';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Outages } from './outages.ts';
@@ -30,7 +30,7 @@ export class MemberNotices {
 
   constructor({ hub, viewModel }: { readonly hub: Hub; readonly viewModel: EnsembleViewModel }) {
     this.#viewModel = viewModel;
-    this.#wasLed = viewModel.standing().verdict.kind === 'led';
+    this.#wasLed = hasQuorum(viewModel.current.verdict) === true;
     this.#unfollow = hub.follow((changes) => {
       this.#suspended(viewModel.current.suspension);
       if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
@@ -76,7 +76,7 @@ export class MemberNotices {
   }
 
   #quorum(verdict: StandingView['verdict']['kind'], nowMs: number): void {
-    if (verdict === 'led') this.#wasLed = true;
+    if (verdict === 'led' || verdict === 'leaderUnseen') this.#wasLed = true;
     if (verdict !== 'noQuorum') this.#outages.end(QUORUM, nowMs);
     else if (this.#wasLed)
       this.#outages.begin(QUORUM, nowMs, { onBegun: () => this.#notify({ what: 'quorumLost' }, nowMs) });

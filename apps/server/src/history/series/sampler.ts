@@ -1,5 +1,5 @@
 import type { Clock } from '@vivarium/observe';
-import type { EnsembleView } from '@vivarium/timeline';
+import { type EnsembleView, isUnobserved } from '@vivarium/timeline';
 import { MemberMeter } from './member-meter.ts';
 import type { MemberSample, SampleValues } from './member-sample.ts';
 
@@ -36,7 +36,8 @@ export class Sampler {
 
   #update(): void {
     const { clock, view, onSamples } = this.#options;
-    const { members, verdict } = view();
+    const { verdict } = view();
+    const members = view().members.filter((member) => !isUnobserved(member));
     for (const member of members) this.#meterOf(member.id).update(member, this.#leaderZxid);
     const leader = verdict.kind === 'led' ? members.find(({ id }) => id === verdict.leader) : undefined;
     this.#leaderZxid = leader?.zxid ?? null;

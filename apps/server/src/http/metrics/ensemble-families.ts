@@ -1,4 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { hasQuorum } from '@vivarium/timeline';
 import type { Family } from './prometheus.ts';
 
 const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member: String(id), name });
@@ -26,14 +27,17 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
     text,
     samples: [{ value }],
   });
-  const { kind } = standing.verdict;
-  const isServing = kind === 'led' || kind === 'standalone';
+  // A leader with leaderServes=no answers like a member that is electing.
+  const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';
+  const isServing = hasQuorum(standing.verdict);
   return [
     gauge('up', 'Whether the member answers.', ({ state }) =>
       state === 'unknown' ? null : Number(state === 'up'),
     ),
     gauge('leader', 'Whether the member is the leader.', ({ state, mode, isShared }) =>
-      mode === null || state !== 'up' || isShared ? null : Number(mode === 'leader'),
+      mode === null || state !== 'up' || isShared || (mode === 'looking' && isLeaderUnseen)
+        ? null
+        : Number(mode === 'leader'),
     ),
     gauge('epoch', 'The epoch that the member is in.', ({ state, epoch }) => (state === 'up' ? epoch : null)),
     gauge(
@@ -69,13 +73,13 @@ export function ensembleFamilies({ members, standing, failovers, client }: Ensem
     single(
       'quorum',
       'Whether the ensemble has a leader that serves requests.',
-      kind === 'unknown' ? null : Number(isServing),
+      isServing === null ? null : Number(isServing),
     ),
     single('ensemble_epoch', 'The highest epoch that was established.', standing.epoch),
     single(
       'writes_blocked',
       'Whether the ensemble is currently unable to acknowledge writes.',
-      standing.gapSinceMs === null && !isServing ? null : Number(standing.gapSinceMs !== null),
+      standing.gapSinceMs === null && isServing !== true ? null : Number(standing.gapSinceMs !== null),
     ),
     single(
       'canary_latency_ms',

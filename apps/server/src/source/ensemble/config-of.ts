@@ -1,4 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 
 const CONFIG_DEADLINE_MS = 2_000;
 
@@ -9,5 +10,24 @@ export async function configOf(client: () => ZooKeeper): Promise<string | null> 
     return Buffer.from(data ?? []).toString('utf8');
   } catch {
     return null;
+  }
+}
+
+/** Returns the text of ClickHouse Keeper's /keeper/config; null if it cannot be read. */
+export async function keeperConfigOf(
+  clients: EnsembleClients,
+  client: () => ZooKeeper,
+): Promise<string | null> {
+  let above: ZooKeeper | null = null;
+  try {
+    const own = client();
+    if (clients.chroot !== '') above = clients.below('').open();
+    await above?.connect({ deadlineMs: CONFIG_DEADLINE_MS });
+    const { data } = await (above ?? own).getData('/keeper/config', { deadlineMs: CONFIG_DEADLINE_MS });
+    return Buffer.from(data ?? []).toString('utf8');
+  } catch {
+    return null;
+  } finally {
+    await above?.close({ deadlineMs: CONFIG_DEADLINE_MS });
   }
 }

@@ -6,14 +6,14 @@ import type {
   VerdictView,
 } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { type EnsembleView, isCut, isSilent, type MemberView, type Verdict } from '@vivarium/timeline';
+import { type EnsembleView, isCut, type MemberView, stateOf, type Verdict } from '@vivarium/timeline';
 import { reasonsOf } from './reasons.ts';
 import { txnsBetween } from './txns-between.ts';
 
 /** Converts a member's state to the form that is sent to the browser. */
 export function memberForPage(member: MemberView, view: EnsembleView, embedded: boolean): MemberForPage {
   const { id, failure } = member;
-  const { vote } = member;
+  const { vote, server, group, weight, isPolled } = member;
   return {
     id,
     name: member.name,
@@ -36,6 +36,9 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     latencyMs: member.latencyMs,
     polledAtMs: member.asOfMs,
     role: member.role,
+    ...(server === undefined ? {} : { server }),
+    ...(group === undefined || weight === undefined ? {} : { group, weight }),
+    ...(isPolled === undefined ? {} : { isPolled }),
     epoch: member.epoch,
     lagTxns: lagOf(member, view),
     phase: member.phase,
@@ -49,11 +52,6 @@ export function memberForPage(member: MemberView, view: EnsembleView, embedded: 
     isolated: isIsolated(member, view),
     ...(member.isShared === true ? { isShared: true } : {}),
   };
-}
-
-function stateOf(member: MemberView): MemberForPage['state'] {
-  if (isSilent(member)) return 'down';
-  return member.mode === null && member.failure === null ? 'unknown' : 'up';
 }
 
 /**

@@ -21,6 +21,8 @@ export interface SetUpWatchOptions {
   readonly client: () => ZooKeeper;
   /** Called after each check with the configuration problems that were found. */
   readonly onReasons: (reasons: readonly ReasonView[]) => void;
+  /** Called with each answer to `conf`. */
+  readonly onConf: (text: string) => void;
 }
 
 /**
@@ -29,13 +31,14 @@ export interface SetUpWatchOptions {
  *
  * @returns a function that stops the checks
  */
-export function watchSetUp({ members, client, onReasons }: SetUpWatchOptions): () => void {
+export function watchSetUp({ members, client, onReasons, onConf }: SetUpWatchOptions): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isOver = false;
   let checks = 0;
   const check = async (): Promise<void> => {
     const [told, config] = await Promise.all([listsOf(members), configOf(client)]);
     if (isOver) return;
+    for (const { text } of told) onConf(text);
     onReasons(
       setUpFaults(told, config).map(({ fault, seenBy, means }) => ({ ...fault, seenBy: [...seenBy], means })),
     );

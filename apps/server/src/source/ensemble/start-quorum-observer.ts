@@ -1,45 +1,35 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
-import type { Hub } from '../../stream/hub.ts';
+import type { EventBody } from '@vivarium/timeline';
 import { discoverMembers } from './discover-members.ts';
-import { followMembers } from './follow-members.ts';
 import { membershipOf } from './membership-of.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
-import type { ServerIds } from './server-ids.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
 interface Parts {
   readonly quorumObserver: QuorumObserver;
   readonly client: () => ZooKeeper;
-  readonly serverIds: ServerIds;
   readonly observer: EnsembleObserver;
-  readonly members: PolledMember[];
-  readonly hub: Hub;
+  readonly relist: (members: readonly PolledMember[]) => void;
+  readonly report: (body: EventBody) => void;
 }
 
 /**
  * Starts two data sources: the election probe, which asks the members for their votes, and the observer tap, which
- * streams the leader's transactions. Also follows membership changes. The election and quorum ports of embedded members
- * are known; those of external members must be discovered first.
+ * streams the leader's transactions. The election and quorum ports of embedded members are known; those of external
+ * members must be discovered first.
  */
 export function startQuorumObserver(
   watched: WatchedEnsemble,
-  { quorumObserver, client, serverIds, observer, members, hub }: Parts,
+  { quorumObserver, client, observer, relist, report }: Parts,
 ): () => void {
-  const { ensemble, quorumObserver: wanted, follows = false } = watched;
-  const relist = (found: readonly PolledMember[]): void => {
-    members.splice(0, members.length, ...found);
-    observer.relist(found);
-    hub.renew();
-  };
-  const endFollowing = follows ? followMembers({ members, relist, client, serverIds }) : () => {};
-  if (wanted === undefined || (!wanted.probe && !wanted.tap)) return endFollowing;
+  const { ensemble, quorumObserver: wanted } = watched;
+  if (wanted === undefined || (!wanted.probe && !wanted.tap)) return () => {};
   if (ensemble !== undefined) {
     void quorumObserver.start({ members: membershipOf(ensemble) }, true);
     return () => {};
   }
-  let seq = 0;
-  const endSearch = discoverMembers({
+  return discoverMembers({
     members: watched.members,
     quorumObserver,
     client,
@@ -47,13 +37,6 @@ export function startQuorumObserver(
     versions: () => observer.view.members.map(({ version }) => version),
     isTls: watched.clients?.login.tls !== undefined,
     relist,
-    report(body) {
-      seq += 1;
-      observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
-    },
+    report,
   });
-  return () => {
-    endFollowing();
-    endSearch();
-  };
 }

@@ -46,6 +46,10 @@ function dataSourcesOf({ members }: EnsembleView, tapped: number | null): NonNul
 
 /** Returns the newest committed zxid; null while nothing can be committed. */
 function zxidOf({ members, verdict, gap }: EnsembleView): number | null {
+  if (gap === null && verdict.kind === 'leaderUnseen') {
+    const zxids = members.flatMap(({ zxid, failure }) => (zxid === null || failure !== null ? [] : [zxid]));
+    return zxids.length === 0 ? null : Math.max(...zxids);
+  }
   if (gap !== null || (verdict.kind !== 'led' && verdict.kind !== 'standalone')) return null;
   const id = verdict.kind === 'led' ? verdict.leader : verdict.id;
   return members.find((member) => member.id === id)?.zxid ?? null;

@@ -102,9 +102,15 @@ export class EnsembleViewModel {
     this.#watchKind = kind;
   }
 
-  client(state: ClientView['state'], session: string | null, wallMs: number): ClientView {
+  client(state: ClientView['state'], session: string | null, wallMs: number, isReadOnly = false): ClientView {
     const { problem } = this.#client;
-    this.#client = { state, session, sinceMs: wallMs, ...(problem === undefined ? {} : { problem }) };
+    this.#client = {
+      state,
+      session,
+      sinceMs: wallMs,
+      ...(isReadOnly ? { isReadOnly } : {}),
+      ...(problem === undefined ? {} : { problem }),
+    };
     return this.#client;
   }
 

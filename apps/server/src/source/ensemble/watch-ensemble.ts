@@ -11,16 +11,15 @@ import type { LiveSource } from '../source.ts';
 import { connectionView, dataSourcesOf } from './connections.ts';
 import { connectedBy, DataSourceNews } from './data-source-news.ts';
 import { feedFrom } from './embedded-feed.ts';
+import { EpochNudge } from './epoch-nudge.ts';
 import { FailoverLog } from './failover-log.ts';
 import { fillTxnBuckets } from './fill-txn-buckets.ts';
 import { LostTreeWatch } from './lost-tree-watch.ts';
 import { MemberNews } from './member-news.ts';
 import { observeMembers } from './observe-members.ts';
 import { isFailingOver, QuorumObserver, type QuorumObserverOptions } from './quorum-observer.ts';
-import { ServerIds } from './server-ids.ts';
-import { watchSetUp } from './set-up-watch.ts';
-import { startQuorumObserver } from './start-quorum-observer.ts';
 import { EnsembleViewModel } from './view-model.ts';
+import { watchMembers } from './watch-members.ts';
 import { watchTree } from './watch-tree.ts';
 
 /** Interval at which changes of the ensemble's state are sent to open pages, ms. */
@@ -123,29 +122,27 @@ export async function watchEnsemble(
     quorumObserver.distrustReplica();
     tree.replaceSession();
   });
+  const nudge = new EpochNudge(clients, () => observer.view);
   const tree = watchTree(clients, viewModel, hub, wallMs, {
     replica: () => quorumObserver.replica(),
     lastKnown: () => quorumObserver.lastKnown(),
     hides,
-    onState: (state, client) => lostTree.update(state, client),
+    onState: (state, client) => {
+      lostTree.update(state, client);
+      nudge.update(state);
+    },
     onIdentities: (ids) => {
       identities = ids;
     },
     onLost: () => observer.hurry(),
   });
-  // Members of this process report configuration problems themselves.
-  const endSetUp =
-    ensemble === undefined
-      ? watchSetUp({ members, client: tree.client, onReasons: (reasons) => viewModel.derive(reasons) })
-      : null;
-  observer.start();
-  const serverIds = new ServerIds(clients);
-  const endSearch = startQuorumObserver(watched, {
-    quorumObserver,
-    client: tree.client,
-    serverIds,
-    observer,
+  const { membership, serverIds, stop } = watchMembers(watched, {
     members,
+    clients,
+    client: tree.client,
+    observer,
+    quorumObserver,
+    viewModel,
     hub,
   });
   return {
@@ -156,6 +153,7 @@ export async function watchEnsemble(
     status: {
       members,
       serverIds,
+      membership,
       viewModel,
       hasMemberEvents: embedded,
       isFreeToAsk: embedded,
@@ -169,8 +167,8 @@ export async function watchEnsemble(
     async close() {
       clearInterval(publishing);
       stopFilling();
-      endSearch();
-      endSetUp?.();
+      stop();
+      nudge.stop();
       await Promise.all([observer.close(), tree.stop(), quorumObserver.close(), failovers.close()]);
       endFeed?.();
     },

@@ -122,7 +122,7 @@ const CLIENT_STATES: Readonly<Record<ClientState['name'], ClientView['state']>> 
 function publishState(state: ClientState, viewModel: EnsembleViewModel, hub: Hub, wallMs: number): void {
   const before = viewModel.view().client.state;
   const session = 'sessionId' in state ? state.sessionId : null;
-  const client = viewModel.client(CLIENT_STATES[state.name], session, wallMs);
+  const client = viewModel.client(CLIENT_STATES[state.name], session, wallMs, state.name === 'read-only');
   hub.publish({ kind: 'client', client });
   if (before !== 'connected' && client.state === 'connected') hub.addEvent('sessionOpened');
   if (before === 'connected' && client.state === 'lost') hub.addEvent('sessionLost');

@@ -1,6 +1,6 @@
 import type { StandingView } from '@vivarium/contract';
 import { CANARY_PATH, Canary, type PolledMember } from '@vivarium/observe';
-import type { EnsembleView } from '@vivarium/timeline';
+import { type EnsembleView, hasQuorum } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
 import { addressOf } from '../../source/ensemble/observe-members.ts';
 import { isFailingOver } from '../../source/ensemble/quorum-observer.ts';
@@ -45,10 +45,10 @@ export class GuardedCanary {
       open: (candidate, options) => clients.openAt(candidate, options),
       onEvent: report,
     });
-    let wasLed = viewModel.current.verdict.kind === 'led';
+    let wasLed = hasQuorum(viewModel.current.verdict) === true;
     this.#unsubscribe = subscribe(() => {
       this.#canary.hurry(isFailingOver(viewModel.current));
-      const isLed = viewModel.current.verdict.kind === 'led';
+      const isLed = hasQuorum(viewModel.current.verdict) === true;
       if (isLed && !wasLed) this.#canary.nudge();
       wasLed = isLed;
     });

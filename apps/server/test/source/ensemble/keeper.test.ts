@@ -85,7 +85,7 @@ it('shows members of ClickHouse Keeper with their release, mode and zxid', async
 
 it('adds Keeper members that are not in the connect string, as the leader reports them', async () => {
   let metrics = '';
-  while (!metrics.includes('name="keeper-4:9234"')) metrics = (await asker.get('/metrics')).text;
+  while (!metrics.includes('up{member="1004"')) metrics = (await asker.get('/metrics')).text;
   const up = [...metrics.matchAll(/^vivarium_member_up\{member="(\d+)",name="(.*)"\} (.)$/gm)];
   expect(up.map(([, id, name, isUp]) => [id, name, isUp])).toEqual([
     ['1', 'keeper-1', '1'],

@@ -51,6 +51,7 @@ export const en = {
       : `Stopping this member starts an election; the ensemble can then still lose ${voters(n)}`,
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
+  'stop.unknown': 'Not known whether it is safe to stop: that depends on members that are not observed',
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',
   cannotHandOver:

@@ -40,6 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'stop.newElection': ({ n }) =>
     Number(n) === 0 ? '停止后会重新选举；之后无法再容忍故障' : `停止后会重新选举；之后还能容忍 ${n} 个故障`,
   'stop.quorumLost': ({ after, needed }) => `请勿停止：已同步的投票成员将只剩 ${after} 个，需要 ${needed} 个`,
+  'stop.unknown': '无法判断能否安全停止：取决于未观测的成员',
   'stop.noQuorum': '请勿停止：现在没有多数派',
   changeMembers: '添加、替换或移除成员',
   cannotHandOver:

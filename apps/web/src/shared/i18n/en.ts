@@ -79,6 +79,8 @@ export const en = {
   'verdict.held': 'Quorum held',
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
   'verdict.leads': ({ name }) => `${name} leads.`,
+  'verdict.leaderUnseen': '. Leader not seen.',
+  'verdict.unobserved': ({ n, voters }) => ` ${n} of ${voters} voters not observed.`,
   'verdict.electing': ({ n, voters }) =>
     `No leader: ${n} of ${many(voters, 'voter', 'voters')} are electing one.`,
   'verdict.noQuorum': ({ n, voters, needed }) =>

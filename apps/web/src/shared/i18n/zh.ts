@@ -77,6 +77,8 @@ export const zh = {
   'verdict.held': '多数派正常',
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
+  'verdict.leaderUnseen': '，但看不到 leader。',
+  'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,
   'verdict.electing': ({ n, voters }) => `没有 leader：${n} / ${voters} 个投票成员正在选举。`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
     `失去多数派：${n} / ${voters} 个投票成员可达，需要 ${needed} 个。`,

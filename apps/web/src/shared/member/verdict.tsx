@@ -80,6 +80,8 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
         t('verdict.heldBy', { n: verdict.inStep, voters: verdict.voters }) +
         t('verdict.leads', { name: verdict.leaderName })
       );
+    case 'leaderUnseen':
+      return t('verdict.held') + t('verdict.leaderUnseen') + unobserved(verdict, t);
     case 'electing':
       return t('verdict.electing', { n: verdict.answering, voters: verdict.voters });
     case 'noQuorum':
@@ -93,6 +95,13 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
     case 'split':
       return t('verdict.split', { n: verdict.leaders.length + verdict.standalone.length });
   }
+}
+
+function unobserved(verdict: VerdictView, t: Translate): string {
+  const n = 'unobserved' in verdict ? verdict.unobserved : undefined;
+  return n === undefined || !('voters' in verdict)
+    ? ''
+    : t('verdict.unobserved', { n, voters: verdict.voters });
 }
 
 function Counts({ ensemble }: { readonly ensemble: EnsembleView | null }) {

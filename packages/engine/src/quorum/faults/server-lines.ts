@@ -1,4 +1,5 @@
 import type { MemberAddress, Membership } from '../membership.ts';
+import { readMembership } from '../read-membership.ts';
 
 /** The part of a server line that must be equal on all members. */
 type ServerLine = Pick<MemberAddress, 'host' | 'quorumPort' | 'electionPort' | 'role'>;
@@ -9,8 +10,6 @@ export interface LineDifference {
   readonly ours: string | null;
 }
 
-const LINE =
-  /^server\.(\d{1,15})=(?:\[([^\]]+)\]|([^:|;]+)):(\d{1,5}):(\d{1,5})(?::(participant|observer))?(?:[|;].*)?$/;
 const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
 
 /**
@@ -18,14 +17,7 @@ const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0
  * the lines agree or the text has no such lines. Ignores client addresses, which may differ.
  */
 export function firstDifference({ members }: Membership, text: string): LineDifference | null {
-  const theirs = new Map<number, ServerLine>();
-  for (const line of text.split('\n')) {
-    const match = LINE.exec(line.trim());
-    if (match === null) continue;
-    const role = match[6] === 'observer' ? 'observer' : 'participant';
-    const [quorumPort, electionPort] = [Number(match[4]), Number(match[5])];
-    theirs.set(Number(match[1]), { host: match[2] ?? match[3] ?? '', quorumPort, electionPort, role });
-  }
+  const theirs = readMembership(text).members;
   if (theirs.size === 0) return null;
   const sids = [...new Set([...members.keys(), ...theirs.keys()])].sort((a, b) => a - b);
   for (const sid of sids) {

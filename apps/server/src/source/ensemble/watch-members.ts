@@ -1,0 +1,77 @@
+import type { ZooKeeper } from '@vivarium/client';
+import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
+import type { EventBody } from '@vivarium/timeline';
+import type { Hub } from '../../stream/hub.ts';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { Membership } from './membership.ts';
+import type { QuorumObserver } from './quorum-observer.ts';
+import { ServerIds } from './server-ids.ts';
+import { watchSetUp } from './set-up-watch.ts';
+import { startQuorumObserver } from './start-quorum-observer.ts';
+import type { EnsembleViewModel } from './view-model.ts';
+import type { WatchedEnsemble } from './watch-ensemble.ts';
+
+interface Parts {
+  readonly members: PolledMember[];
+  readonly clients: EnsembleClients;
+  readonly client: () => ZooKeeper;
+  readonly observer: EnsembleObserver;
+  readonly quorumObserver: QuorumObserver;
+  readonly viewModel: EnsembleViewModel;
+  readonly hub: Hub;
+}
+
+export interface MembersWatch {
+  readonly membership: Membership;
+  readonly serverIds: ServerIds;
+  stop(): void;
+}
+
+/** Starts all that observes the members: status poll, reading of the configuration, election probe and observer tap. */
+export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWatch {
+  const { members, clients, client, observer, quorumObserver, viewModel, hub } = parts;
+  const serverIds = new ServerIds(clients);
+  let seq = 0;
+  const report = (body: EventBody): void => {
+    seq += 1;
+    observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
+  };
+  const membership = new Membership({
+    members,
+    follows: watched.follows ?? false,
+    clients,
+    client,
+    serverIds,
+    isKeeper: () => observer.view.members.some(({ version }) => version?.startsWith('ClickHouse Keeper')),
+    isShared: (id) => observer.view.members.some((each) => each.id === id && each.isShared === true),
+    poll: (found) => observer.relist(found),
+    report,
+    onListed: () => hub.renew(),
+  });
+  // The configuration of this process's members is known, and they report its problems themselves.
+  const isExternal = watched.ensemble === undefined;
+  const endSetUp = isExternal
+    ? watchSetUp({
+        members,
+        client,
+        onReasons: (reasons) => viewModel.derive(reasons),
+        onConf: (text) => membership.offer(text),
+      })
+    : null;
+  observer.subscribe(({ event }) => {
+    if (event.type === 'addressShared') queueMicrotask(() => membership.report());
+  });
+  observer.start();
+  if (isExternal) membership.start();
+  const relist = (found: readonly PolledMember[]): void => membership.relist(found);
+  const endSearch = startQuorumObserver(watched, { quorumObserver, client, observer, relist, report });
+  return {
+    membership,
+    serverIds,
+    stop() {
+      membership.stop();
+      endSearch();
+      endSetUp?.();
+    },
+  };
+}

@@ -1,0 +1,52 @@
+import { type MemberView, unknownMember } from './ensemble-view.ts';
+import type { TimelineEvent } from './event.ts';
+import { isVoter } from './quorum.ts';
+
+/** Returns the members with their roles, groups and weights, and with the configured members that are not polled. */
+export function configured(
+  members: readonly MemberView[],
+  event: TimelineEvent & { type: 'membersConfigured' },
+): MemberView[] {
+  const lined = event.members.flatMap(({ unpolled, ...seat }): MemberView[] => {
+    const found = members.find(({ id }) => id === seat.id);
+    if (unpolled === undefined) return found === undefined ? [] : [{ ...unseated(found), ...seat }];
+    const isSame = found !== undefined && (found.server ?? seat.server) === seat.server;
+    return [
+      {
+        ...(isSame ? unseated(found) : unknownMember(seat.id)),
+        ...seat,
+        ...unpolled,
+        isPolled: false,
+      },
+    ];
+  });
+  const others = members
+    .filter(({ id, isPolled }) => isPolled !== false && !lined.some((each) => each.id === id))
+    .map((each) => (event.strays.includes(each.id) ? { ...unseated(each), server: null } : unseated(each)));
+  return [...lined, ...others].sort((a, b) => a.id - b.id);
+}
+
+function unseated({ server: _server, group: _group, weight: _weight, ...member }: MemberView): MemberView {
+  return member;
+}
+
+const isKeeper = ({ version }: MemberView): boolean => version?.startsWith('ClickHouse Keeper') === true;
+
+/**
+ * Corrects the mode of ClickHouse Keepers in a cluster. Keeper says `standalone` whenever it is no follower and has no
+ * followers: so does each observer, and a leader whose followers do not answer. Source: Keeper4LWInfo.h, `getRole`.
+ */
+export function withKeeperModes(members: readonly MemberView[]): readonly MemberView[] {
+  const isMisnamed = (each: MemberView): boolean => each.mode === 'standalone' && isKeeper(each);
+  if (members.length < 2 || !members.some(isMisnamed)) return members;
+  const hasLeader = members.some(
+    (each) => isKeeper(each) && each.failure === null && (each.mode === 'leader' || each.mode === 'follower'),
+  );
+  return members.map((member): MemberView => {
+    if (!isMisnamed(member) || member.server === null) return member;
+    if (member.server === undefined) return hasLeader ? { ...member, mode: 'observer' } : member;
+    if (member.role === 'observer') return { ...member, mode: 'observer' };
+    // Without followers, only the sole voter can commit.
+    return { ...member, mode: members.filter(isVoter).length === 1 ? 'leader' : 'looking' };
+  });
+}

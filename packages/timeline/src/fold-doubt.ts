@@ -1,0 +1,38 @@
+import type { MemberView } from './ensemble-view.ts';
+import type { TimelineEvent } from './event.ts';
+
+/** Followers notice at once that their leader has closed its connections. The rest is room for a busy machine. */
+const CLOSED_MS = 5_000;
+/** Followers notice a hung leader only after syncLimit ticks, which are 10 s in Apache's sample configuration. */
+const HUNG_MS = 30_000;
+
+const follows = ({ mode }: MemberView): boolean => mode === 'follower' || mode === 'observer';
+const leads = ({ mode, failure }: MemberView): boolean => mode === 'leader' && failure === null;
+
+/** If an event has taken the leader from `before` to `after`, marks its followers, whose mode is then out of date. */
+export function doubtFollowers(
+  members: readonly MemberView[],
+  before: MemberView,
+  after: MemberView,
+  { type, wallMs }: TimelineEvent,
+): readonly MemberView[] {
+  if (type === 'memberListed') return members;
+  if (!leads(before) || leads(after) || follows(after) || after.thread !== null) return members;
+  const isHung = after.failure?.kind === 'timeout' || after.failure?.kind === 'unreachable';
+  const doubtedUntilMs = wallMs + (isHung ? HUNG_MS : CLOSED_MS);
+  return members.map((each) =>
+    follows(each) && (each.epoch ?? 0) <= (before.epoch ?? 0) ? { ...each, doubtedUntilMs } : each,
+  );
+}
+
+/** Ends the doubt once the member has left its leader, has entered a later epoch, or has outlasted the doubt. */
+export function settleDoubt(before: MemberView, after: MemberView, event: TimelineEvent): MemberView {
+  const { doubtedUntilMs, ...trusted } = after;
+  if (doubtedUntilMs === undefined) return after;
+  if (!follows(after) || (after.epoch ?? 0) > (before.epoch ?? 0)) return trusted;
+  if (event.type !== 'statusPolled') return after;
+  // A member that was itself paused needs time to notice.
+  if (before.failure !== null)
+    return { ...after, doubtedUntilMs: Math.max(doubtedUntilMs, event.wallMs + CLOSED_MS) };
+  return event.wallMs >= doubtedUntilMs ? trusted : after;
+}

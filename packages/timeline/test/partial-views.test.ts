@@ -1,0 +1,218 @@
+import { describe, expect, it } from 'vitest';
+import {
+  because,
+  type ConfiguredMember,
+  consequenceOf,
+  EMPTY_VIEW,
+  type EnsembleView,
+  type EventBody,
+  type FailureKind,
+  foldEvent,
+  hasQuorum,
+  type MemberStatus,
+  type Mode,
+  marginOf,
+  stateOf,
+  stopSafetyOf,
+} from '../src/index.ts';
+import { STATUS } from './events.ts';
+
+type Seat = Partial<Pick<ConfiguredMember, 'role' | 'group' | 'weight'>>;
+const THREE: readonly Seat[] = [{}, {}, {}];
+const FIVE: readonly Seat[] = [...THREE, {}, {}];
+const WEIGHTS: readonly Seat[] = [3, 1, 1].map((weight) => ({ group: 1, weight }));
+const GROUPS: readonly Seat[] = [1, 1, 1, 2, 3].map((group) => ({ group, weight: 1 }));
+const KEEPER = { version: 'ClickHouse Keeper v25.8.1.1-stable', hasPlainZxid: true } as const;
+const zxidIn = (epoch: number, count = 1): number => epoch * 2 ** 32 + count;
+
+/** A view of the members `polled` of an ensemble whose server ids begin at 1. */
+class Watched {
+  view: EnsembleView = EMPTY_VIEW;
+  #nowMs = 0;
+
+  constructor(seats: readonly Seat[] | null, polled: readonly number[]) {
+    for (const id of polled)
+      this.fold(id, { type: 'memberListed', name: `zk${id}`, address: `zk${id}:2181` });
+    if (seats === null) return;
+    const members = seats.map((seat, at): ConfiguredMember => {
+      const unpolled = polled.includes(at + 1) ? {} : { unpolled: { name: `zk${at + 1}`, address: '' } };
+      return { id: at + 1, server: at + 1, role: 'voter', ...seat, ...unpolled };
+    });
+    this.fold(0, { type: 'membersConfigured', members, strays: [] });
+  }
+
+  fold(member: number, body: EventBody): this {
+    this.#nowMs += 50;
+    this.view = foldEvent(this.view, { seq: 0, atMs: this.#nowMs, wallMs: this.#nowMs, member, ...body });
+    return this;
+  }
+
+  wait(ms: number): this {
+    this.#nowMs += ms;
+    return this;
+  }
+
+  says(id: number, mode: Mode, zxid = zxidIn(1), more: Partial<MemberStatus> = {}): this {
+    return this.fold(id, { type: 'statusPolled', status: { ...STATUS, mode, zxid, ...more } });
+  }
+
+  fails(id: number, kind: FailureKind): this {
+    return this.fold(id, { type: 'statusUnavailable', kind, ...because({ code: 'quoted', text: kind }) });
+  }
+
+  /** The outcome of stopping each member; null for one that does not answer. */
+  get stops(): (string | null)[] {
+    const { verdict, cuts } = this.view;
+    const members = this.view.members.map((each) => ({ ...each, state: stateOf(each) }));
+    const leader = verdict.kind === 'led' ? verdict.leader : null;
+    const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
+    return members.map(({ id }) => stopSafetyOf(ensemble, id)?.outcome ?? null);
+  }
+}
+
+describe('an ensemble of which only some members are observed', () => {
+  it('concludes a leader from one follower, and gives no advice that depends on the others', () => {
+    const { view, stops } = new Watched(THREE, [1]).says(1, 'follower');
+    expect(view.verdict).toMatchObject({ kind: 'leaderUnseen', voters: 3, unobserved: 2, silent: [] });
+    expect([hasQuorum(view.verdict), marginOf(view.verdict)]).toEqual([true, null]);
+    expect(stops).toEqual(['unknown', null, null]);
+  });
+
+  it('concludes a leader from a follower or observer even without the configuration', () => {
+    for (const mode of ['follower', 'observer'] as const) {
+      const { view, stops } = new Watched(null, [1]).says(1, mode);
+      expect([view.verdict.kind, marginOf(view.verdict), stops]).toEqual(['leaderUnseen', null, ['unknown']]);
+    }
+  });
+
+  it('counts the unseen leader of two followers as the third voter', () => {
+    const { view, stops } = new Watched(THREE, [1, 2]).says(1, 'follower').says(2, 'follower');
+    expect([marginOf(view.verdict), stops]).toEqual([1, ['safe', 'safe', null]]);
+  });
+
+  it('takes a leader that is observed alone to have a quorum of unknown margin', () => {
+    const { view, stops } = new Watched(THREE, [3]).says(3, 'leader');
+    expect([view.verdict.kind, marginOf(view.verdict), stops[2]]).toEqual(['led', null, 'unknown']);
+  });
+
+  it('knows nothing of the quorum while the only observed member is electing or down', () => {
+    const watched = new Watched(THREE, [1]).says(1, 'follower');
+    for (const kind of ['not-serving', 'refused'] as const)
+      expect(hasQuorum(watched.fails(1, kind).view.verdict)).toBeNull();
+    expect(watched.says(1, 'follower').view.failovers).toEqual([]);
+  });
+
+  it('reports no quorum if the unobserved voters cannot make up for the lost ones', () => {
+    const watched = new Watched(FIVE, [1, 2, 3, 4]).says(1, 'follower').fails(1, 'not-serving');
+    for (const id of [2, 3, 4]) watched.fails(id, 'refused');
+    expect([watched.view.verdict.kind, hasQuorum(watched.view.verdict)]).toEqual(['noQuorum', false]);
+  });
+
+  it('records one failover with unknown leaders and outage when the epoch of a follower rises', () => {
+    const watched = new Watched(THREE, [1]).says(1, 'follower').says(1, 'follower', zxidIn(1, 2));
+    watched.fails(1, 'not-serving').says(1, 'follower', zxidIn(1, 2));
+    watched.fold(1, { type: 'zxidSeen', zxid: zxidIn(2) }).says(1, 'follower', zxidIn(2, 5));
+    expect(watched.view.failovers).toMatchObject([
+      { state: 'ended', fromEpoch: 1, toEpoch: 2, fromLeader: null, toLeader: null, gapMs: null },
+    ]);
+  });
+
+  it('records no failover when the first write shows an epoch that began before the dashboard', () => {
+    const { view } = new Watched(THREE, [1]).says(1, 'follower').says(1, 'follower', zxidIn(4));
+    expect([view.epoch, view.failovers]).toEqual([4, []]);
+  });
+
+  it('measures the outage that two followers prove, and adds the epoch to the same record later', () => {
+    const watched = new Watched(THREE, [1, 2]).says(1, 'follower').says(2, 'follower');
+    watched.says(1, 'follower', zxidIn(1, 2)).fails(1, 'not-serving').fails(2, 'not-serving');
+    watched.says(1, 'follower').says(2, 'follower').wait(6_000).says(1, 'follower');
+    expect(watched.view.failovers).toMatchObject([
+      { state: 'ended', toEpoch: null, cause: { member: null } },
+    ]);
+    expect(watched.says(2, 'follower', zxidIn(2)).view.failovers).toMatchObject([
+      { fromEpoch: 1, toEpoch: 2, fromLeader: null, toLeader: null, gapMs: 50 },
+    ]);
+  });
+});
+
+describe('a leader that is named but not seen to lead', () => {
+  const led = (): Watched =>
+    new Watched(THREE, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
+
+  it('takes the member that serves no clients for the leader, as with leaderServes=no', () => {
+    const watched = new Watched(THREE, [1, 2, 3])
+      .says(1, 'follower')
+      .says(2, 'follower')
+      .fails(3, 'not-serving');
+    expect([marginOf(watched.view.verdict), watched.stops]).toEqual([1, ['safe', 'safe', 'newElection']]);
+    watched.fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving').says(1, 'follower');
+    expect([marginOf(watched.view.verdict), watched.stops]).toEqual([0, ['quorumLost', 'quorumLost', null]]);
+  });
+
+  it('does not believe followers that have not yet noticed the loss of their leader', () => {
+    const { view } = led().fails(3, 'timeout').wait(9_000).says(1, 'follower');
+    expect([view.verdict.kind, view.failovers.length]).toEqual(['electing', 1]);
+  });
+
+  it('reports no outage if the followers outlast the silence of their leader', () => {
+    const watched = led().fails(3, 'refused').wait(6_000).says(1, 'follower').says(2, 'follower');
+    const { view } = watched.wait(6_000).says(1, 'follower');
+    expect(view.verdict.kind).toBe('leaderUnseen');
+    expect(view.failovers).toMatchObject([{ state: 'ended', toLeader: 3, toEpoch: null, gapMs: null }]);
+  });
+});
+
+describe('groups and weights', () => {
+  it('forbids stopping the member that has most of the weight, and lets it serve alone', () => {
+    const watched = new Watched(WEIGHTS, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
+    expect([marginOf(watched.view.verdict), watched.stops]).toEqual([
+      0,
+      ['quorumLost', 'safe', 'newElection'],
+    ]);
+    const { members, cuts } = watched.view;
+    expect(consequenceOf({ members, cuts, leader: 3 }, { action: 'kill', member: 1 }).outcome).toBe(
+      'quorumLost',
+    );
+    watched.fails(2, 'refused').fails(3, 'refused').says(1, 'leader', zxidIn(2));
+    expect(watched.view.verdict).toMatchObject({ kind: 'led', leader: 1, inStep: 1, needed: 1 });
+  });
+
+  it('needs a majority of the groups, not of the voters', () => {
+    const watched = new Watched(GROUPS, [1, 2, 3, 4, 5]).says(5, 'leader').says(4, 'follower');
+    for (const id of [1, 2, 3]) watched.fails(id, 'refused');
+    expect(watched.view.verdict.kind).toBe('led');
+    for (const id of [4, 5]) watched.fails(id, 'refused');
+    for (const id of [1, 2, 3]) watched.fails(id, 'not-serving');
+    expect(watched.view.verdict.kind).toBe('noQuorum');
+  });
+});
+
+describe('a ClickHouse Keeper that says "Mode: standalone"', () => {
+  const cluster = (seats: readonly Seat[] | null): Watched =>
+    new Watched(seats, [1, 2, 3, 4])
+      .says(4, 'standalone', 9, KEEPER)
+      .says(1, 'leader', 9, KEEPER)
+      .says(2, 'follower', 9, KEEPER)
+      .says(3, 'follower', 9, KEEPER);
+
+  it('is an observer beside a leader, with and without the configuration', () => {
+    for (const seats of [null, [...THREE, { role: 'observer' as const }]]) {
+      const { view } = cluster(seats).says(4, 'standalone', 10, KEEPER);
+      expect([view.verdict.kind, view.members[3]?.mode, view.failovers]).toEqual(['led', 'observer', []]);
+    }
+  });
+
+  it('proves a leader if it is an observer and the only observed member', () => {
+    const { view } = new Watched([...THREE, { role: 'observer' }], [4]).says(4, 'standalone', 9, KEEPER);
+    expect(view.verdict.kind).toBe('leaderUnseen');
+  });
+
+  it('has no quorum if it is a leader whose followers do not answer', () => {
+    const watched = new Watched(THREE, [1, 2, 3]).fails(2, 'refused').fails(3, 'refused');
+    expect(watched.says(1, 'standalone', 9, KEEPER).view.verdict.kind).toBe('noQuorum');
+  });
+
+  it('is standalone if the configuration names no other', () => {
+    expect(new Watched([{}], [1]).says(1, 'standalone', 9, KEEPER).view.verdict.kind).toBe('standalone');
+  });
+});
