@@ -5,11 +5,23 @@ import type { AddressInfo } from 'node:net';
 /** A fault that a test can inject into the provider's response. */
 export type ProviderFault = 'state' | 'nonce' | 'expired' | 'key' | 'denied';
 
+/** `rawBasic` does not decode percent signs, like Google (github.com/panva/oauth4webapi/issues/165). */
+export type ClientForm = 'basic' | 'rawBasic' | 'post';
+
 export interface MockProvider {
   readonly issuer: string;
   /** Claims of the person who signs in next. */
   claims: Readonly<Record<string, unknown>>;
   fault: ProviderFault | null;
+  /** Client id and secret, and the only form in which the token endpoint accepts them. */
+  client: { readonly id: string; readonly secret: string; readonly form: ClientForm };
+  /**
+   * Scopes that are assigned to the client. Like Keycloak, the provider lists the scopes of all clients in its discovery
+   * document, and refuses the others with `invalid_scope` before anybody signs in.
+   */
+  assignedScopes: readonly string[];
+  /** Scopes of the last request that was not refused. */
+  grantedScopes: readonly string[];
   /** Number of sign-outs at the provider. */
   ended: number;
   close(): Promise<void>;
@@ -24,6 +36,7 @@ interface Grant {
 export const CLIENT_ID = 'vivarium';
 export const CLIENT_SECRET = 'a secret of the client';
 const LIFETIME_S = 300;
+const SCOPES = ['openid', 'email', 'profile', 'groups'];
 
 /** Starts an OpenID provider on a free loopback port. Its sign-in page has one button, which redirects back. */
 export async function startMockProvider(): Promise<MockProvider> {
@@ -37,6 +50,9 @@ export async function startMockProvider(): Promise<MockProvider> {
     issuer,
     claims: { sub: '1', email: 'ada@example.com', name: 'Ada', groups: ['sre'] },
     fault: null,
+    client: { id: CLIENT_ID, secret: CLIENT_SECRET, form: 'basic' },
+    assignedScopes: SCOPES,
+    grantedScopes: [],
     ended: 0,
     close: () =>
       new Promise((resolve) => {
@@ -58,8 +74,8 @@ export async function startMockProvider(): Promise<MockProvider> {
         response_types_supported: ['code'],
         subject_types_supported: ['public'],
         id_token_signing_alg_values_supported: ['RS256'],
-        token_endpoint_auth_methods_supported: ['client_secret_basic'],
-        scopes_supported: ['openid', 'email', 'profile', 'groups'],
+        token_endpoint_auth_methods_supported: ['client_secret_post', 'client_secret_basic'],
+        scopes_supported: SCOPES,
       }),
     '/keys': (_url, _request, response) =>
       json(response, {
@@ -67,13 +83,20 @@ export async function startMockProvider(): Promise<MockProvider> {
       }),
     '/authorize': ({ searchParams: asked }, _request, response) => {
       const text = (name: string): string => asked.get(name) ?? '';
-      if (text('client_id') !== CLIENT_ID || text('code_challenge_method') !== 'S256')
+      if (text('client_id') !== provider.client.id || text('code_challenge_method') !== 'S256')
         return json(response, { error: 'invalid_request' }, 400);
       const code = randomUUID();
       const redirect = text('redirect_uri');
       grants.set(code, { nonce: text('nonce'), challenge: text('code_challenge'), redirect });
       const back = new URL(redirect);
       back.searchParams.set('state', provider.fault === 'state' ? 'another' : text('state'));
+      const scopes = text('scope').split(' ');
+      if (scopes.some((scope) => !provider.assignedScopes.includes(scope))) {
+        back.searchParams.set('error', 'invalid_scope');
+        back.searchParams.set('error_description', `Invalid scopes: ${text('scope')}`);
+        return response.writeHead(302, { location: back.href }).end();
+      }
+      provider.grantedScopes = scopes;
       if (provider.fault === 'denied') back.searchParams.set('error', 'access_denied');
       else back.searchParams.set('code', code);
       response.setHeader('content-type', 'text/html');
@@ -83,11 +106,8 @@ export async function startMockProvider(): Promise<MockProvider> {
     },
     '/token': async (_url, request, response) => {
       const form = new URLSearchParams(await bodyOf(request));
-      const [id, secret] = Buffer.from(request.headers.authorization?.slice('Basic '.length) ?? '', 'base64')
-        .toString()
-        .split(':')
-        .map((part) => decodeURIComponent(part.replaceAll('+', ' ')));
-      if (id !== CLIENT_ID || secret !== CLIENT_SECRET)
+      const [id, secret] = clientIn(request, form, provider.client.form);
+      if (id !== provider.client.id || secret !== provider.client.secret)
         return json(response, { error: 'invalid_client' }, 401);
       const code = form.get('code') ?? '';
       const grant = grants.get(code);
@@ -102,7 +122,7 @@ export async function startMockProvider(): Promise<MockProvider> {
       const claims = {
         ...provider.claims,
         iss: issuer,
-        aud: CLIENT_ID,
+        aud: id,
         iat: nowS - lateS,
         exp: nowS - lateS + LIFETIME_S,
         nonce: provider.fault === 'nonce' ? 'another' : grant.nonce,
@@ -132,6 +152,13 @@ export async function startMockProvider(): Promise<MockProvider> {
     else await way(url, request, response);
   }
   return provider;
+}
+
+function clientIn(request: IncomingMessage, body: URLSearchParams, form: ClientForm): (string | null)[] {
+  if (form === 'post') return [body.get('client_id'), body.get('client_secret')];
+  const basic = Buffer.from(request.headers.authorization?.slice('Basic '.length) ?? '', 'base64');
+  const parts = basic.toString().split(':');
+  return form === 'rawBasic' ? parts : parts.map((part) => decodeURIComponent(part.replaceAll('+', ' ')));
 }
 
 function json(response: ServerResponse, body: unknown, status = 200): void {

@@ -1,10 +1,14 @@
 import { mapping, type ValueOf } from './field.ts';
-import { duration, flag, secret, text } from './field-types.ts';
+import { choice, duration, flag, secret, text, texts } from './field-types.ts';
 import { isWebAddress } from './web-address.ts';
 
 /** The section `login:`. Without it, the only way to sign in is the URL that the server prints. */
 export type DeclaredSignIn = ValueOf<typeof signIn>;
 
+type WithOptional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
+
+const ENTRA_HOST =
+  /^(?:login\.microsoftonline\.(?:com|us)|login\.partner\.microsoftonline\.cn|sts\.windows\.net)$/;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
@@ -26,14 +30,31 @@ export const signIn = mapping('How people sign in.', {
       'the name of this application at the provider',
     ),
     clientSecret: secret('Client secret of Vivarium at the provider.'),
+    clientAuth: choice('How the secret is sent. Default: basic if the provider offers it.', [
+      'basic',
+      'post',
+    ]),
+    scopes: texts(
+      'Scopes to request beside openid. Default: email, profile, and groups if the provider grants it.',
+      'Name of a scope.',
+    ).map((scopes) => scopes.flatMap((scope) => scope.split(/[\s,]+/)).filter((scope) => scope !== '')),
+    userClaim: text('Claim that names the person in access. Default: email, or else sub.'),
     groupsClaim: text('Claim with the groups. Default: groups.').default('groups'),
     /** Null shows the provider's host name. */
     title: text('Name on the button.'),
-  }).optional(),
+  })
+    .map((keys, at): WithOptional<typeof keys, 'clientAuth' | 'scopes' | 'userClaim'> => {
+      if (keys.userClaim === null && ENTRA_HOST.test(keys.issuer.hostname))
+        at.key('issuer').warn(
+          'Entra ID does not verify e-mail addresses, and omits them for some people: add "userClaim: preferred_username"',
+        );
+      return keys;
+    })
+    .optional(),
   local: flag('Accounts made with "vivarium account add".').default(false),
   proxy: mapping('Headers in which a trusted proxy names the person.', {
-    user: text('Such as X-Forwarded-User.').required(
-      'the header with the name of the person, as X-Forwarded-User',
+    user: text('Such as X-Forwarded-Email.').required(
+      'the header with the name of the person, as X-Forwarded-Email',
     ),
     groups: text('Such as X-Forwarded-Groups.'),
     secret: secret('Value of X-Vivarium-Proxy-Secret.').required(

@@ -22,7 +22,15 @@ server:
   reach: 10.0.0.7
   dataDir: data
 login:
-  oidc: { issuer: https://sso.example.com, clientId: zk, clientSecret: { env: A }, groupsClaim: teams, title: SSO }
+  oidc:
+    issuer: https://sso.example.com
+    clientId: zk
+    clientSecret: { env: A }
+    clientAuth: post
+    scopes: [email, teams]
+    userClaim: upn
+    groupsClaim: teams
+    title: SSO
   local: true
   proxy: { user: X-User, groups: X-Groups, secret: { file: proxy } }
   session: { idle: 20m, longest: 1d }

@@ -92,6 +92,13 @@ describe('a vivarium.yaml', () => {
     expect(team.alerts?.rules).toBeNull();
   });
 
+  it('has scopes as a list, or separated by blanks as providers document them', async () => {
+    const { signIn } = await load(
+      changed('clientId: vivarium', 'clientId: a\n    scopes: openid email  teams'),
+    );
+    expect(signIn.oidc?.scopes).toEqual(['openid', 'email', 'teams']);
+  });
+
   it('needs only ensembles on the loopback address', async () => {
     const { server, signIn } = await load('version: 1\nensembles: { name: a, connect: zk1:2181 }\n');
     expect(server.listen).toEqual({ host: '127.0.0.1', port: 8080 });

@@ -135,3 +135,15 @@ it('applies an alert rule to all ensembles if * is one of its names', async () =
 it('refuses a slash at the end of a path', async () => {
   await expect(load('  mask: /a/')).rejects.toThrow('5:9: ensembles[0].mask: /a/ is not a path');
 });
+
+describe('Entra ID as the provider', () => {
+  const login = (more: string): string =>
+    `login:\n  oidc: { issuer: 'https://login.microsoftonline.com/1234/v2.0', clientId: zk${more} }`;
+
+  it('gets a warning until userClaim is set', async () => {
+    expect((await load(login(''))).warnings).toEqual([
+      expect.stringContaining('add "userClaim: preferred_username"'),
+    ]);
+    expect((await load(login(', userClaim: oid'))).warnings).toEqual([]);
+  });
+});

@@ -98,6 +98,8 @@ export const accessPage = Type.Object(
            * The user's groups that appear in no rule. Such groups are the usual reason why a user sees no ensembles.
            */
           unusedGroups: Type.Array(Type.String()),
+          /** The OpenID provider left out the user's groups because there are too many. */
+          areGroupsOmitted: Type.Optional(Type.Boolean()),
         },
         closed,
       ),

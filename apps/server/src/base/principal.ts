@@ -20,6 +20,8 @@ export interface Person {
   /** Name to show. */
   readonly name: string;
   readonly groups: readonly string[];
+  /** Set if the provider left out the groups because the person has too many. */
+  readonly areGroupsOmitted?: true;
 }
 
 /** Returns the person's id, which is stable across sessions, or the session alias if nobody signed in. */

@@ -8,7 +8,7 @@ import type {
   Right,
 } from '@vivarium/contract';
 import { isWrite, type Person, RIGHTS } from '../../base/principal.ts';
-import { isAllowed, isLimited, isOn, linesOf, namesOf, reaches, writeLimits } from './lines.ts';
+import { isAllowed, isLimited, isOn, linesOf, matcherOf, reaches, writeLimits } from './lines.ts';
 import type { KnownPerson } from './people.ts';
 import { grants, highest, roleFor } from './roles.ts';
 
@@ -30,8 +30,7 @@ export function explain(team: DeclaredTeam, person: Person, question: Question):
     able.find((each) => reaches(each, team, right, ensemble, path)) ??
     able[0] ??
     here.find(({ role }) => role === highest(here.map((each) => each.role)));
-  const names = namesOf(person);
-  const name = (line ?? named[0])?.to.find((each) => names.includes(each)) ?? null;
+  const name = (line ?? named[0])?.to.find(matcherOf(person)) ?? null;
   const steps: AccessStep[] = [{ kind: 'name', isMet: name !== null, name }];
   if (name === null) return steps;
   steps.push({ kind: 'line', isMet: line !== undefined, role: line?.role ?? null, line: line?.line ?? null });
@@ -76,7 +75,7 @@ export function helpersFor(
   { people, isHere, showsSeen }: Known,
 ): AccessHelper[] {
   const ids = new Set(people.map(({ id }) => id));
-  const named = [...new Set(team.access.flatMap(({ to }) => to))]
+  const named = [...new Set(team.access.flatMap(({ to }) => to.map((name) => name.toLowerCase())))]
     .filter((id) => /^(user|local):/.test(id) && !ids.has(id))
     .map((id) => ({ id, name: id.slice(id.indexOf(':') + 1), groups: [], seenMs: 0 }));
   return [...people, ...named]
@@ -98,7 +97,7 @@ const linesOn = (team: DeclaredTeam, person: Person, ensemble: string): Declared
 
 /** Returns a table of the person's rights on each ensemble. Ensembles on which the rights are equal share a row. */
 export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
-  const names = namesOf(person);
+  const matches = matcherOf(person);
   const rows = new Map<string, AccessRow>();
   for (const { name, title, tag } of team.ensembles) {
     const lines = linesOn(team, person, name);
@@ -106,7 +105,7 @@ export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
     const through = lines.filter((line) => line.role === role).flatMap(({ to }) => to);
     const row = {
       role,
-      through: [...new Set(through)].filter((each) => names.includes(each)),
+      through: [...new Set(through)].filter(matches),
       rights: RIGHTS.filter((right) => isAllowed(team, person, right, name, undefined)),
       below: writeLimits(lines),
     };
@@ -119,13 +118,17 @@ export function rowsOf(team: DeclaredTeam, person: Person): AccessRow[] {
 }
 
 /** Returns a person's id, name and groups. Groups that no access rule names are listed separately. */
-export function whoIs({ access }: DeclaredTeam, { id, name, groups }: Person): AccessPage['who'] {
-  const used = new Set(access.flatMap(({ to }) => to));
-  const isUsed = (group: string): boolean => used.has(`group:${group}`);
+export function whoIs(
+  { access }: DeclaredTeam,
+  { id, name, groups, areGroupsOmitted }: Person,
+): AccessPage['who'] {
+  const used = access.flatMap(({ to }) => to);
+  const isUsed = (group: string): boolean => used.some(matcherOf({ id: '', groups: [group] }));
   return {
     id,
     name,
     groups: groups.filter(isUsed),
     unusedGroups: groups.filter((group) => !isUsed(group)),
+    ...(areGroupsOmitted ? { areGroupsOmitted } : {}),
   };
 }

@@ -9,15 +9,23 @@ import type { People } from './people.ts';
 import { grants } from './roles.ts';
 import { wholePath } from './rules.ts';
 
-/** Returns every name by which an access rule's `to:` list can match this person: the id and the groups. */
-export function namesOf({ id, groups }: Person): string[] {
-  return [id, ...groups.map((group) => `group:${group}`)];
+/** Returns a test whether a name in an access rule's `to:` list is this person's id or group, in any letter case. */
+export function matcherOf({ id, groups }: Pick<Person, 'id' | 'groups'>): (name: string) => boolean {
+  const names = new Set([id, ...groups.map((group) => `group:${group}`)].map(lowerCase));
+  return (name) => names.has(lowerCase(name));
+}
+
+/** Keeps signs such as Kelvin (U+212A), whose lower case is that of another letter: they must not match its groups. */
+function lowerCase(name: string): string {
+  return name.replace(/\p{Lu}/gu, (letter) =>
+    letter.toLowerCase().toUpperCase() === letter ? letter.toLowerCase() : letter,
+  );
 }
 
 /** Returns the access rules that name a person or one of their groups. */
 export function linesOf({ access }: DeclaredTeam, person: Person): DeclaredAccess[] {
-  const names = namesOf(person);
-  return access.filter(({ to }) => to.some((name) => names.includes(name)));
+  const matches = matcherOf(person);
+  return access.filter(({ to }) => to.some(matches));
 }
 
 /**

@@ -1,5 +1,6 @@
 import { type DeclaredSignIn, readSecret } from '@vivarium/config';
 import type { ClientAuth, Configuration } from 'openid-client';
+import { outgoingFetch } from '../../base/outgoing-fetch.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 
 type Declared = NonNullable<DeclaredSignIn['oidc']>;
@@ -9,6 +10,8 @@ export interface Attempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
+  /** Whether the scope `groups` was requested only because the provider lists it. */
+  readonly triesGroups: boolean;
 }
 
 /** Result of a completed sign-in: the provider's claims about the user, and the ID token. */
@@ -38,18 +41,30 @@ export class OidcProvider {
     return this.#team.current().signIn.oidc;
   }
 
-  /** Starts a sign-in: returns the provider's authorization URL, and the state for checking its response. */
-  async begin(callback: URL): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+  /**
+   * Starts a sign-in: returns the provider's authorization URL, and the state for checking its response. Keycloak lists
+   * the scopes of all its clients and refuses those that this one lacks; start again with `mayTryGroups` false then.
+   */
+  async begin(
+    callback: URL,
+    mayTryGroups: boolean,
+  ): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
     const client = await import('openid-client');
     const config = await this.#configuration();
+    const configured = this.declared?.scopes ?? [];
+    const isOffered = config.serverMetadata().scopes_supported?.includes('groups') === true;
+    const triesGroups = mayTryGroups && isOffered && configured.length === 0;
+    const scopes =
+      configured.length > 0 ? configured : ['email', 'profile', ...(triesGroups ? ['groups'] : [])];
     const attempt = {
+      triesGroups,
       state: client.randomState(),
       nonce: client.randomNonce(),
       verifier: client.randomPKCECodeVerifier(),
     };
     const url = client.buildAuthorizationUrl(config, {
       redirect_uri: callback.href,
-      scope: scopesOf(config),
+      scope: [...new Set(['openid', ...scopes])].join(' '),
       state: attempt.state,
       nonce: attempt.nonce,
       code_challenge: await client.calculatePKCECodeChallenge(attempt.verifier),
@@ -96,6 +111,7 @@ export class OidcProvider {
     const metadata = { [client.clockTolerance]: CLOCKS_S };
     const config = await client.discovery(issuer, clientId, metadata, this.#authentication(client), {
       timeout: TIMEOUT_S,
+      [client.customFetch]: (url, init) => outgoingFetch(new URL(url), init as RequestInit),
       // Verify the token's signature, even though the token comes directly from the provider. Allow plain HTTP only if
       // the issuer's URL begins with `http:`.
       execute: [
@@ -117,16 +133,17 @@ export class OidcProvider {
       if (source === null) return client.None()(server, ...request);
       const secret = readSecret(source, 'login.oidc.clientSecret');
       const forms = server.token_endpoint_auth_methods_supported ?? ['client_secret_basic'];
-      const authenticate = forms.includes('client_secret_basic')
-        ? client.ClientSecretBasic(secret)
-        : client.ClientSecretPost(secret);
+      const form = this.declared?.clientAuth ?? (forms.includes('client_secret_basic') ? 'basic' : 'post');
+      const authenticate = form === 'basic' ? basicAuth(secret) : client.ClientSecretPost(secret);
       return authenticate(server, ...request);
     };
   }
 }
 
-function scopesOf(config: Configuration): string {
-  const { scopes_supported: offered } = config.serverMetadata();
-  const groups = offered?.includes('groups') === true ? ['groups'] : [];
-  return ['openid', 'email', 'profile', ...groups].join(' ');
+/** Encodes only what must be encoded. The library also encodes `-`, `.` and `_`, which Google does not decode. */
+function basicAuth(secret: string): ClientAuth {
+  return (_server, { client_id: id }, _body, headers) => {
+    const login = `${encodeURIComponent(id)}:${encodeURIComponent(secret)}`;
+    headers.set('authorization', `Basic ${Buffer.from(login).toString('base64')}`);
+  };
 }

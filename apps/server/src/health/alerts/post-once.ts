@@ -1,4 +1,5 @@
 import type { DeliveryReason } from '@vivarium/contract';
+import { outgoingFetch, PROXY_FAILED } from '../../base/outgoing-fetch.ts';
 
 const DELIVERY_TIMEOUT_MS = 5_000;
 
@@ -17,7 +18,7 @@ export async function postOnce(
   bare.password = '';
   const login = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
   try {
-    const response = await fetch(bare, {
+    const response = await outgoingFetch(bare, {
       method: 'POST',
       headers: {
         'content-type': 'application/json',
@@ -45,6 +46,6 @@ function pauseOf(header: string): number {
 function reasonOf(error: unknown): DeliveryReason {
   const { name, cause } = error as Error & { readonly cause?: Error & { readonly code?: string } };
   if (name === 'TimeoutError') return { code: 'timedOut', seconds: DELIVERY_TIMEOUT_MS / 1_000 };
-  const text = cause?.code ?? cause?.message;
+  const text = cause?.code === PROXY_FAILED ? cause.message : (cause?.code ?? cause?.message);
   return text === undefined ? { code: 'noConnection' } : { code: 'quoted', text };
 }

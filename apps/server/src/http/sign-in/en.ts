@@ -19,7 +19,14 @@ export const en = {
   oidcExpired: 'The token of {title} has expired. Compare the clocks of both servers.',
   oidcKey:
     '{title} signed with a key that it does not publish. Try again in a minute, or ask the people who run it.',
-  oidcClient: '{title} does not accept this server. Its administrators must check clientId and clientSecret.',
+  oidcClient:
+    '{title} does not accept this server. Its administrators must check clientId, clientSecret and clientAuth.',
+  oidcScope:
+    '{title} refused the scopes: {reason}. The administrators of this server must correct login.oidc.scopes.',
+  oidcClaim:
+    '{title} sent no usable value for {reason}. The administrators of this server must check that setting.',
+  oidcProxy:
+    '{title} cannot be reached: {reason}. The administrators of this server must check HTTPS_PROXY and NO_PROXY.',
   oidcSilent: '{title} does not answer. Try again in a minute.',
   oidcOther: 'The answer of {title} is not valid: {reason}. See the log of this server for details.',
   proxy: 'Continue as {name}',

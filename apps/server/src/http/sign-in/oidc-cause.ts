@@ -1,3 +1,4 @@
+import { PROXY_FAILED } from '../../base/outgoing-fetch.ts';
 import type { SignInText } from './en.ts';
 
 /** Why an OpenID sign-in failed: the key of the message to show, and the provider's own error text. */
@@ -26,10 +27,12 @@ export function causeOf(thrown: unknown): Cause {
   const { error, error_description: description } = failure;
   if (error === 'invalid_client' || error === 'unauthorized_client')
     return { text: 'oidcClient', reason: error };
+  if (error === 'invalid_scope') return { text: 'oidcScope', reason: description ?? error };
   if (error !== undefined) return { text: 'oidcRefused', reason: description ?? error };
   const details = chainOf(failure);
   const reason = [...new Set(details.flatMap(({ message }) => message ?? []))].join(': ');
   if (details.some(({ claim }) => claim === 'nonce')) return { text: 'oidcNonce', reason };
+  if (details.some(({ code }) => code === PROXY_FAILED)) return { text: 'oidcProxy', reason };
   const known = details.map(({ code }) => BY_CODE.get(code ?? '')).find((text) => text !== undefined);
   const isSilent = failure instanceof TypeError && failure.message === 'fetch failed';
   return { text: known ?? (isSilent ? 'oidcSilent' : 'oidcOther'), reason };

@@ -18,7 +18,10 @@ const ATTEMPT_S = 600;
 
 const start = Type.Object({ to: Type.Optional(Type.String({ maxLength: 2_000 })) });
 /** Query string of the provider's redirect back to us. Providers may add parameters of their own. */
-const answer = Type.Object({ state: Type.Optional(Type.String({ maxLength: 200 })) });
+const answer = Type.Object({
+  state: Type.Optional(Type.String({ maxLength: 200 })),
+  error: Type.Optional(Type.String()),
+});
 
 /** Routes that redirect the user to the OpenID provider and handle the redirect back. */
 export const oidcRoutes =
@@ -46,11 +49,14 @@ export const oidcRoutes =
         note: { text: (say) => say(text, fill), isError: true },
       });
     };
-    app.get('/sign-in/oidc', { config: OPEN, schema: { querystring: start } }, async (request, reply) => {
-      if (provider.declared === null) throw refuse('NOT_FOUND');
-      const to = wantedPath(request.query.to);
+    const begin = async (
+      request: FastifyRequest,
+      reply: FastifyReply,
+      to: string,
+      mayTryGroups: boolean,
+    ): Promise<FastifyReply> => {
       try {
-        const { url, attempt } = await provider.begin(publicUrl('sign-in/callback'));
+        const { url, attempt } = await provider.begin(publicUrl('sign-in/callback'), mayTryGroups);
         return reply
           .header('set-cookie', attemptCookie(placeOf(deps), attempt, to))
           .header('cache-control', 'no-store')
@@ -58,6 +64,10 @@ export const oidcRoutes =
       } catch (error) {
         return failed(request, reply, causeOf(error), to);
       }
+    };
+    app.get('/sign-in/oidc', { config: OPEN, schema: { querystring: start } }, async (request, reply) => {
+      if (provider.declared === null) throw refuse('NOT_FOUND');
+      return begin(request, reply, wantedPath(request.query.to), true);
     });
     app.get(
       '/sign-in/callback',
@@ -70,10 +80,23 @@ export const oidcRoutes =
         if (known === null)
           return failed(request, reply, { text: 'oidcLost', reason: 'no sign-in has this state' }, '/');
         const { attempt, to } = known;
+        reply.header('set-cookie', `${attemptName(place, attempt.state)}=; Path=${place.path}; Max-Age=0`);
+        // Decide for this attempt only: anybody can send this error, and must not take the groups from others.
+        if (request.query.error === 'invalid_scope' && attempt.triesGroups)
+          return begin(request, reply, to, false);
         try {
           const search = request.url.slice(request.url.indexOf('?'));
           const { claims, idToken } = await provider.finish(publicUrl(`sign-in/callback${search}`), attempt);
-          const person = personOf(claims, declared.groupsClaim);
+          const person = personOf(claims, declared);
+          if (person === null)
+            return failed(
+              request,
+              reply,
+              { text: 'oidcClaim', reason: `userClaim: ${declared.userClaim}` },
+              to,
+            );
+          if (person.areGroupsOmitted)
+            deps.log(`${declared.issuer.href} left out the groups of ${person.id}: there are too many`);
           const isWelcome = () => provider.declared?.issuer.href === declared.issuer.href;
           const entry = deps.secrets.open({
             principal: { who: person.id, rights: [], person, isWelcome },
@@ -82,7 +105,6 @@ export const oidcRoutes =
             ...(idToken === null ? {} : { idToken }),
           });
           await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'oidc', outcome: 'ok' });
-          reply.header('set-cookie', `${attemptName(place, attempt.state)}=; Path=${place.path}; Max-Age=0`);
           reply.header('set-cookie', rememberProvider(place, true));
           return enter(deps, reply, entry, to);
         } catch (error) {
@@ -102,8 +124,10 @@ function attemptName({ cookie }: Place, state: string): string {
 }
 
 /** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
-function attemptCookie(place: Place, { state, nonce, verifier }: Attempt, to: string): string {
-  const value = [state, nonce, verifier, Buffer.from(to).toString('base64url')].join('.');
+function attemptCookie(place: Place, { state, nonce, verifier, triesGroups }: Attempt, to: string): string {
+  const value = [state, nonce, verifier, Buffer.from(to).toString('base64url'), Number(triesGroups)].join(
+    '.',
+  );
   const secure = place.isSecure ? '; Secure' : '';
   return `${attemptName(place, state)}=${value}; Path=${place.path}; HttpOnly; SameSite=Lax; Max-Age=${ATTEMPT_S}${secure}`;
 }
@@ -113,7 +137,11 @@ function attemptIn(
   place: Place,
   state: string,
 ): { readonly attempt: Attempt; readonly to: string } | null {
-  const [known, nonce, verifier, to] = cookieOf(headers.cookie, attemptName(place, state))?.split('.') ?? [];
+  const [known, nonce, verifier, to, triesGroups] =
+    cookieOf(headers.cookie, attemptName(place, state))?.split('.') ?? [];
   if (known !== state || nonce === undefined || verifier === undefined || to === undefined) return null;
-  return { attempt: { state, nonce, verifier }, to: wantedPath(Buffer.from(to, 'base64url').toString()) };
+  return {
+    attempt: { state, nonce, verifier, triesGroups: triesGroups === '1' },
+    to: wantedPath(Buffer.from(to, 'base64url').toString()),
+  };
 }

@@ -59,7 +59,8 @@ function personOf(
   people: readonly KnownPerson[],
   { user, groups }: AccessQuestion,
 ): Person {
-  const isMeant = (id: string): boolean => id === user || id.slice(id.indexOf(':') + 1) === user;
+  const isMeant = (id: string): boolean =>
+    [id, id.slice(id.indexOf(':') + 1)].some((each) => each.toLowerCase() === user.toLowerCase());
   const found = people.find(({ id }) => isMeant(id));
   const named = access.flatMap(({ to }) => to).find((id) => !id.startsWith('group:') && isMeant(id));
   const id = found?.id ?? named ?? (user.includes(':') ? user : `user:${user}`);

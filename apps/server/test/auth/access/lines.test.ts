@@ -37,6 +37,22 @@ describe('access lines', () => {
     expect(rightsOf(signedIn('user:x', 'user:ada@example.com'), 'pay')).toEqual([]);
   });
 
+  it('match names in any letter case, but not signs that only look like letters', () => {
+    const mixed = mayByLines(
+      new TestSettings(
+        [declared('pay')],
+        [line('viewer', ['group:kafka', 'group:Büro', 'user:Ada@example.com'], ['*'])],
+      ),
+    );
+    const mayView = (id: string, group: string): boolean => mixed(signedIn(id, group), 'view', 'pay');
+    expect(['KAFKA', 'BÜRO', '\u212Aafka'].map((group) => mayView('user:x', group))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+    expect(mayView('user:ada@example.com', 'other')).toBe(true);
+  });
+
   it('limit writes to the paths of `below`, and nothing else', () => {
     const payments = signedIn('user:p', 'payments');
     expect(may(payments, 'view', 'orders')).toBe(true);

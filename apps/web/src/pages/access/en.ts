@@ -69,6 +69,8 @@ export const en = {
   on: 'on',
   you: 'User and groups',
   groups: 'Groups',
+  'groups.omitted':
+    'Unknown: the sign-in provider left them out because you have too many. Ask its administrators to send only the groups that are assigned to this application.',
   unused: 'Groups in no rule',
   'unused.note': 'Users have signed in with these groups, but no access rule mentions them',
   actions: 'Recent actions',

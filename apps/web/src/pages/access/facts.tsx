@@ -17,7 +17,11 @@ export function Who({ who }: Pick<AccessPage, 'who'>) {
         <span className="mono">{who.id}</span>
         <dl>
           <dt>{t('groups')}</dt>
-          <dd>{who.groups.length === 0 ? t('none') : who.groups.map(chip)}</dd>
+          <dd>
+            {who.groups.length === 0
+              ? t(who.areGroupsOmitted ? 'groups.omitted' : 'none')
+              : who.groups.map(chip)}
+          </dd>
           {who.unusedGroups.length === 0 ? null : (
             <>
               <dt title={t('unused.note')}>{t('unused')}</dt>

@@ -68,6 +68,7 @@ export const zh: Record<keyof typeof en, Message> = {
   on: '集群',
   you: '用户和组',
   groups: '组',
+  'groups.omitted': '未知：你所在的组太多，登录提供方没有返回。请其管理员只发送已分配给此应用的组。',
   unused: '规则未用到的组',
   'unused.note': '用户登录时带有这些组，但没有访问规则用到它们',
   actions: '最近的操作',
