@@ -1,3 +1,4 @@
+import { apacheVersionClassPath, installApacheVersion } from '../../harness/apache-versions.ts';
 import {
   type RunningServer,
   run,
@@ -10,7 +11,11 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 import { type Answers, answersIn, type Section, sections, serverConfig, zkCli, zkCliEnv } from './zkcli.ts';
 
+const binaryScript = new URL('../transcripts/zkcli-3.9.txt', import.meta.url);
+const NEWEST = '3.9.6';
 const shellScript = new URL('../transcripts/zkcli-shell.txt', import.meta.url);
+
+const ourShell = `${vivariumCommand.file} ${vivariumCommand.args[0]} cli`;
 
 /** A shell and the server that it connects to. */
 interface Pairing {
@@ -49,6 +54,7 @@ const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 export const zkCliTranscriptsSuite: Suite = { name: 'vivarium cli', run: compareShells };
 
 async function compareShells(report: SuiteReport): Promise<void> {
+  await compareNewest(report);
   const theirs = await sessionsOf(reference);
   for (const pairing of subjects) {
     const ours = await sessionsOf(pairing);
@@ -61,6 +67,27 @@ async function compareShells(report: SuiteReport): Promise<void> {
       const title = `${pairing.name}, ${words.join(' ')}: both streams and exit code`;
       report.compare(title, theirs.oneShots[index]!, ours.oneShots[index]!);
     }
+  }
+}
+
+/** Compares the options that Debian's zkCli.sh lacks with the shell of the newest release. */
+async function compareNewest(report: SuiteReport): Promise<void> {
+  await installApacheVersion(NEWEST);
+  const server = await startServer({ kind: subject, config: serverConfig });
+  const theirs = `java -Dfile.encoding=UTF-8 -Dorg.slf4j.simpleLogger.defaultLogLevel=off -cp '${apacheVersionClassPath(NEWEST)}' org.apache.zookeeper.ZooKeeperMain`;
+  try {
+    for (const { title, commands } of sections(binaryScript)) {
+      const printedBy = async (command: string): Promise<string> => {
+        const { printed } = await answersOf(command, server, {
+          title,
+          commands: `${commands}delete /blob\n`,
+        });
+        return printed.replace(/^JLine support is.*\n/m, '');
+      };
+      report.compare(`zkCli.sh ${NEWEST}, ${title}`, await printedBy(theirs), await printedBy(ourShell));
+    }
+  } finally {
+    await server.stop();
   }
 }
 
@@ -83,23 +110,26 @@ async function sessionsOf(
   }
 }
 
+async function session({ shell }: Pairing, server: RunningServer, section: Section): Promise<Answers> {
+  const { printed, events } = await answersOf(shell === 'zkCli.sh' ? zkCli : ourShell, server, section);
+  return { printed: withoutDifferences(printed), events: inOrderOfKind(events) };
+}
+
 /**
- * Runs one section of the transcript in a shell and then sends `quit`. If the input ended without `quit`, Apache's
+ * Runs one section of a transcript in a shell and then sends `quit`. If the input ended without `quit`, Apache's
  * shell would leave its session open until it expires.
  */
-async function session(
-  { shell }: Pairing,
+async function answersOf(
+  command: string,
   server: RunningServer,
   { title, commands }: Section,
 ): Promise<Answers> {
-  const command = shell === 'zkCli.sh' ? zkCli : `${vivariumCommand.file} ${vivariumCommand.args[0]} cli`;
   const finished = await run(
     'bash',
     ['-c', `exec ${command} -server ${server.address} -waitforconnection 2>&1`],
     { input: `${commands}quit\n`, env: zkCliEnv },
   );
-  const { printed, events } = answersIn(finished, server.port, title);
-  return { printed: withoutDifferences(printed), events: inOrderOfKind(events) };
+  return answersIn(finished, server.port, title);
 }
 
 async function oneShot({ shell }: Pairing, server: RunningServer, words: readonly string[]): Promise<string> {
@@ -118,13 +148,15 @@ async function oneShot({ shell }: Pairing, server: RunningServer, words: readonl
 }
 
 /**
- * Removes the intended differences between the shells' output: the version, the line about JLine, and our `help`
- * command. Also normalizes the error text of a refused `addauth`. That text differs because our shell waits for the
+ * Removes the intended differences between the shells' output: the version, the line about JLine, our `help`
+ * command, and the usage of options that came after Debian's version. Also normalizes the error text of a refused `addauth`. That text differs because our shell waits for the
  * reply, while Apache's reports the refusal with the next command.
  */
 function withoutDifferences(printed: string): string {
   return printed
     .replace(/^ZooKeeper CLI version: .*$/gm, 'ZooKeeper CLI version: <version>')
+    .replace(/^(\t?get \[-s\] \[-w\]) \[-b\] \[-x\]/gm, '$1')
+    .replace(/^(\t?set) path data \[-s\] \[-v version\] \[-b\]$/gm, '$1 [-s] [-v version] path data')
     .replace(/^KeeperErrorCode = AuthFailed for .*$/gm, 'Not connected')
     .split('\n')
     .filter((line) => line !== '\thelp ' && !line.startsWith('JLine support is'))

@@ -2,14 +2,20 @@ import type { Command } from './command.ts';
 import { ENSEMBLE_COMMANDS } from './commands/ensemble.ts';
 import { QUOTA_COMMANDS } from './commands/quota.ts';
 import { READ_COMMANDS } from './commands/read.ts';
+import { SUBTREE_COMMANDS } from './commands/subtree.ts';
 import { WATCH_COMMANDS } from './commands/watch.ts';
 import { WRITE_COMMANDS } from './commands/write.ts';
 
 /** Commands that need a session, by name. */
 export const COMMANDS: ReadonlyMap<string, Command> = new Map(
-  [...READ_COMMANDS, ...WRITE_COMMANDS, ...QUOTA_COMMANDS, ...WATCH_COMMANDS, ...ENSEMBLE_COMMANDS].map(
-    (command) => [command.name, command],
-  ),
+  [
+    ...READ_COMMANDS,
+    ...SUBTREE_COMMANDS,
+    ...WRITE_COMMANDS,
+    ...QUOTA_COMMANDS,
+    ...WATCH_COMMANDS,
+    ...ENSEMBLE_COMMANDS,
+  ].map((command) => [command.name, command]),
 );
 
 /** Commands that control the shell itself, mapped to the usage text of their arguments. */
@@ -35,10 +41,15 @@ export const COMMAND_LIST: readonly CommandUsage[] = [
   ...[...OWN_COMMANDS].map(([name, usage]) => ({ name, usage })),
 ].sort((a, b) => (a.name < b.name ? -1 : 1));
 
-/** Usage text that zkCli.sh prints for an unknown command. Our shell also prints it for `help`. */
-export const USAGE_LINES: readonly string[] = [
+const usageOf = (commands: readonly CommandUsage[]): string[] => [
   'ZooKeeper -server host:port -client-configuration properties-file cmd args',
-  ...COMMAND_LIST.filter(({ name }) => COMMANDS.get(name)?.isOurs !== true).map(
-    ({ name, usage }) => `\t${name} ${usage}`,
-  ),
+  ...commands.map(({ name, usage }) => `\t${name} ${usage}`),
 ];
+
+/** Usage text that zkCli.sh prints for an unknown command. */
+export const USAGE_LINES: readonly string[] = usageOf(
+  COMMAND_LIST.filter(({ name }) => COMMANDS.get(name)?.isOurs !== true),
+);
+
+/** Output of `help`, which also has the commands that zkCli.sh lacks. */
+export const HELP_LINES: readonly string[] = usageOf(COMMAND_LIST);

@@ -19,10 +19,12 @@ export interface Command {
   readonly syntax: OptionSet;
   /** Minimum number of words on the line, including the command's name. With fewer, the usage is printed. */
   readonly leastWords: number;
-  /** True for a command that zkCli.sh does not have. `help` omits it, to match the output of zkCli.sh. */
+  /** True for a command that zkCli.sh does not have. Only `help` lists it, so that errors match the output of zkCli.sh. */
   readonly isOurs?: boolean;
-  /** Usage text of the deprecated syntax in which an extra argument sets a watch, such as `get path [watch]`. */
-  readonly deprecated?: string;
+  /** The deprecated syntax in which an extra argument sets a watch, such as `get path [watch]`, and its replacement. */
+  readonly deprecated?: { readonly usage: string; readonly instead: string };
+  /** Returns the data that the command writes. @throws ShellError */
+  data?(line: ParsedOptions): Uint8Array;
   /**
    * Runs the command.
    *
@@ -48,6 +50,8 @@ export interface CommandWorld {
   readonly timeZone: string | null;
   /** Reads a local text file; null if the shell has no file access, as in the browser. */
   readonly readTextFile: ((path: string) => Promise<string>) | null;
+  /** Whether the data of a znode must not be searched. */
+  hides(path: string): boolean;
   out(...parts: Part[]): void;
   err(...parts: Part[]): void;
   /** Runs `remove` and prints an event for each kind of watch that was removed. */
@@ -60,7 +64,7 @@ export class CommandCall {
   /** The command's name and its arguments, without options. */
   readonly words: readonly string[];
   readonly signal: AbortSignal | null;
-  private readonly given: ReadonlyMap<string, string>;
+  readonly given: ReadonlyMap<string, string>;
 
   constructor(world: CommandWorld, { given, words }: ParsedOptions, signal: AbortSignal | null) {
     this.world = world;

@@ -5,6 +5,7 @@ export { COMMAND_LIST, type CommandUsage, USAGE_LINES } from './command-table.ts
 export { COMPLETIONS_MAX, type Completions, commonStart, complete } from './complete.ts';
 export { javaDate } from './java-date.ts';
 export { type Line, lineText, type Part } from './line.ts';
+export { type Matcher, matcherOf } from './matcher.ts';
 export { type OptionSet, type OptionSpec, type ParsedOptions, parseOptions } from './options.ts';
 export { type Outcome, type Plan, Shell, type ShellOptions } from './shell.ts';
 export { ShellError } from './shell-error.ts';

@@ -1,6 +1,6 @@
 import { type ClientState, parseConnectString, type WatchEvent, type ZooKeeper } from '@vivarium/client';
 import { type Command, CommandCall, type CommandRight, type CommandWorld, type Json } from './command.ts';
-import { COMMANDS, OWN_COMMANDS, USAGE_LINES } from './command-table.ts';
+import { COMMANDS, HELP_LINES, OWN_COMMANDS, USAGE_LINES } from './command-table.ts';
 import { asShellError } from './failure.ts';
 import { type Line, linkTo, type Part } from './line.ts';
 import { parseOptions } from './options.ts';
@@ -29,6 +29,8 @@ export interface ShellOptions {
   readonly timeZone?: string;
   /** Reads the file of `reconfig -file`. Omit it where files cannot be read. */
   readonly readTextFile?: (path: string) => Promise<string>;
+  /** Returns true for znodes whose data `grep` must skip. */
+  readonly hides?: (path: string) => boolean;
   /** Commands that are not available here, with the message to print instead. */
   readonly unavailable?: ReadonlyMap<string, string>;
 }
@@ -65,6 +67,8 @@ export interface Plan {
   /** The command's name and its arguments, without options. */
   readonly words: readonly string[];
   readonly options: ReadonlyMap<string, string>;
+  /** The data that `set` would write, which `-b` decodes from its argument. */
+  readonly data?: Uint8Array;
 }
 
 const NOTHING: Outcome = {
@@ -118,6 +122,7 @@ export class Shell {
       version: options.version,
       timeZone: options.timeZone ?? null,
       readTextFile: options.readTextFile ?? null,
+      hides: options.hides ?? (() => false),
       out: this.out,
       err: this.err,
       watchesRemoved: (path, remove) => this.watchesRemoved(path, remove),
@@ -189,7 +194,8 @@ export class Shell {
     try {
       const { given, words: rest } = parseWords(command, words);
       if (rest.length < command.leastWords) return harmless;
-      return { line: planned, command: name, right: command.right, words: rest, options: given };
+      const plan = { line: planned, command: name, right: command.right, words: rest, options: given };
+      return command.data === undefined ? plan : { ...plan, data: command.data({ given, words: rest }) };
     } catch (error) {
       if (error instanceof ShellError) return harmless;
       throw error;
@@ -250,10 +256,9 @@ export class Shell {
     if (!this.isAlive) return this.notConnected();
     const { isDeprecated, ...parsed } = parseWords(command, words);
     if (parsed.words.length < command.leastWords) throw new ShellError(`${name} ${command.usage}`);
-    if (isDeprecated) {
-      const usage = name === 'ls' ? '[-w] path' : command.usage;
-      this.err(`'${command.deprecated}' has been deprecated. Please use '${name} ${usage}' instead.`);
-    }
+    const { deprecated } = command;
+    if (isDeprecated)
+      this.err(`'${deprecated?.usage}' has been deprecated. Please use '${deprecated?.instead}' instead.`);
     const hasChroot = parseConnectString(this.connectString).chroot !== '';
     const world: CommandWorld = { ...this.world, zk: this.client, hasChroot };
     return command.run(new CommandCall(world, parsed, signal));
@@ -269,7 +274,7 @@ export class Shell {
     const argument = words[1];
     switch (name) {
       case 'help':
-        for (const line of USAGE_LINES) this.err(line);
+        for (const line of HELP_LINES) this.err(line);
         return null;
       case 'history':
         return this.showHistory();

@@ -4,7 +4,7 @@ import { ErrorCode, joinPath } from '@vivarium/jute';
 import type { CommandCall } from './command.ts';
 
 /** Number of reads in flight while a subtree is listed. */
-const READS_AT_ONCE = 64;
+export const READS_AT_ONCE = 64;
 
 /**
  * Yields every path from `root` down in the order of zkCli.sh: the sorted children of a node, then the subtree of each

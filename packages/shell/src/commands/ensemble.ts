@@ -1,10 +1,10 @@
 import { handOver, type Reconfiguration, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { type Command, type CommandCall, flag, valued } from '../command.ts';
+import { dataText } from '../data-text.ts';
 import { asShellError } from '../failure.ts';
 import { printStat, statJson } from '../print-stat.ts';
 import { ShellError } from '../shell-error.ts';
-import { dataText } from './read.ts';
 
 const STATS = flag('s', 'stats');
 

@@ -2,6 +2,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { checkPath } from '../check-path.ts';
 import { type Command, type CommandCall, flag, type Json, valued } from '../command.ts';
+import { dataText } from '../data-text.ts';
 import {
   countsPath,
   LIMITS,
@@ -15,7 +16,6 @@ import {
 } from '../quota.ts';
 import { ShellError } from '../shell-error.ts';
 import { visit } from '../visit.ts';
-import { dataText } from './read.ts';
 
 const LETTERS: readonly (readonly [string, QuotaField, string])[] = [
   ['n', 'count', 'num soft quota'],

@@ -2,6 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode, joinPath } from '@vivarium/jute';
 import { permissionsText } from '../acl-text.ts';
 import { type Command, flag, type Json } from '../command.ts';
+import { dataText, hexDump } from '../data-text.ts';
 import { linkTo, type Part } from '../line.ts';
 import { printStat, statJson } from '../print-stat.ts';
 import { ShellError } from '../shell-error.ts';
@@ -9,24 +10,25 @@ import { byUnits, visit } from '../visit.ts';
 
 const STATS = flag('s', 'stats');
 const WATCH = flag('w', 'watch');
-const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
-
-/** Formats data like zkCli.sh: as UTF-8, or "null" for a node without data. */
-export const dataText = (data: Uint8Array | null): string => (data === null ? 'null' : utf8.decode(data));
 
 const get: Command = {
   name: 'get',
-  usage: '[-s] [-w] path',
+  usage: '[-s] [-w] [-b] [-x] path',
   right: 'view',
-  syntax: { options: [STATS, WATCH] },
+  syntax: { options: [STATS, WATCH, flag('b', 'base64'), flag('x', 'hexdump')] },
   leastWords: 2,
-  deprecated: 'get path [watch]',
+  deprecated: { usage: 'get path [watch]', instead: 'get [-s] [-w] path' },
   async run(call) {
     const path = call.path();
     const { data, stat } = await call.zk.getData(path, { ...call.request, ...call.watch('data') });
-    call.world.out(dataText(data));
+    // zkCli.sh encodes the word "null" for a node without data.
+    const bytes = data === null ? Buffer.from('null') : Buffer.from(data);
+    const lines = call.has('x')
+      ? hexDump(bytes)
+      : [call.has('b') ? bytes.toString('base64') : dataText(data)];
+    for (const line of lines) call.world.out(line);
     if (call.has('s')) printStat(call.world, stat);
-    return { path, data: data === null ? null : dataText(data), stat: statJson(stat) };
+    return { path, data: data === null ? null : lines.join('\n'), stat: statJson(stat) };
   },
 };
 
@@ -36,7 +38,7 @@ const stat: Command = {
   right: 'view',
   syntax: { options: [WATCH] },
   leastWords: 2,
-  deprecated: 'stat path [watch]',
+  deprecated: { usage: 'stat path [watch]', instead: 'stat [-w] path' },
   async run(call) {
     const path = call.path();
     const found = await call.zk.exists(path, { ...call.request, ...call.watch('data') });
@@ -52,7 +54,7 @@ const ls: Command = {
   right: 'view',
   syntax: { options: [flag('?', 'help'), flag('R', 'recurse'), flag('s', 'stat'), WATCH] },
   leastWords: 1,
-  deprecated: 'ls path [watch]',
+  deprecated: { usage: 'ls path [watch]', instead: 'ls [-w] path' },
   async run(call) {
     const { out } = call.world;
     if (call.has('?')) {

@@ -3,8 +3,10 @@ import { type Acl, ErrorCode } from '@vivarium/jute';
 import { parseAcl } from '../acl-text.ts';
 import { checkPath } from '../check-path.ts';
 import { type Command, type CommandCall, flag, readInt32, readLong, valued } from '../command.ts';
+import { fromBase64 } from '../data-text.ts';
 import { keeperMessage } from '../failure.ts';
 import { linkTo } from '../line.ts';
+import type { ParsedOptions } from '../options.ts';
 import { printStat, statJson } from '../print-stat.ts';
 import { ShellError } from '../shell-error.ts';
 import { subtree, visit } from '../visit.ts';
@@ -86,16 +88,20 @@ function tellMore(call: CommandCall, error: unknown): void {
   }
 }
 
+const dataToSet = ({ given, words }: ParsedOptions): Buffer =>
+  given.has('b') ? fromBase64(words[2]!) : Buffer.from(words[2]!);
+
 const set: Command = {
   name: 'set',
-  usage: '[-s] [-v version] path data',
+  usage: 'path data [-s] [-v version] [-b]',
   right: 'edit',
-  syntax: { options: [STATS, VERSION] },
+  syntax: { options: [STATS, VERSION, flag('b', 'base64')] },
   leastWords: 3,
+  data: dataToSet,
   async run(call) {
     const version = call.version();
     const path = call.path();
-    const stat = await call.zk.setData(path, call.words[2]!, { ...version, ...call.request });
+    const stat = await call.zk.setData(path, dataToSet(call), { ...version, ...call.request });
     if (call.has('s')) printStat(call.world, stat);
     return { path, stat: statJson(stat) };
   },

@@ -34,6 +34,13 @@ export interface ShellLimits {
   readonly writeMs: number;
 }
 
+interface ShellGuard {
+  /** Called before each write. If writing is no longer allowed, it throws, which ends the command. */
+  readonly permit: () => void;
+  /** Whether the value of a znode is masked. */
+  readonly hides: (path: string) => boolean;
+}
+
 /** Result of a shell command: its output lines and, if they were truncated, the reason. */
 export type Answer = Omit<ShellResult, 'session'> & { readonly outcome: Outcome | null };
 
@@ -58,13 +65,12 @@ export class ShellSession {
   #turn: Promise<unknown> = Promise.resolve();
   #onLine: (() => void) | null = null;
 
-  /** @param permit called before each write. If writing is no longer allowed, it throws, which ends the command. */
   constructor(
     owner: string,
     clients: EnsembleClients,
     timeZone: string,
     limits: ShellLimits,
-    permit: () => void,
+    { permit, hides }: ShellGuard,
   ) {
     this.owner = owner;
     this.#limits = limits;
@@ -79,6 +85,7 @@ export class ShellSession {
       print: (line) => this.#print(line),
       version: FULL_VERSION,
       timeZone,
+      hides,
       unavailable: UNAVAILABLE,
     });
   }

@@ -102,7 +102,7 @@ export class ShellSessions {
     const intent = intentOf(plan);
     const right = rightOf(plan);
     if (plan.command === 'create') checkCreate(intent.path, Buffer.byteLength(plan.words[2] ?? ''));
-    if (plan.command === 'set') checkSet(intent.path, Buffer.byteLength(plan.words[2] ?? ''));
+    if (plan.command === 'set') checkSet(intent.path, plan.data?.length ?? 0);
     // A recursive command also changes protected paths inside its subtree, so check those too.
     const below = reachesBelow(plan)
       ? writes.safeMode.view.prefixes.find((prefix) => isWithin(prefix, intent.path))
@@ -156,7 +156,8 @@ export class ShellSessions {
       if (!may(latest, 'edit')) throw refuse('NO_RIGHT', { about: 'edit' });
       writes.safeMode.accept(latest);
     };
-    const shell = new ShellSession(owner, clients, knownZone(timeZone), limits, permit);
+    const hides = (path: string): boolean => this.#options.rules().hides(path);
+    const shell = new ShellSession(owner, clients, knownZone(timeZone), limits, { permit, hides });
     this.#sessions.set(fresh, shell);
     const timer = setTimeout(() => void this.#end(fresh), IDLE_MS);
     timer.unref();
@@ -198,7 +199,7 @@ function intentOf(plan: Plan) {
   const isOfEnsemble = command === 'reconfig' || command === 'handover';
   const path = isOfEnsemble ? '/zookeeper/config' : (words[1] ?? '/');
   const version = options.get('v');
-  const written = command === 'reconfig' ? [...options.values()].join(' ') : words[2];
+  const written = command === 'reconfig' ? [...options.values()].join(' ') : (plan.data ?? words[2]);
   return {
     op: OPS[command] ?? 'multi',
     path: isSequential(plan) ? path + UNKNOWN_COUNTER : path,

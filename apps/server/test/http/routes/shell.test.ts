@@ -141,7 +141,7 @@ it('the shell completes commands, options and paths', async () => {
     words: ['get', 'getAcl', 'getAllChildrenNumber', 'getEphemerals'],
     common: 'get',
   });
-  expect(await complete('get -')).toMatchObject({ start: 4, words: ['-s', '-w'] });
+  expect(await complete('get -')).toMatchObject({ start: 4, words: ['-b', '-s', '-w', '-x'] });
   expect(await complete('get /compl')).toMatchObject({
     start: 4,
     words: ['/complete-one', '/complete-two'],

@@ -1,8 +1,8 @@
 import type { SearchBody } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
+import { type Matcher, matcherOf } from '@vivarium/shell';
 import type { Replica, TextHit } from '../../../tree/replica.ts';
 import type { Job } from '../job.ts';
-import { type Matcher, matcherOf } from '../matcher.ts';
 import { readSubtree, sizeOf, upToDate } from '../read-subtree.ts';
 import type { Tools } from './tools.ts';
 

@@ -15,6 +15,7 @@ const GUARD = { reviewed: true };
 const LINES = [
   ...Object.values(SHELL_LINES).map(([, line]) => line),
   'get -s -w /seen',
+  'grep "" /',
   // zkCli.sh's old syntax drops the first path.
   'get -s /open /seen',
   'redo 0',

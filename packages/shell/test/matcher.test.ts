@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { matcherOf } from '../../../src/writes/jobs/matcher.ts';
+import { matcherOf } from '../src/matcher.ts';
 
 const glob = (query: string, text: string) =>
   matcherOf({ query, as: 'glob', matchCase: true })(text) !== null;

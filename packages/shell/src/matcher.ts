@@ -1,14 +1,18 @@
-import type { SearchBody } from '@vivarium/contract';
-
 /** Returns the index of the match; null if there is none. */
 export type Matcher = (text: string) => number | null;
+
+interface Query {
+  readonly query: string;
+  readonly as: 'text' | 'glob';
+  readonly matchCase: boolean;
+}
 
 /**
  * Creates a matcher for a substring or a glob. Regular expressions are not supported, because some take practically
  * forever. A glob is split at each `*`, and each part is searched for after the previous part's match, which bounds the
  * running time.
  */
-export function matcherOf({ query, as, matchCase }: Pick<SearchBody, 'query' | 'as' | 'matchCase'>): Matcher {
+export function matcherOf({ query, as, matchCase }: Query): Matcher {
   const fold = matchCase ? (text: string) => text : (text: string) => text.toLowerCase();
   const wanted = fold(query);
   if (as === 'text') {
