@@ -2,8 +2,10 @@ import { type FileHandle, open, stat } from 'node:fs/promises';
 
 const CHUNK = 262_144;
 /** An unterminated line is discarded once it exceeds this size. */
-const LINE_BYTES_MAX = 1_048_576;
+const LINE_LENGTH_MAX = 1_048_576;
 const LOOK_MS = 1_000;
+/** Encodings by byte order mark. PowerShell's `>` writes UTF-16. */
+const UTF_16: Readonly<Record<number, string>> = { 65534: 'utf-16le', 65279: 'utf-16be' };
 
 export interface FollowedFileOptions {
   readonly path: string;
@@ -13,19 +15,25 @@ export interface FollowedFileOptions {
   readonly onText: (lines: string) => void;
   /** Called with the error message when the file becomes unreadable, and with null when it is readable again. */
   readonly onFault: (cause: string | null) => void;
+  /** Called after each poll that has read the file to its end. `isIdle` is true if there was nothing new. */
+  readonly onEnd?: (end: { readonly modifiedMs: number; readonly isIdle: boolean }) => void;
+  /** If true, a last line without a line end is delivered once the file is idle. */
+  readonly endsIdleLine?: boolean;
   /** Interval of polling the file for new lines, ms. Default: 1 s. */
   readonly lookMs?: number;
 }
 
 /**
  * Follows a text file like `tail -F`. If log rotation replaces the file, the old one is first read to its end; if it
- * truncates the file, reading restarts at the beginning.
+ * truncates the file, reading restarts at the beginning. The text is UTF-8, or UTF-16 with a byte order mark.
  */
 export class FollowedFile {
   readonly #options: FollowedFileOptions;
   #file: { readonly handle: FileHandle; readonly inode: number } | null = null;
   #at = 0;
-  #rest = Buffer.alloc(0);
+  #rest = '';
+  /** Null until the first bytes have shown the encoding. */
+  #decoder: InstanceType<typeof TextDecoder> | null = null;
   #fault: string | null = null;
   #isClosed = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -57,8 +65,11 @@ export class FollowedFile {
   }
 
   async #follow(): Promise<void> {
-    const { path, tailBytes } = this.#options;
-    const { ino, size } = await stat(path);
+    const { path, tailBytes, onText, onEnd, endsIdleLine } = this.#options;
+    const found = await stat(path);
+    // Opening a pipe would block until somebody writes to it.
+    if (!found.isFile()) throw new Error('not a regular file');
+    const { ino, size } = found;
     if (this.#file !== null && this.#file.inode !== ino) {
       await this.#read(this.#file.handle);
       await this.#file.handle.close();
@@ -71,25 +82,39 @@ export class FollowedFile {
     }
     if (size < this.#at) this.#start(0);
     if (size - this.#at > tailBytes) this.#start(size - tailBytes);
+    const before = this.#at;
     await this.#read(this.#file.handle);
+    const isIdle = this.#at === before;
+    if (isIdle && endsIdleLine && this.#rest !== '') {
+      onText(`${this.#rest}\n`);
+      this.#rest = '';
+    }
+    onEnd?.({ modifiedMs: (await this.#file.handle.stat()).mtimeMs, isIdle });
   }
 
   #start(at: number): void {
     this.#at = at;
-    this.#rest = Buffer.alloc(0);
+    this.#rest = '';
+    this.#decoder = null;
   }
 
   async #read(handle: FileHandle): Promise<void> {
     const chunk = Buffer.allocUnsafe(CHUNK);
+    if (this.#decoder === null) {
+      const { bytesRead } = await handle.read(chunk, 0, 2, 0);
+      if (bytesRead < 2) return;
+      const encoding = UTF_16[chunk.readUInt16BE(0)];
+      if (encoding !== undefined) this.#at += this.#at % 2;
+      this.#decoder = new TextDecoder(encoding);
+    }
     while (!this.#isClosed) {
       const { bytesRead } = await handle.read(chunk, 0, CHUNK, this.#at);
       if (bytesRead === 0) return;
       this.#at += bytesRead;
-      const bytes = Buffer.concat([this.#rest, chunk.subarray(0, bytesRead)]);
-      const end = bytes.lastIndexOf('\n') + 1;
-      if (end > 0) this.#options.onText(bytes.toString('utf8', 0, end));
-      const rest = bytes.subarray(end);
-      this.#rest = rest.length > LINE_BYTES_MAX ? Buffer.alloc(0) : Buffer.from(rest);
+      const text = this.#rest + this.#decoder.decode(chunk.subarray(0, bytesRead), { stream: true });
+      const end = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r')) + 1;
+      if (end > 0) this.#options.onText(text.slice(0, end));
+      this.#rest = text.length - end > LINE_LENGTH_MAX ? '' : text.slice(end);
     }
   }
 

@@ -1,0 +1,63 @@
+import { hostOf } from './java-address.ts';
+
+/** What a log says about the member that wrote it; null where it says nothing. */
+export interface LogIdentity {
+  readonly serverId: number | null;
+  readonly clientPort: number | null;
+  /** The address on which the member listens for clients, unless it listens on all. */
+  readonly host: string | null;
+}
+
+/** A member that a log may belong to. */
+export interface KnownMember {
+  /** `host:port` for clients. */
+  readonly address: string;
+  /** Null if the member does not report it, for example because it is not running. */
+  readonly serverId: number | null;
+}
+
+export const UNKNOWN_IDENTITY: LogIdentity = { serverId: null, clientPort: null, host: null };
+
+/** The layouts of Apache's distribution print `[myid:1]`; the others have the id only in names of threads. */
+const SERVER_ID =
+  /\bmyid[:=](\d+)|\[(?:SyncThread|CommitProcessor):([1-9]\d*)[\]:]|INFO member (\d+) of \d+ on port/;
+const CLIENT_ADDRESS =
+  /(?:\(plain=|clientPortAddress is |binding to port |NIOServerCxn\.?Factory(?:\.AcceptThread)?:|QuorumPeer\[myid=\d+\](?=[\w.]*\/))([^\s()]*):(\d+)(?=[)\]\s]|:[A-Z]|$)/;
+const OUR_PORT = /INFO (?:serving|member \d+ of \d+) on port (\d+)/;
+const ALL_ADDRESSES = /^[0.:]*$/;
+
+/** Returns `known`, updated with what the first line of an entry says. */
+export function identityAfter(known: LogIdentity, head: string): LogIdentity {
+  const id = SERVER_ID.exec(head)?.slice(1).find(Boolean);
+  const [, address, port = OUR_PORT.exec(head)?.[1]] = CLIENT_ADDRESS.exec(head) ?? [];
+  if (id === undefined && port === undefined) return known;
+  const serverId = id === undefined ? known.serverId : Number(id);
+  // A member with TLS binds two ports; the lines of its configuration name the plain one first.
+  if (port === undefined || (known.clientPort !== null && head.includes('binding to port')))
+    return { ...known, serverId };
+  const host = hostOf(address ?? '', false);
+  return { serverId, clientPort: Number(port), host: ALL_ADDRESSES.test(host) ? null : host };
+}
+
+/**
+ * Returns the member that wrote a log; null unless exactly one fits. `origin` is the pod or host in the lines' prefix.
+ * Ports and hosts only narrow the choice, because a container's own may differ from those that clients use.
+ */
+export function memberOfLog<Member extends KnownMember>(
+  { serverId, clientPort, host }: LogIdentity,
+  origin: string,
+  members: readonly Member[],
+): Member | null {
+  const clues: readonly ((member: Member) => boolean)[] = [
+    (member) => serverId !== null && member.serverId === serverId,
+    ({ address }) => hostOf(address) === host,
+    ({ address }) => origin !== '' && `${hostOf(address)}.`.startsWith(`${origin}.`),
+    ({ address }) => address.endsWith(`:${clientPort}`),
+  ];
+  // A standalone server reports the id 0, whatever its myid file says.
+  let fitting = members.filter(
+    (member) => serverId === null || !member.serverId || member.serverId === serverId,
+  );
+  for (const clue of clues) if (fitting.some(clue)) fitting = fitting.filter(clue);
+  return fitting.length === 1 ? (fitting[0] as Member) : null;
+}

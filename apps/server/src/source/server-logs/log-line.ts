@@ -1,0 +1,74 @@
+/** A time in a log. */
+export interface LogTime {
+  /** Milliseconds since 1970. Without a zone, the written time is read as UTC. */
+  readonly ms: number;
+  readonly hasZone: boolean;
+}
+
+/** A line of a server, without what a container runtime or syslog put in front of it. */
+export interface LogLine {
+  /** The container, pod or host that the prefix names; '' if there is none. */
+  readonly origin: string;
+  /** The time in the prefix. */
+  readonly time: LogTime | null;
+  readonly text: string;
+}
+
+/** Longer lines are cut, which also bounds the time that patterns take. */
+const LINE_MAX = 2_000;
+const TIME =
+  /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,9}))?(?:(Z)| ?([+-]\d\d):?(\d\d)\b)?/;
+const ZONED = String.raw`\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:?\d\d)`;
+const LEVEL = String.raw`(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b`;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colours start with an escape character
+const COLOUR = /\u001b\[[\d;]*m/g;
+
+/** Prefixes in the order in which they can be stacked. */
+const PREFIXES: readonly RegExp[] = [
+  // journalctl and syslog. Their short form has no year, so it does not count as a time.
+  new RegExp(
+    String.raw`^(?:[A-Z][a-z]{2} +\d+ [\d:.]{8,}|(?<time>${ZONED})) (?!${LEVEL})(?<origin>[\w.-]+) [\w.@/-]+(?:\[\d+\])?:(?: |$)`,
+  ),
+  // kubectl logs --prefix
+  /^\[pod\/(?<origin>[^/\]]+)[^\]]*\] ?/,
+  // docker compose logs
+  new RegExp(String.raw`^(?!${LEVEL})(?<origin>[a-zA-Z][\w.@-]*) +\| ?`),
+  // --timestamps, and the files of containerd and CRI-O. Our own server writes such a time before the level.
+  new RegExp(`^(?<time>${ZONED})(?! ${LEVEL})(?: std(?:out|err) [FP])?(?: |$)`),
+];
+
+/** Returns the first date and time in a text. */
+export function timeIn(text: string): LogTime | null {
+  const match = TIME.exec(text);
+  if (match === null) return null;
+  const [, year, month, day, clock, fraction = '', utc, hours, minutes] = match;
+  const zone = hours === undefined ? 'Z' : `${hours}:${minutes}`;
+  const ms = Date.parse(`${year}-${month}-${day}T${clock}.${fraction.padEnd(3, '0').slice(0, 3)}${zone}`);
+  return Number.isNaN(ms) ? null : { ms, hasZone: utc !== undefined || hours !== undefined };
+}
+
+/** Removes colours and the prefixes of Docker, Kubernetes and journald from a line. */
+export function unwrapLine(raw: string): LogLine {
+  let { text, time } = fromDockerJson(raw);
+  text = text.slice(0, LINE_MAX).replace(COLOUR, '').trim();
+  let origin = '';
+  for (const prefix of PREFIXES) {
+    const match = prefix.exec(text);
+    if (match === null) continue;
+    origin = match.groups?.origin ?? origin;
+    time = timeIn(match.groups?.time ?? '') ?? time;
+    text = text.slice(match[0].length).trimStart();
+  }
+  return { origin, time, text };
+}
+
+/** Unpacks a line of Docker's json-file driver; returns any other line as it is. */
+function fromDockerJson(raw: string): { text: string; time: LogTime | null } {
+  if (!raw.startsWith('{"log":"')) return { text: raw, time: null };
+  try {
+    const { log, time } = JSON.parse(raw) as { readonly log: unknown; readonly time?: unknown };
+    return { text: String(log), time: timeIn(String(time)) };
+  } catch {
+    return { text: raw, time: null };
+  }
+}

@@ -1,0 +1,200 @@
+import { classifyEntry } from './classify-entry.ts';
+import { EntrySplitter, type LogEntry } from './log-entry.ts';
+import type { LogEvent, LogProblem, LogRecovery } from './log-event.ts';
+import { identityAfter, type LogIdentity, UNKNOWN_IDENTITY } from './log-identity.ts';
+import type { LogLine, LogTime } from './log-line.ts';
+
+/** All entries of one kind about one client, session, peer or file. */
+export interface LoggedProblem {
+  /** The values of the latest entry. */
+  readonly event: LogProblem;
+  /** The latest entry's first line and innermost exception. It can contain a session id. */
+  readonly excerpt: string;
+  readonly count: number;
+  /** Times of the latest 20 entries, oldest first, in ms since 1970. Entries without a time are left out. */
+  readonly recentAtMs: readonly number[];
+  /** True if a later entry shows that the member has recovered. Kinds that no entry can end only have their times. */
+  readonly isOver: boolean;
+}
+
+/** What the log of one member says. */
+export interface LogReport {
+  /** The container, pod or host in the lines' prefix; '' if there is none. */
+  readonly origin: string;
+  readonly identity: LogIdentity;
+  readonly entries: number;
+  /** Time of the first and the last entry that has one. The log says nothing about other times. */
+  readonly fromMs: number | null;
+  readonly untilMs: number | null;
+  readonly problems: readonly LoggedProblem[];
+}
+
+interface Tally {
+  event: LogProblem;
+  excerpt: string;
+  count: number;
+  times: LogTime[];
+  isOver: boolean;
+}
+
+type Kind = LogProblem['kind'];
+
+const TIMES_MAX = 20;
+/** Limit for each kind, so that a flood of one kind cannot displace another. */
+const SUBJECTS_MAX = 100;
+const SESSIONS_MAX = 10_000;
+const EXCERPT_LINE_MAX = 500;
+const LOADING: readonly Kind[] = ['cannot-load', 'epoch-files', 'snapshot-skipped'];
+const ENDED_BY: Readonly<Record<LogRecovery['kind'], readonly Kind[]>> = {
+  starting: ['digest-mismatch'],
+  loaded: LOADING,
+  serving: [
+    ...LOADING,
+    'epoch-ahead',
+    'peer-unreachable',
+    'oversized-transaction',
+    'disk-full',
+    'out-of-memory',
+    'cannot-listen',
+  ],
+  'purge-on': ['purge-off'],
+};
+
+/** Folds the lines of one member into its problems, in bounded memory. */
+export class MemberLog {
+  readonly #origin: string;
+  readonly #splitter = new EntrySplitter();
+  readonly #tallies = new Map<Kind, Map<string, Tally>>();
+  readonly #clientOfSession = new Map<string, string>();
+  #identity = UNKNOWN_IDENTITY;
+  #entries = 0;
+  #first: LogTime | null = null;
+  #last: LogTime | null = null;
+  /** When the last line was read. */
+  #readAt: LogTime | null = null;
+  /** What the member has opened since its last start. */
+  #opened: { log?: string; snapshot?: string; port?: number } = {};
+
+  constructor(origin: string) {
+    this.#origin = origin;
+  }
+
+  /** Time of the last entry that has one, even if its stack trace may still follow. */
+  get lastTime(): LogTime | null {
+    return this.#splitter.openTime ?? this.#last;
+  }
+
+  /** Adds a line. `readAt` is used if its entry has no time. */
+  add(line: LogLine, readAt: LogTime | null): void {
+    const ended = this.#splitter.add(line);
+    if (ended !== null) this.#accept(ended);
+    this.#readAt = readAt;
+  }
+
+  flush(): void {
+    const entry = this.#splitter.flush();
+    if (entry !== null) this.#accept(entry);
+  }
+
+  report(toMs: (time: LogTime) => number): LogReport {
+    const tallies = [...this.#tallies.values()].flatMap((bySubject) => [...bySubject.values()]);
+    return {
+      origin: this.#origin,
+      identity: this.#identity,
+      entries: this.#entries,
+      fromMs: this.#first && toMs(this.#first),
+      untilMs: this.#last && toMs(this.#last),
+      problems: tallies.map(({ times, ...rest }) => ({ ...rest, recentAtMs: times.map(toMs) })),
+    };
+  }
+
+  #accept(entry: LogEntry): void {
+    const time = entry.time ?? this.#readAt;
+    this.#entries += 1;
+    this.#first ??= time;
+    this.#last = time ?? this.#last;
+    this.#identity = identityAfter(this.#identity, entry.head);
+    // Clone the values, because a substring keeps the whole chunk of the file in memory.
+    for (const event of classifyEntry(entry)) this.#apply(structuredClone(event), entry, time);
+  }
+
+  #apply(event: LogEvent, entry: LogEntry, time: LogTime | null): void {
+    switch (event.kind) {
+      case 'reading':
+        this.#opened[event.part] = event.file;
+        return;
+      case 'binding':
+        this.#opened.port = event.port;
+        return;
+      case 'session-client':
+        putNewest(this.#clientOfSession, event.session, event.client, SESSIONS_MAX);
+        this.#nameClient(event.session, event.client);
+        return;
+      case 'starting':
+      case 'loaded':
+      case 'serving':
+      case 'purge-on':
+        if (event.kind === 'starting') this.#opened = {};
+        for (const kind of ENDED_BY[event.kind])
+          for (const tally of this.#tallies.get(kind)?.values() ?? []) tally.isOver = true;
+        return;
+      default:
+        this.#count(this.#completed(event, entry), entry, time);
+    }
+  }
+
+  /** Adds the values that earlier entries have named. */
+  #completed(event: LogProblem, { frames }: LogEntry): LogProblem {
+    const opened = this.#opened;
+    if (event.kind === 'cannot-load') {
+      const file = event.file ?? (event.part && opened[event.part]) ?? null;
+      return { ...event, file, snapshot: opened.snapshot ?? null };
+    }
+    if (event.kind === 'cannot-listen' && frames.some((frame) => frame.includes('ServerCnxnFactory')))
+      return { ...event, port: event.port ?? opened.port ?? null };
+    if ('session' in event && event.session !== null)
+      return { ...event, client: event.client ?? this.#clientOfSession.get(event.session) ?? null };
+    return event;
+  }
+
+  /** Apache 3.4 names the client in the entry after the problem. */
+  #nameClient(session: string, client: string): void {
+    for (const bySubject of this.#tallies.values()) {
+      const tally = bySubject.get(session);
+      if (tally !== undefined && 'session' in tally.event) tally.event = { ...tally.event, client };
+    }
+  }
+
+  #count(event: LogProblem, { head, exceptions }: LogEntry, time: LogTime | null): void {
+    const bySubject = this.#tallies.get(event.kind) ?? new Map<string, Tally>();
+    this.#tallies.set(event.kind, bySubject);
+    const subject = subjectOf(event);
+    const { count, times } = bySubject.get(subject) ?? { count: 0, times: [] };
+    const lines = [...new Set([head, ...exceptions.slice(-1)])].map((line) =>
+      line.slice(0, EXCERPT_LINE_MAX),
+    );
+    const tally: Tally = {
+      event,
+      excerpt: structuredClone(lines.join('\n')),
+      count: count + 1,
+      times: time === null ? times : [...times.slice(1 - TIMES_MAX), time],
+      isOver: false,
+    };
+    putNewest(bySubject, subject, tally, SUBJECTS_MAX);
+  }
+}
+
+function subjectOf(event: LogProblem): string {
+  if (event.kind === 'peer-unreachable') return event.address;
+  if (event.kind === 'session-expired') return event.session ?? event.client ?? '';
+  if (event.kind === 'oversized-request') return event.session ?? event.client ?? '';
+  if (event.kind === 'snapshot-skipped') return event.file;
+  return 'client' in event ? (event.client ?? '') : '';
+}
+
+/** Sets a key, and removes the key that was set longest ago if the map exceeds `max`. */
+function putNewest<Value>(map: Map<string, Value>, key: string, value: Value, max: number): void {
+  map.delete(key);
+  map.set(key, value);
+  if (map.size > max) map.delete(map.keys().next().value as string);
+}

@@ -1,0 +1,75 @@
+import { appendFileSync, mkdtempSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { FollowedLog } from '../../../src/source/server-logs/followed-log.ts';
+import type { LoggedProblem } from '../../../src/source/server-logs/member-log.ts';
+
+const ENTRY = [
+  '2026-03-04 10:45:59,123 [myid:1] - ERROR [main:QuorumPeer@1200] - Unable to load database on disk',
+  'java.io.IOException: Transaction log: /数据/log.1 has invalid magic number 0 != 1514884167',
+];
+const DAMAGED = { event: { kind: 'cannot-load', file: '/数据/log.1' }, isOver: false };
+
+let folder: string;
+let path: string;
+let log: FollowedLog;
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'followed-log-'));
+  path = join(folder, 'zookeeper.log');
+});
+afterEach(async () => {
+  await log.close();
+  rmSync(folder, { recursive: true });
+});
+
+async function follow(file = path): Promise<void> {
+  log = new FollowedLog(file, 5);
+  await log.caughtUp;
+}
+
+const problems = (): LoggedProblem[] => log.reports().flatMap((report) => report.problems);
+const until = (expected: object[]): Promise<void> =>
+  vi.waitFor(() => expect(problems()).toMatchObject(expected), { timeout: 60_000, interval: 5 });
+const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
+
+it.each([
+  ['UTF-8 without a last line end', Buffer.from(ENTRY.join('\n'))],
+  ['UTF-8 with a byte order mark and CRLF', Buffer.from(`\ufeff${ENTRY.join('\r\n')}\r\n`)],
+  ['UTF-8 with CR', Buffer.from(`${ENTRY.join('\r')}\r`)],
+  ['UTF-16BE', utf16(`${ENTRY.join('\n')}\n`).swap16()],
+  ['UTF-16LE after a huge line', utf16(`${'x'.repeat(2_000_000)}\r\n${ENTRY.join('\r\n')}\r\n`)],
+])("reads %s, with the time in the server's zone", async (_, bytes) => {
+  const writtenAt = new Date('2026-03-04T02:45:59.123Z');
+  writeFileSync(path, bytes);
+  utimesSync(path, writtenAt, writtenAt);
+  await follow();
+  expect(problems()).toMatchObject([{ ...DAMAGED, recentAtMs: [writtenAt.getTime()] }]);
+});
+
+it('waits for a file that does not exist yet, and follows it over rotation and truncation', async () => {
+  await follow();
+  expect(log.fault).toContain('ENOENT');
+  writeFileSync(path, `${ENTRY.join('\n')}\n`);
+  await until([DAMAGED]);
+  expect(log.fault).toBeNull();
+  renameSync(path, `${path}.1`);
+  writeFileSync(path, '[main] INFO QuorumPeer - Peer state changed: following - broadcast\n');
+  await until([{ isOver: true }]);
+  writeFileSync(path, 'Purge task is not scheduled.\n');
+  await until([{ isOver: true }, { event: { kind: 'purge-off' } }]);
+});
+
+it('gives a line without a time the time of reading, unless the line was there before', async () => {
+  const text = '[main] WARN NIOServerCnxnFactory - Too many connections from /10.0.0.7 - max is 60\n';
+  writeFileSync(path, text);
+  await follow();
+  expect(problems()).toMatchObject([{ count: 1, recentAtMs: [] }]);
+  appendFileSync(path, text);
+  await until([{ count: 2, recentAtMs: [expect.any(Number)] }]);
+});
+
+it('says that a folder is no log', async () => {
+  await follow(folder);
+  expect(log.fault).toBe('not a regular file');
+});
