@@ -32,7 +32,7 @@ export interface RawReconfig {
 
 type Settle = (reply: RawReply | undefined) => void;
 
-const openToWorld = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
+export const openToWorld = Buffer.concat([int(1), int(31), text('world'), text('anyone')]);
 
 /**
  * A session that encodes requests without our codec, so that a bug in the codec cannot hide from the tests. Requests
@@ -64,15 +64,17 @@ export class RawSession {
 
   /**
    * Connects to a loopback port and opens or resumes a session. Rejects if the server does not reply. If `silenceMs` is
-   * not 0, the connection is closed whenever it has been idle for that long.
+   * not 0, the connection is closed whenever it has been idle for that long. `localAddress` is the loopback address
+   * that the server sees.
    */
   static async open(
     port: number,
     timeoutMs = 10_000,
     resume?: RawResume,
     silenceMs = 0,
+    localAddress?: string,
   ): Promise<RawSession> {
-    const socket = connect({ host: '127.0.0.1', port, noDelay: true });
+    const socket = connect({ host: '127.0.0.1', port, noDelay: true, ...(localAddress && { localAddress }) });
     socket.setTimeout(silenceMs, () => socket.destroy());
     await new Promise<void>((resolve, reject) => {
       socket.once('connect', resolve);
@@ -100,31 +102,31 @@ export class RawSession {
 
   /** Creates a znode. Flags: 0 persistent, 1 ephemeral, 2 sequential. */
   create(path: string, data: string, flags = 0): Promise<RawReply | undefined> {
-    return this.#request(1, Buffer.concat([text(path), text(data), openToWorld, int(flags)]));
+    return this.request(1, Buffer.concat([text(path), text(data), openToWorld, int(flags)]));
   }
 
   setData(path: string, data: string, version = -1): Promise<RawReply | undefined> {
-    return this.#request(5, Buffer.concat([text(path), text(data), int(version)]));
+    return this.request(5, Buffer.concat([text(path), text(data), int(version)]));
   }
 
   sync(path: string): Promise<RawReply | undefined> {
-    return this.#request(9, text(path));
+    return this.request(9, text(path));
   }
 
   /** Reads a node; decode the reply with `parseRead`. */
   read(path: string): Promise<RawReply | undefined> {
-    return this.#request(4, Buffer.concat([text(path), Buffer.of(0)]));
+    return this.request(4, Buffer.concat([text(path), Buffer.of(0)]));
   }
 
   /** Sends `reconfig`; decode the reply with `parseRead`. `version` is the expected config version, or -1 for any. */
   reconfig({ joining, leaving, members, version = -1n }: RawReconfig): Promise<RawReply | undefined> {
     const lists = [joining, leaving, members].map((list) => (list === undefined ? int(-1) : text(list)));
-    return this.#request(16, Buffer.concat([...lists, long(version)]));
+    return this.request(16, Buffer.concat([...lists, long(version)]));
   }
 
   /** Sends a token of a SASL login. The reply's body begins with the length of the server's token. */
   sasl(token: Buffer): Promise<RawReply | undefined> {
-    return this.#request(102, Buffer.concat([int(token.length), token]));
+    return this.request(102, Buffer.concat([int(token.length), token]));
   }
 
   /** Returns the node's data and version, or undefined if it does not exist. Throws if the connection ended. */
@@ -141,7 +143,14 @@ export class RawSession {
     this.#socket.destroy();
   }
 
-  #request(type: number, body: Buffer): Promise<RawReply | undefined> {
+  /** Sends a ping or a login, whose reply has a negative xid and is ignored. */
+  notify(xid: number, type: number, body: Buffer): void {
+    this.#xid += 1;
+    if (!this.#ended) this.#socket.write(Buffer.concat([int(8 + body.length), int(xid), int(type), body]));
+  }
+
+  /** Sends a request of any type with an encoded body. */
+  request(type: number, body: Buffer): Promise<RawReply | undefined> {
     this.#xid += 1;
     return this.#send(Buffer.concat([int(this.#xid), int(type), body]));
   }
@@ -189,19 +198,19 @@ export function parseStat(stat: Buffer): { version: number; mzxid: bigint } {
   return { version: stat.readInt32BE(32), mzxid: stat.readBigInt64BE(8) };
 }
 
-function int(value: number): Buffer {
+export function int(value: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeInt32BE(value);
   return bytes;
 }
 
-function long(value: bigint): Buffer {
+export function long(value: bigint): Buffer {
   const bytes = Buffer.alloc(8);
   bytes.writeBigInt64BE(value);
   return bytes;
 }
 
-function text(value: string): Buffer {
+export function text(value: string): Buffer {
   const bytes = Buffer.from(value, 'utf8');
   return Buffer.concat([int(bytes.length), bytes]);
 }

@@ -1,4 +1,5 @@
 import { differentialSuite } from '../differential/suite.ts';
+import { drillsSuite } from '../drills/suite.ts';
 import { fuzzSuite } from '../fuzz/suite.ts';
 import { isAvailable, removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { installMissingPackages } from './debian-packages.ts';
@@ -91,7 +92,7 @@ const lanes: readonly (readonly Suite[])[] = [
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */
-const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite];
+const onRequest: readonly Suite[] = [kafkaSuite, goZkSuite, drillsSuite];
 
 const isCi = process.env.CI !== undefined;
 

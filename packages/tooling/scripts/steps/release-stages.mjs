@@ -25,6 +25,19 @@ function interop(suite) {
   return () => [...FROM_SOURCE, 'e2e/interop/run.ts', suite, '--release'];
 }
 
+/** Creates a stage that runs the command line of the drills once. */
+function drills(name, counts, ...args) {
+  return {
+    name,
+    units: 1,
+    seeds: 0,
+    counts,
+    arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args],
+  };
+}
+
+const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
+const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 const STORM_FRAMES = 500_000;
 const HUNT_SEEDS = 600;
 const DAY_HOURS = 24;
@@ -209,6 +222,52 @@ export const STAGES = [
     counts: { 'leaders killed': 90 },
     arguments: interop('leader kills'),
   },
+  drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
+  drills(
+    "drills, Apache's default whitelist",
+    { 'runs of all drills': 1 },
+    'check',
+    '--whitelist',
+    'srvr',
+    '--allow-unchecked',
+  ),
+  drills(
+    'drills on Apache 3.6.4',
+    { drills: LOAD_DRILLS.length + 1 },
+    'check',
+    '--server',
+    '3.6.4',
+    'zxid-rollover',
+    ...LOAD_DRILLS,
+  ),
+  drills(
+    'drills on Apache 3.4.14',
+    { drills: LOAD_DRILLS.length + 1 },
+    'check',
+    '--server',
+    '3.4.14',
+    '--allow-unchecked',
+    'zxid-rollover',
+    ...LOAD_DRILLS,
+  ),
+  drills(
+    'drills on our members',
+    { drills: LOAD_DRILLS.length },
+    'check',
+    '--server',
+    'vivarium',
+    ...LOAD_DRILLS,
+  ),
+  ...['healthy', 'demo', 'kafka'].map((name) =>
+    drills(
+      `no false alarm: ${name}`,
+      { 'seconds watched': Number(SOAK_SECONDS) },
+      'soak',
+      name,
+      '--for',
+      SOAK_SECONDS,
+    ),
+  ),
 ];
 
 /** Returns why a stage cannot run in this checkout; null if it can run. */

@@ -1,0 +1,102 @@
+import { Vivarium } from '../harness/vivarium-up.ts';
+import { askDoctor, describeFinding, isAlarm } from './doctor.ts';
+import type { Drill } from './drill.ts';
+import { judge, type Verdict } from './judge.ts';
+import { readOverview } from './overview.ts';
+import type { Setup } from './scene.ts';
+import { type RunningDrill, withDrill } from './with-drill.ts';
+
+/** `doctor` with the members' logs, with the observer tap, with neither; and the dashboard with the logs. */
+export const WAYS = ['logs', 'tap', 'plain', 'overview'] as const;
+export type Way = (typeof WAYS)[number];
+
+export interface CheckOptions extends Setup {
+  readonly seconds: number;
+  readonly ways: readonly Way[];
+  /** Accepts "could not be checked" and incomplete subjects, for servers that lack a signal. */
+  readonly allowsUnchecked: boolean;
+}
+
+export interface CheckResult {
+  /** The drill's row of the table. A way that is impossible for the drill has no cell. */
+  readonly cells: Partial<Record<Way, string>>;
+  /** Empty if the drill has passed. */
+  readonly problems: readonly string[];
+}
+
+const SOAK_ROUND_SECONDS = 60;
+const OVERVIEW_CELL_MAX = 90;
+
+/** Stages a drill and watches it in all chosen ways at once. */
+export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckResult> {
+  return withDrill(drill, options, async (running) => {
+    const { scene, connection, logFlags, subjects, strike } = running;
+    const flags = { logs: logFlags, tap: ['--probe', '--tap'], plain: [] };
+    // The tap is an observer, which a standalone server cannot have.
+    const canTap = scene.members.length > 1 && 'server.1' in scene.member(1).config;
+    const ways = options.ways.filter((way) => way !== 'overview').filter((way) => way !== 'tap' || canTap);
+    const dashboard = options.ways.includes('overview') ? await startDashboard(running) : null;
+    const asked = ways.map(async (way) => {
+      const report = await askDoctor([...connection, ...flags[way]], options.seconds);
+      return [way, judge(drill, subjects, report)] as const;
+    });
+    const struck = strike && scene.wait((options.seconds * 1_000) / 3).then(strike);
+    const [verdicts] = await Promise.all([Promise.all(asked), struck, scene.wait(options.seconds * 1_000)]);
+
+    const cells: CheckResult['cells'] = {};
+    const problems: string[] = [];
+    for (const [way, verdict] of verdicts) {
+      const wrong = verdict.falseFindings.length;
+      cells[way] = wrong === 0 ? verdict.outcome : `${verdict.outcome}, ${wrong} false`;
+      const isLenient = options.allowsUnchecked || (drill.needsLog === true && way !== 'logs');
+      problems.push(...problemsOf(drill, subjects, verdict, isLenient).map((text) => `${way}: ${text}`));
+    }
+    if (dashboard !== null) {
+      const lines = await readOverview(dashboard);
+      const healthy = lines.find((line) => /^Healthy\b/.test(line));
+      cells.overview = (healthy ?? lines.join(' ')).slice(0, OVERVIEW_CELL_MAX);
+      const hasAlarm = verdicts.some(([way, verdict]) => way === 'logs' && verdict.hasAlarm);
+      if (healthy !== undefined && hasAlarm)
+        problems.push('overview: says "Healthy" while doctor raises an alarm');
+      if (healthy === undefined && drill.rule === null) problems.push('overview: does not say "Healthy"');
+    }
+    return { cells, problems };
+  });
+}
+
+async function startDashboard({ scene, connection, logFlags }: RunningDrill): Promise<Vivarium> {
+  const dashboard = await Vivarium.start(...connection, ...logFlags);
+  scene.atEnd(() => dashboard.discard());
+  return dashboard;
+}
+
+function problemsOf(
+  { rule }: Drill,
+  subjects: readonly string[],
+  { outcome, falseFindings }: Verdict,
+  isLenient: boolean,
+): string[] {
+  const isFine = rule === null || outcome === 'named' || (isLenient && outcome !== 'silent');
+  return [
+    ...(isFine ? [] : [`${outcome}; expected ${rule} about ${subjects.join(', ') || 'the ensemble'}`]),
+    ...falseFindings.map((finding) => `false: ${describeFinding(finding)}`),
+  ];
+}
+
+/**
+ * Watches a healthy workload and returns all findings of level now or soon. One `doctor` watches the whole time, for
+ * rules that need a long history. Others follow each other every minute, for findings that pass.
+ */
+export function soak(drill: Drill, setup: Setup, seconds: number): Promise<string[]> {
+  return withDrill(drill, setup, async ({ connection, logFlags }) => {
+    const alarms = new Set<string>();
+    const watch = async (roundSeconds: number): Promise<void> => {
+      for (let left = seconds; left > 0; left -= roundSeconds) {
+        const { findings } = await askDoctor([...connection, ...logFlags], Math.min(left, roundSeconds));
+        for (const finding of findings.filter(isAlarm)) alarms.add(describeFinding(finding));
+      }
+    };
+    await Promise.all([...new Set([seconds, Math.min(seconds, SOAK_ROUND_SECONDS)])].map(watch));
+    return [...alarms];
+  });
+}

@@ -1,0 +1,35 @@
+import { run, vivariumCommand } from '../harness/index.ts';
+
+export interface DoctorFinding {
+  readonly rule: string;
+  readonly level: 'now' | 'soon' | 'advice';
+  readonly subject: unknown;
+  readonly text: string;
+}
+
+/** The fields of `vivarium doctor --json` that the drills read. */
+export interface DoctorReport {
+  readonly findings: readonly DoctorFinding[];
+  readonly unchecked: readonly { readonly rule: string }[];
+}
+
+/** Time that `doctor` may need beyond `--for`, on a very busy machine. */
+const MARGIN_MS = 180_000;
+
+/** Runs `vivarium doctor --json`; rejects if it prints no report. */
+export async function askDoctor(flags: readonly string[], seconds: number): Promise<DoctorReport> {
+  // Do not query the default AdminServer port: an unrelated server may listen there.
+  const args = ['doctor', '--json', '--for', `${seconds}s`, '--admin-port', '0', ...flags];
+  const { code, stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args], {
+    timeoutMs: seconds * 1_000 + MARGIN_MS,
+  });
+  if (!stdout.startsWith('{'))
+    throw new Error(`vivarium ${args.join(' ')}: exit code ${code}\n${stdout}${stderr}`);
+  return JSON.parse(stdout) as DoctorReport;
+}
+
+export const isAlarm = ({ level }: DoctorFinding): boolean => level !== 'advice';
+
+export function describeFinding({ level, rule, subject, text }: DoctorFinding): string {
+  return `${level} ${rule} ${JSON.stringify(subject)}: ${text}`;
+}

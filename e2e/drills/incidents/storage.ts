@@ -1,0 +1,125 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { run } from '../../harness/index.ts';
+import type { Drill, Staged } from '../drill.ts';
+import type { DrillMember } from '../drill-member.ts';
+import type { Scene } from '../scene.ts';
+import { FIRST_WORKER, numbered, startWithShop, WORKERS } from '../shop.ts';
+
+/** Adds 1.5 s to each sync while the file FLAG exists. Apache calls fdatasync; our server writes with O_DSYNC. */
+const SLOW_SYNC = `#define _GNU_SOURCE
+#include <fcntl.h>
+#include <sys/uio.h>
+#include <unistd.h>
+static void stall(void) { if (!access(FLAG, F_OK)) usleep(1500000); }
+int fdatasync(int fd) { stall(); return fsync(fd); }
+ssize_t pwritev64(int fd, const struct iovec *parts, int count, off64_t at) {
+  if (fcntl(fd, F_GETFL) & O_DSYNC) stall();
+  return pwritev64v2(fd, parts, count, at, 0);
+}
+ssize_t pwrite64(int fd, const void *bytes, size_t size, off64_t at) {
+  struct iovec part = { (void *) bytes, size };
+  return pwritev64(fd, &part, 1, at);
+}`;
+
+async function cannotStart(scene: Scene, damage: (member: DrillMember) => void): Promise<Staged> {
+  await startWithShop(scene);
+  const member = await scene.follower();
+  await scene.wait(1_000);
+  await member.kill();
+  damage(member);
+  await scene.start([member], () => !member.isRunning || member.mode());
+  if (member.isRunning) throw new Error(`member ${member.id} has started in spite of the damage`);
+  return { subjects: [member.address] };
+}
+
+async function startWithCatalog(scene: Scene): Promise<void> {
+  const items = numbered(500, (at) => [`/catalog/${at}`, { data: 'item' }]);
+  scene.seed({ '/catalog': {}, ...Object.fromEntries(items) });
+  await startWithShop(scene);
+}
+
+async function wipe(scene: Scene): Promise<void> {
+  await scene.kill();
+  for (const member of scene.members) member.wipe();
+  await scene.start();
+}
+
+/** Incidents of disks and data files. */
+export const storageDrills: readonly Drill[] = [
+  {
+    name: 'no-purge',
+    cause: 'Autopurge is off and snapCount is small, so snapshots and logs pile up.',
+    rule: 'no-purge',
+    async stage(scene) {
+      scene.configure({ 'autopurge.purgeInterval': '0', snapCount: '200', preAllocSize: '512' });
+      const blobs = numbered(100, (at) => [`/blobs/${at}`, { data: 'x'.repeat(5_000) }]);
+      scene.seed({ '/blobs': {}, ...Object.fromEntries(blobs) });
+      await startWithShop(scene);
+      const client = scene.client(31);
+      for (let round = 0; round < 100; round += 1) await client.set('/blobs/0', 'y', { times: 50 });
+      scene.every(200, () => client.set('/blobs/0', 'y', { times: 8 }));
+      return { subjects: scene.addresses };
+    },
+  },
+  {
+    name: 'torn-log',
+    cause: 'A member cannot start: its newest transaction log ends inside the header.',
+    rule: 'cannot-load',
+    consequences: ['member-silent', 'peer-unreachable'],
+    needsLog: true,
+    members: 3,
+    stage: (scene) =>
+      cannotStart(scene, ({ txnLogs }) => writeFileSync(join(txnLogs, 'log.100001000'), 'ZKLG\0\0\0')),
+  },
+  {
+    name: 'epoch-files',
+    cause: 'A member cannot start: its currentEpoch is older than its last zxid.',
+    rule: 'epoch-files',
+    consequences: ['member-silent', 'peer-unreachable'],
+    needsLog: true,
+    members: 3,
+    stage: (scene) =>
+      cannotStart(scene, ({ snapshots }) => writeFileSync(join(snapshots, 'currentEpoch'), '0')),
+  },
+  {
+    name: 'slow-disk',
+    cause: 'Each fsync of member 1 takes 1.5 s.',
+    rule: 'fsync',
+    consequences: ['outstanding'],
+    async stage(scene) {
+      const flag = join(scene.dir, 'slow');
+      const library = join(scene.dir, 'slow.so');
+      const args = ['-shared', '-fPIC', `-DFLAG="${flag}"`, '-xc', '-', '-o', library];
+      const { code, stderr } = await run('cc', args, { input: SLOW_SYNC });
+      if (code !== 0) throw new Error(`cc failed: ${stderr}`);
+      // With io_uring, Node.js would bypass the C library.
+      Object.assign(scene.member(1).env, { LD_PRELOAD: library, UV_USE_IO_URING: '0' });
+      await startWithShop(scene);
+      writeFileSync(flag, '');
+      return { subjects: [scene.member(1).address] };
+    },
+  },
+  {
+    name: 'wiped',
+    cause: 'The server restarts without its volume: the tree is empty, and the zxid begins again.',
+    rule: 'data-lost',
+    consequences: ['later-zxid', 'reconnect-loop'],
+    async stage(scene) {
+      await startWithCatalog(scene);
+      return { subjects: [], strike: () => wipe(scene) };
+    },
+  },
+  {
+    name: 'later-zxid',
+    cause: 'The server was wiped earlier, and refuses all clients because they have seen a later zxid.',
+    rule: 'later-zxid',
+    consequences: ['data-lost', 'reconnect-loop'],
+    needsLog: true,
+    async stage(scene) {
+      await startWithCatalog(scene);
+      await wipe(scene);
+      return { subjects: numbered(WORKERS, (at) => `127.0.0.${FIRST_WORKER + at}`) };
+    },
+  },
+];

@@ -1,0 +1,48 @@
+import { type DoctorFinding, type DoctorReport, isAlarm } from './doctor.ts';
+import type { Drill } from './drill.ts';
+
+/**
+ * - `named`: the drill's rule reported all subjects.
+ * - `partly`: it reported something, but not all subjects.
+ * - `unchecked`: it said that it could not be checked.
+ * - `silent`: none of these. This is the correct outcome of a drill without an incident.
+ */
+export type Outcome = 'named' | 'partly' | 'unchecked' | 'silent';
+
+export interface Verdict {
+  readonly outcome: Outcome;
+  /** Alarms of rules that the drill does not expect, and of its own rule if they blame somebody else. */
+  readonly falseFindings: readonly DoctorFinding[];
+  readonly hasAlarm: boolean;
+}
+
+const CLIENT = /^127\.0\.0\.(?!1$)\d+$/;
+const MEMBER = /^127\.0\.0\.1:\d+$/;
+
+/** Returns the paths, client addresses and `host:port` of members in a finding's subject. */
+function namesIn({ subject }: DoctorFinding): string[] {
+  const words = JSON.stringify(subject ?? null).split(/[\s",;()]+/);
+  return words.map((word) => word.replace(/^(127\.0\.0\.(?!1:)\d+):\d+$/, '$1'));
+}
+
+/** Compares a report of `doctor` with what the drill staged. */
+export function judge(
+  { rule, consequences = [] }: Pick<Drill, 'rule' | 'consequences'>,
+  subjects: readonly string[],
+  { findings, unchecked }: DoctorReport,
+): Verdict {
+  const blamesOther = (finding: DoctorFinding): boolean =>
+    [CLIENT, MEMBER].some((kind) => {
+      const named = namesIn(finding).filter((name) => kind.test(name));
+      const staged = subjects.filter((name) => kind.test(name));
+      return staged.length > 0 && named.length > 0 && !named.some((name) => staged.includes(name));
+    });
+  const falseFindings = findings
+    .filter(isAlarm)
+    .filter((each) => (each.rule === rule ? blamesOther(each) : !consequences.includes(each.rule)));
+  const own = findings.filter((each) => each.rule === rule);
+  const named = new Set(own.flatMap(namesIn));
+  const found = subjects.every((subject) => named.has(subject)) ? 'named' : 'partly';
+  const missed = unchecked.some((each) => each.rule === rule) ? 'unchecked' : 'silent';
+  return { outcome: own.length > 0 ? found : missed, falseFindings, hasAlarm: findings.some(isAlarm) };
+}
