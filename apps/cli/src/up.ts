@@ -79,6 +79,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
+  if (!isElsewhere && options.proxy !== undefined) throw new UsageError('--proxy needs --connect');
   const everywhere = host === '0.0.0.0' && published === true;
   if (host !== undefined && host !== '127.0.0.1' && !everywhere)
     throw new UsageError(
@@ -96,6 +97,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...loginOf(options, isElsewhere),
     ...demoOf(options, isElsewhere),
     ...(options.name === undefined ? {} : { name: options.name }),
+    ...(options.proxy === undefined ? {} : { proxy: options.proxy }),
     ...(probe ? { probe } : {}),
     ...(tap ? { tap } : {}),
     ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
@@ -251,6 +253,7 @@ const OPTIONS = {
   data: { type: 'string' },
   connect: { type: 'string' },
   'connect-config': { type: 'string' },
+  proxy: { type: 'string' },
   ensemble: { type: 'string' },
   ...KERBEROS_OPTIONS,
   name: { type: 'string' },

@@ -1,4 +1,4 @@
-import type { LookupFunction } from 'node:net';
+import type { Route } from './dial.ts';
 import type { Endpoint } from './machine/host-list.ts';
 import { Connection, type TlsSource } from './socket.ts';
 
@@ -10,7 +10,7 @@ export function askServer(
   server: Endpoint,
   command: string,
   tls: TlsSource,
-  lookup: LookupFunction,
+  route: Route,
 ): Promise<string | null> {
   return new Promise((resolve) => {
     let answer = '';
@@ -20,7 +20,7 @@ export function askServer(
       resolve(answer === '' ? null : answer);
     };
     const timer = setTimeout(end, DEADLINE_MS);
-    const connection = new Connection(server, tls, lookup, {
+    const connection = new Connection(server, tls, route, {
       up: () => connection.send(new TextEncoder().encode(command)),
       received: (bytes) => {
         answer += new TextDecoder('latin1').decode(bytes);

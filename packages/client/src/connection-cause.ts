@@ -1,6 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import { formatEndpoint } from './connect-string.ts';
 import type { Endpoint } from './machine/host-list.ts';
+import { NOT_FORWARDED, ProxyError } from './socks-tunnel.ts';
 
 /** How far a connection attempt had progressed when it ended; used to diagnose the failure. */
 export interface Progress {
@@ -34,6 +35,12 @@ export type ConnectionFaultCode =
   /** The server closed the connection without replying, as a TLS port does when it receives plain text. */
   | 'unanswered'
   | 'closed'
+  /** The proxy itself fails, so nothing is known about the server. */
+  | 'proxy-down'
+  | 'proxy-not-socks'
+  | 'proxy-login'
+  /** The proxy works, but did not connect to the server. */
+  | 'not-forwarded'
   | 'other';
 
 export interface ConnectionFault {
@@ -63,6 +70,8 @@ const CERTIFICATE: Readonly<Record<string, ConnectionFaultCode>> = {
 export function connectionFault(error: Error | null, progress: Progress): ConnectionFault {
   const { server, isTls, isUp, hasHeard } = progress;
   const { code = '', message = '' } = (error ?? {}) as CodedError;
+  if (error instanceof ProxyError) return { code: `proxy-${error.fault}`, about: error.proxy };
+  if (code === NOT_FORWARDED) return { code: 'not-forwarded', about: message };
   if (isTls && !isUp && (error === null || code === 'ECONNRESET')) return { code: 'not-tls', about: null };
   if (isUp && !hasHeard && (error === null || code === 'ECONNRESET'))
     return { code: 'unanswered', about: null };
@@ -103,6 +112,7 @@ export function causeOf(error: Error | null, progress: Progress): string {
     // A host with several addresses fails with one error per address.
     return [...new Set(error.errors.map((each: Error) => causeOf(each, progress)))].join('; ');
   }
+  if (error instanceof ProxyError) return error.message;
   const at = formatEndpoint(progress.server);
   const fault = connectionFault(error, progress);
   return fault.code === 'other' ? `${at}: ${fault.about}` : `${at} ${wordsOf(fault, progress.isTls)}`;
@@ -120,6 +130,8 @@ function wordsOf({ code, about, asked }: ConnectionFault, isTls: boolean): strin
       return `does not answer (${about})`;
     case 'no-route':
       return `cannot be reached: there is no route to its ${about === 'EHOSTUNREACH' ? 'host' : 'network'} (${about})`;
+    case 'not-forwarded':
+      return `cannot be reached: ${about}; no server runs there, its name is unknown there, or forwarding is not allowed`;
     case 'not-tls':
       return about === null
         ? 'closed the connection instead of speaking TLS; it may be the port without TLS'

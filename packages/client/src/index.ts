@@ -17,6 +17,7 @@ export {
   connectionFault,
   type Progress,
 } from './connection-cause.ts';
+export { type Dialled, dial, dialTls, type Route, startTls } from './dial.ts';
 export { type HandOverReport, handOver, measureHandOver } from './hand-over.ts';
 export type { AuthCredentials, SaslCredentials, Secret } from './login/credentials.ts';
 export type { KerberosCredentials } from './login/kerberos-credentials.ts';
@@ -50,6 +51,7 @@ export { PlaceLostError, RecipeDeadlineError, SessionLostError } from './recipes
 export type { RecipeOptions } from './recipes/term.ts';
 export { type CacheChange, type CachedNode, TreeCache } from './recipes/tree-cache.ts';
 export { type ClaimedItem, ItemInDoubtError, ItemLostError, WorkQueue } from './recipes/work-queue.ts';
+export { NOT_FORWARDED, ProxyError, type SocksProxy } from './socks-tunnel.ts';
 export { Transaction } from './transaction.ts';
 export { oneShotWatch, type WatchCallback, type WatchEvent, type WatchLoss } from './watch-event.ts';
 export { WatchStream } from './watch-stream.ts';

@@ -2,6 +2,7 @@ import type { ConnectionOptions } from 'node:tls';
 import type { CallOptions } from './call.ts';
 import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
 import type { KerberosCredentials } from './login/kerberos-credentials.ts';
+import type { SocksProxy } from './socks-tunnel.ts';
 import type { WatchCallback } from './watch-event.ts';
 
 export interface ZooKeeperOptions {
@@ -20,6 +21,8 @@ export interface ZooKeeperOptions {
    * for each connection.
    */
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
+  /** Connect through a SOCKS5 proxy, such as that of `ssh -D`. The proxy resolves the servers' names. */
+  readonly proxy?: SocksProxy;
   /**
    * Credentials that are sent first on every connection. If the server refuses them, the client ends in the state
    * `auth-failed`.

@@ -1,9 +1,10 @@
-import { isIPv6 } from 'node:net';
+import { isIPv6, type LookupFunction } from 'node:net';
 import type { Stat } from '@vivarium/jute';
 import { AddressRotation } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
 import { type Call, Turn } from './call.ts';
 import type { ClientState } from './client-state.ts';
+import type { Route } from './dial.ts';
 import { ConnectionMachine } from './machine/connection-machine.ts';
 import { type Delivery, type MachineInput, MachineOutbox } from './machine/dialogue.ts';
 import { type Endpoint, HostList } from './machine/host-list.ts';
@@ -12,6 +13,7 @@ import { Login, type LoginPlan } from './machine/login.ts';
 import { ServerAbilities } from './machine/server-abilities.ts';
 import { ServerMemory } from './server-memory.ts';
 import { Connection, type TlsSource } from './socket.ts';
+import type { SocksProxy } from './socks-tunnel.ts';
 import type { WatchCallback, WatchEvent } from './watch-event.ts';
 import { watchEventName } from './watch-event.ts';
 
@@ -34,6 +36,7 @@ export interface DriverOptions {
   readonly hosts: readonly Endpoint[];
   readonly limits: MachineLimits;
   readonly tls: TlsSource;
+  readonly proxy?: SocksProxy | undefined;
   readonly login: LoginPlan;
   readonly random: () => number;
   /** Removes the chroot from a server path. */
@@ -45,12 +48,18 @@ export interface DriverOptions {
   readonly onCallbackError: (error: unknown) => void;
 }
 
+function fixedLookup(address: string): LookupFunction {
+  const family = isIPv6(address) ? 6 : 4;
+  return (_name, { all }, callback) =>
+    all === true ? callback(null, [{ address, family }]) : callback(null, address, family);
+}
+
 /** Connects the pure state machine to a socket, a clock and its callers. */
 export class SessionDriver {
   readonly machine: ConnectionMachine<Call>;
   readonly turn: Turn;
   private readonly options: DriverOptions;
-  private readonly addresses: AddressRotation;
+  private readonly route: Route;
   private readonly outbox = new MachineOutbox<Call>();
   private connection: Connection | null = null;
   private abilities = new ServerAbilities();
@@ -63,7 +72,7 @@ export class SessionDriver {
   constructor(options: DriverOptions) {
     this.options = options;
     this.turn = new Turn(options.strip, options.statOf);
-    this.addresses = new AddressRotation(options.random);
+    this.route = { proxy: options.proxy, lookup: new AddressRotation(options.random).lookup };
     this.machine = new ConnectionMachine(
       new HostList(options.hosts, options.random),
       options.limits,
@@ -112,7 +121,7 @@ export class SessionDriver {
 
   private dial(server: Endpoint): void {
     this.connection?.hangUp();
-    this.connection = new Connection(server, this.options.tls, this.addresses.lookup, {
+    this.connection = new Connection(server, this.options.tls, this.route, {
       up: () => this.greet(server),
       received: (bytes) => this.step({ type: 'received', bytes }),
       down: (cause) => {
@@ -123,7 +132,10 @@ export class SessionDriver {
   }
 
   private greet(server: Endpoint): void {
-    const address = `${this.connection?.remoteAddress ?? server.host} ${server.port}`;
+    const { proxy } = this.route;
+    // Behind different proxies, the same address can be a different server.
+    const via = proxy === undefined ? '' : ` ${proxy.host} ${proxy.port}`;
+    const address = `${this.connection?.remoteAddress ?? server.host} ${server.port}${via}`;
     this.abilities = memory.abilitiesOf(address, this.nowMs());
     this.step({ type: 'connectionUp', abilities: this.abilities });
   }
@@ -135,14 +147,10 @@ export class SessionDriver {
   private async askVersion(): Promise<void> {
     const { abilities, connection } = this;
     const { server } = this.machine;
-    const address = connection?.remoteAddress ?? null;
-    if (server === null || address === null) return;
-    const family = isIPv6(address) ? 6 : 4;
-    await memory.learnVersion(abilities, () =>
-      askServer(server, 'srvr', this.options.tls, (_name, { all }, callback) =>
-        all === true ? callback(null, [{ address, family }]) : callback(null, address, family),
-      ),
-    );
+    if (server === null || connection === null) return;
+    const address = connection.remoteAddress;
+    const route = address === null ? this.route : { ...this.route, lookup: fixedLookup(address) };
+    await memory.learnVersion(abilities, () => askServer(server, 'srvr', this.options.tls, route));
     if (this.connection === connection) this.step({ type: 'versionAsked' });
   }
 
@@ -150,7 +158,7 @@ export class SessionDriver {
   private probe(server: Endpoint): void {
     this.probing?.hangUp();
     let answer = '';
-    const connection = new Connection(server, this.options.tls, this.addresses.lookup, {
+    const connection = new Connection(server, this.options.tls, this.route, {
       up: () => connection.send(IS_READ_ONLY),
       received: (bytes) => {
         answer += String.fromCharCode(...bytes.subarray(0, 2));

@@ -1,11 +1,8 @@
-import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
-import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import type { ConnectionOptions } from 'node:tls';
 import { isStranger } from './claimed-ports.ts';
 import { causeOf } from './connection-cause.ts';
+import { type Dialled, dial, dialTls, type Route } from './dial.ts';
 import type { Endpoint } from './machine/host-list.ts';
-
-/** Connect timeout per IP address if a host name resolves to several; then the next address is tried. */
-const ADDRESS_TIMEOUT_MS = 1_000;
 
 /** Options of node:tls, or a function that is called for each connection; null for plain TCP. */
 export type TlsSource = ConnectionOptions | (() => ConnectionOptions) | null;
@@ -24,20 +21,20 @@ export class Connection {
   private readonly server: Endpoint;
   private readonly isTls: boolean;
   /** Null if the TLS options are invalid. */
-  private readonly socket: Socket | null;
+  private readonly socket: Dialled | null;
   private listener: ConnectionListener | null;
   private failure: Error | null = null;
   private isUp = false;
   private hasHeard = false;
 
-  constructor(server: Endpoint, tls: TlsSource, lookup: LookupFunction, listener: ConnectionListener) {
+  constructor(server: Endpoint, tls: TlsSource, route: Route, listener: ConnectionListener) {
     this.server = server;
     this.isTls = tls !== null;
     this.listener = listener;
-    this.socket = this.open(tls, lookup);
+    this.socket = this.open(tls, route);
   }
 
-  /** Address of the peer; null until the connection is established. */
+  /** Address of the peer; null until the connection is established, and through a proxy. */
   get remoteAddress(): string | null {
     return this.socket?.remoteAddress ?? null;
   }
@@ -53,20 +50,12 @@ export class Connection {
     this.socket?.destroy();
   }
 
-  private open(tls: TlsSource, lookup: LookupFunction): Socket | null {
+  private open(tls: TlsSource, route: Route): Dialled | null {
     const { server } = this;
-    const autoSelectFamilyAttemptTimeout = ADDRESS_TIMEOUT_MS;
-    const where = { ...server, lookup, autoSelectFamily: true, autoSelectFamilyAttemptTimeout };
-    let socket: Socket;
+    let socket: Dialled;
     try {
-      if (tls === null) {
-        socket = connectTcp({ ...where, noDelay: true });
-      } else {
-        // The TLS server name (SNI) must be a host name, never an IP address.
-        const name = isIP(server.host) === 0 ? { servername: server.host } : {};
-        socket = connectTls({ ...name, ...where, ...(typeof tls === 'function' ? tls() : tls) });
-        socket.setNoDelay(true);
-      }
+      socket =
+        tls === null ? dial(server, route) : dialTls(server, typeof tls === 'function' ? tls() : tls, route);
     } catch (error) {
       // The TLS options are unusable, for example because of an unreadable file or a wrong passphrase. Report this as a
       // failed connection, after the constructor has returned.
@@ -75,7 +64,7 @@ export class Connection {
       return null;
     }
     socket.on(this.isTls ? 'secureConnect' : 'connect', () => {
-      if (isStranger(server)) {
+      if (route.proxy === undefined && isStranger(server)) {
         this.failure = new Error('the server has ended, and another program has taken its port');
         this.end();
         return;

@@ -67,6 +67,7 @@ export class ZooKeeper {
     this.driver = new SessionDriver({
       hosts,
       tls: options.tls ?? null,
+      proxy: options.proxy,
       login: loginPlan(options.auth ?? [], options.sasl ?? null),
       random: options.random ?? Math.random,
       limits: {

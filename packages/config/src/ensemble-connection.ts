@@ -3,6 +3,7 @@ import { ConfigError } from './config-error.ts';
 import type { DeclaredEnsemble, DeclaredTls } from './ensemble.ts';
 import { checkKerberosFiles, type DeclaredKerberos } from './kerberos.ts';
 import { KeyStores } from './key-store.ts';
+import { type ProxyOptions, proxyOptions } from './proxy.ts';
 import { type Environment, readSecret, type SecretSource } from './read-secret.ts';
 
 /**
@@ -13,6 +14,7 @@ export interface EnsembleConnection {
   readonly connectString: string;
   readonly options: {
     readonly tls?: () => ConnectionOptions;
+    readonly proxy?: ProxyOptions;
     readonly auth?: readonly { readonly scheme: string; readonly auth: () => string }[];
     readonly sasl?: { readonly username: string; readonly password: () => string };
     readonly kerberos?: DeclaredKerberos;
@@ -27,7 +29,7 @@ export interface EnsembleConnection {
  * @throws ConfigError that names the unusable file or environment variable
  */
 export async function connectionOf(
-  { name, connect, auth, kerberos, tls }: DeclaredEnsemble,
+  { name, connect, auth, kerberos, tls, proxy }: DeclaredEnsemble,
   env: Environment = process.env,
 ): Promise<EnsembleConnection> {
   const logins = auth.filter((login) => !('username' in login));
@@ -36,6 +38,7 @@ export async function connectionOf(
   const options = {
     ...(kerberos === undefined ? {} : { kerberos }),
     ...(tls === null ? {} : { tls: await tlsSource(tls, name, env) }),
+    ...(proxy === undefined ? {} : { proxy: proxyOptions(proxy, `${name}: proxy.password`, env) }),
     ...(logins.length === 0
       ? {}
       : {

@@ -13,6 +13,7 @@ import {
 } from './field-types.ts';
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
+import { proxy } from './proxy.ts';
 import type { YamlValue } from './yaml-value.ts';
 
 /** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
@@ -85,6 +86,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     { description: 'TLS to the servers.', anyOf: [{ type: 'boolean' }, tlsFiles.schema] },
     tlsAt,
   ),
+  proxy,
   watch: mapping('How it is observed.', {
     poll: duration('Interval of four-letter commands.').as('pollMs'),
     probe: flag('Asks for votes at the election ports.'),
@@ -93,7 +95,15 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     zookeeperAudit: texts('Audit logs of the servers.', 'Path of a file.').map(
       (files, at): readonly string[] => files.map((file) => absolute(file, at)),
     ),
-  }),
+    adminPort: text(
+      'Port of the AdminServer, which is asked if a four-letter command is blocked; 0 for none.',
+    )
+      .withSchema({ type: 'integer', minimum: 0, maximum: 65_535 })
+      .check((port) =>
+        /^\d+$/.test(port) && Number(port) <= 65_535 ? null : `${port} is not a port from 0 to 65535`,
+      )
+      .map(Number),
+  }).map(({ adminPort, ...keys }) => ({ ...keys, ...(adminPort === null ? {} : { adminPort }) }) as const),
   writes: mapping('Safeguards for writes.', {
     mode: choice('The least strict mode that the page may select.', ['open', 'review', 'locked']),
     protect: guardedPaths('Paths whose writes must be confirmed.', 'protected'),
@@ -114,7 +124,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
   mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
-}).map(({ chroot, kerberos, ...keys }, at) => {
+}).map(({ chroot, kerberos, proxy, ...keys }, at) => {
   if (keys.writes.mode === null && ALMOST_PROD.test(keys.tag ?? ''))
     at.key('tag').warn(`only PROD locks writes, ${keys.tag} does not: write PROD, or set writes.mode`);
   if (kerberos !== null && keys.auth.some(({ scheme }) => scheme === 'sasl'))
@@ -122,6 +132,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
   return {
     ...keys,
     ...(kerberos === null ? {} : { kerberos }),
+    ...(proxy === null ? {} : { proxy }),
     connect: withChroot(keys.connect, chroot, at),
   } as const;
 });

@@ -42,7 +42,8 @@ ensembles:
   chroot: /payments
   auth: [{ scheme: digest, secret: { env: B } }, { scheme: SASL, username: bob, secret: { env: C } }]
   tls: { ca: ca, caPassword: { env: D }, cert: own, key: key, password: { env: E }, serverName: zk, checkName: no }
-  watch: { poll: 500ms, probe: on, tap: false, maxReadsPerSecond: 100, zookeeperAudit: audit.log }
+  proxy: { url: socks5://ada@jump:1081, password: { env: H } }
+  watch: { poll: 500ms, probe: on, tap: false, maxReadsPerSecond: 100, zookeeperAudit: audit.log, adminPort: 9990 }
   writes: { mode: locked, protect: /config, reason: required, approval: subtree, approver: person }
   mask: [/secrets]
 access: [{ role: editor, to: group:sre, on: tag:PROD, below: /payments }]

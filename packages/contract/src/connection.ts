@@ -44,6 +44,12 @@ export const problemKind = Type.Union([
   Type.Literal('loginRequired'),
   Type.Literal('noChroot'),
   Type.Literal('mayNotRead'),
+  /** The SOCKS proxy, which `about` names, fails. Nothing is known about the server. */
+  Type.Literal('proxyDown'),
+  Type.Literal('proxyNotSocks'),
+  Type.Literal('proxyLogin'),
+  /** The proxy works, but did not connect to the server. */
+  Type.Literal('notForwarded'),
   Type.Literal('other'),
 ]);
 export type ProblemKind = Static<typeof problemKind>;

@@ -1,6 +1,13 @@
-import { connect as connectTcp, isIP, type Socket } from 'node:net';
-import { type ConnectionOptions, connect as connectTls } from 'node:tls';
-import { isStranger } from '@vivarium/client';
+import type { ConnectionOptions } from 'node:tls';
+import {
+  type Dialled,
+  dial,
+  dialTls,
+  isStranger,
+  NOT_FORWARDED,
+  ProxyError,
+  type Route,
+} from '@vivarium/client';
 import { because, type Caused, type FailureKind, type Reason } from '@vivarium/timeline';
 import { afterAwake } from './after-awake.ts';
 
@@ -38,22 +45,29 @@ export interface AnswerLimits {
  * Creates a function that connects to a server, sends a four-letter command and reads the whole answer. By default, an
  * answer is limited to 1 MiB and 5 s.
  */
-export function fourLetterWord(limits: Partial<AnswerLimits> = {}): Ask {
+export function fourLetterWord(limits: Partial<AnswerLimits> = {}, route: Route = {}): Ask {
   const { timeoutMs = ANSWER_TIMEOUT_MS, maxBytes = MAX_ANSWER_BYTES } = limits;
-  return (where, word) => new Promise((resolve) => converse(where, word, { timeoutMs, maxBytes }, resolve));
+  return (where, word) =>
+    new Promise((resolve) => converse(where, word, { timeoutMs, maxBytes }, route, resolve));
 }
 
 export const askFourLetterWord: Ask = fourLetterWord();
 
-function converse(where: Where, word: string, limits: AnswerLimits, resolve: (answer: Answer) => void): void {
+function converse(
+  where: Where,
+  word: string,
+  limits: AnswerLimits,
+  route: Route,
+  resolve: (answer: Answer) => void,
+): void {
   const { tls } = where;
   const at = whereText(where);
   const chunks: Buffer[] = [];
   let bytes = 0;
   let connected = false;
-  let socket: Socket;
+  let socket: Dialled;
   try {
-    socket = dial(where);
+    socket = open(where, route);
   } catch (error) {
     // The certificate or key file cannot be read.
     resolve(failure(error as Error, where));
@@ -73,7 +87,7 @@ function converse(where: Where, word: string, limits: AnswerLimits, resolve: (an
     end({ outcome: 'timeout', ...because({ code, at, withinMs: limits.timeoutMs }) });
   });
   socket.on(tls === undefined ? 'connect' : 'secureConnect', () => {
-    if (isStranger(where)) {
+    if (route.proxy === undefined && isStranger(where)) {
       end({ outcome: 'refused', ...because({ code: 'otherProgram', at }) });
       return;
     }
@@ -93,17 +107,30 @@ function converse(where: Where, word: string, limits: AnswerLimits, resolve: (an
   socket.on('close', () => end(heard()));
 }
 
-function dial({ host, port, tls }: Where): Socket {
-  if (tls === undefined) return connectTcp({ host, port });
-  // Send the TLS server name (SNI) only for a host name, never for an IP address.
-  const name = isIP(host) === 0 ? { servername: host } : {};
-  return connectTls({ host, port, ...name, ...(typeof tls === 'function' ? tls() : tls) });
+function open(where: Where, route: Route): Dialled {
+  const { tls } = where;
+  return tls === undefined
+    ? dial(where, route)
+    : dialTls(where, typeof tls === 'function' ? tls() : tls, route);
+}
+
+/** Returns the reason for a failure of the proxy itself; null for any other error. */
+export function proxyReason(error: Error): Reason | null {
+  return error instanceof ProxyError ? { code: 'proxyFailed', at: error.proxy, fault: error.fault } : null;
+}
+
+/** Whether the port accepted no connection. Through `ssh -D`, that looks the same as an unknown name. */
+export function isRefused({ code }: NodeJS.ErrnoException): boolean {
+  return code === 'ECONNREFUSED' || code === NOT_FORWARDED;
 }
 
 function failure(error: NodeJS.ErrnoException, where: Where): Answer {
   const at = whereText(where);
   if (error.code === 'ECONNREFUSED')
     return { outcome: 'refused', ...because({ code: 'nothingListens', at }) };
+  if (error.code === NOT_FORWARDED) return { outcome: 'refused', ...because({ code: 'notForwarded', at }) };
+  const ofProxy = proxyReason(error);
+  if (ofProxy !== null) return { outcome: 'unreachable', ...because(ofProxy) };
   const text = error.message || (error.code ?? '');
   return { outcome: 'unreachable', ...because({ code: 'connectionFailed', at, error: text }) };
 }

@@ -250,6 +250,12 @@ export class StatusPoller {
     // A server that stops serving closes our session, so "not serving" beside a live session came from another server.
     const isOfAnother = answer.outcome === 'not-serving' && this.options.surveyOf !== undefined;
     if ((isMissed(answer) || isOfAnother) && this.sessionSign(each) === 'held') return;
+    if ('reason' in answer && answer.reason.code === 'proxyFailed') {
+      // The member was not asked, so this is a failure of the data source.
+      each.last = answer.outcome;
+      this.reportState({ name: 'failed', ...because(answer.reason) });
+      return;
+    }
     // A status change must have happened between the previous request and this answer.
     const seen = between(each.askedAtMs ?? askedAtMs, answeredAtMs);
     each.askedAtMs = askedAtMs;

@@ -20,6 +20,7 @@ export const POLLED_MODE = 'status poll';
 export function foldEvent(view: EnsembleView, given: TimelineEvent | ReleasedEvent): EnsembleView {
   const event = withReason(given);
   if (isToldBetter(view, event)) return view;
+  if (isProxyLost(event)) return withoutStatus(foldStanding(view, event));
   let next = foldStanding(view, event);
   next = foldGap(view, next, event);
   const failovers = foldFailovers(view, next, event);
@@ -43,6 +44,18 @@ function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean 
   const isServing = member.mode !== null && member.mode !== 'looking';
   if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;
   return event.means !== undefined && event.means !== 'status-poll';
+}
+
+function isProxyLost(event: TimelineEvent): boolean {
+  if (event.type !== 'meansChanged' || event.means !== 'status-poll') return false;
+  return event.state.name === 'failed' && event.state.reason.code === 'proxyFailed';
+}
+
+/** Makes the state of all members unknown at once. One at a time, it would look like the loss of the quorum. */
+function withoutStatus(view: EnsembleView): EnsembleView {
+  const unknown = { mode: null, failure: null, phase: null, vote: null, sync: null, stance: null };
+  const members = view.members.map((member) => ({ ...member, ...unknown }));
+  return withMembers(view, members);
 }
 
 function foldStanding(view: EnsembleView, event: TimelineEvent): EnsembleView {

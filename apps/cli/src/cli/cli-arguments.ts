@@ -9,6 +9,8 @@ export interface CliArguments {
   readonly connectConfig: string | null;
   /** Name of the ensemble in the `connectConfig` file; null if the file declares only one. */
   readonly ensemble: string | null;
+  /** SOCKS5 proxy from `--proxy`. */
+  readonly proxy?: string;
   /** Session timeout. `vivarium cli` also waits this long for its session. */
   readonly timeoutMs: number;
   /** Whether to also connect to a read-only member, that is, a member that has no quorum. */
@@ -24,7 +26,7 @@ export interface CliArguments {
 }
 
 export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROOT] [-timeout MS] [-r]
-                    [--connect-config FILE [--ensemble NAME]]
+                    [--connect-config FILE [--ensemble NAME]] [--proxy socks5://HOST:PORT]
                     [--kerberos] [--keytab FILE] [--principal NAME] [--ticket-cache FILE] [--service-principal NAME]
                     [-client-configuration FILE] [--json] [command …]
 
@@ -58,6 +60,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   let timeoutMs = 30_000;
   let acceptReadOnly = false;
   let clientConfiguration: string | null = null;
+  let proxy: { readonly proxy?: string } = {};
   let isJson = false;
   const flags: Record<string, string | boolean> = {};
   let at = 0;
@@ -76,6 +79,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '-client-configuration') clientConfiguration = value(word);
     else if (word === '--connect-config') connectConfig = value(word);
     else if (word === '--ensemble') ensemble = value(word);
+    else if (word === '--proxy') proxy = { proxy: value(word) };
     else if (word === '--json') isJson = true;
     else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
       flags[word.slice(2)] = word === '--kerberos' || value(word);
@@ -100,6 +104,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     clientConfiguration,
     isJson,
     command,
+    ...proxy,
   };
 }
 

@@ -1,5 +1,5 @@
 import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
-import { connectionOf, loadEnsemble, withKerberos } from '@vivarium/config';
+import { connectionOf, loadEnsemble, proxyOfFlag, withKerberos } from '@vivarium/config';
 import { loadClientConfig } from '@vivarium/host';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
@@ -16,7 +16,7 @@ export interface CliTarget {
  */
 export async function targetOf(args: CliArguments): Promise<CliTarget> {
   const { connectString, options } = await configuredTarget(args);
-  return { connectString, options: withKerberos(options, args.kerberos) };
+  return { connectString, options: { ...withKerberos(options, args.kerberos), ...proxyOfFlag(args.proxy) } };
 }
 
 async function configuredTarget(args: CliArguments): Promise<CliTarget> {

@@ -62,6 +62,8 @@ export interface DashboardOptions {
    * 0 disables this fallback. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.
    */
   readonly adminPort?: number;
+  /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
+  readonly proxy?: string;
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**

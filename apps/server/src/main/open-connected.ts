@@ -21,7 +21,7 @@ export interface PageOptions {
 export async function openConnected(
   server: DashboardServer,
   external: ConnectedEnsemble,
-  { dataDir, adminPort, alerts, print, log }: PageOptions,
+  { dataDir, adminPort = external.adminPort, alerts, print, log }: PageOptions,
 ): Promise<ServedEnsemble> {
   const { clients, safeMode, protectedPrefixes, tag, title } = external;
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);

@@ -1,6 +1,6 @@
-import { askFourLetterWord } from '@vivarium/observe';
 import type { Hub } from '../stream/hub.ts';
 import type { Hides } from '../tree/masked-tree.ts';
+import { EnsembleClients } from './connection/ensemble-clients.ts';
 import { watchKeepers } from './ensemble/keeper-watch.ts';
 import { type WatchedEnsemble, watchEnsemble } from './ensemble/watch-ensemble.ts';
 import { askOrAdmin } from './four-letter/admin-ask.ts';
@@ -26,9 +26,11 @@ export async function openLiveSource(
   { hub, wallMs, port, hides }: LiveSourceDeps,
 ): Promise<LiveSource & { close(): Promise<void> }> {
   const { adminPorts, members: named, ensemble, embedded } = watched;
-  const hosts = new NamedHosts({ named, ownPorts: () => [port()] });
+  const clients = watched.clients ?? EnsembleClients.plain(named);
+  const { route } = clients;
+  const hosts = new NamedHosts({ named, route, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
-  const ask = admin === null ? askFourLetterWord : askOrAdmin(askFourLetterWord, admin);
+  const ask = admin === null ? clients.ask : askOrAdmin(clients.ask, admin);
   const watch = await watchEnsemble(watched, hub, wallMs, ask, hides);
   const { status, transactions, writer } = watch;
   const versionOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id)?.version;
@@ -38,7 +40,7 @@ export async function openLiveSource(
       ? () => {}
       : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, status });
   const sessions = new SessionSources({
-    words: new FourLetterClient({ members: status.members, admin, isKeeper }),
+    words: new FourLetterClient({ members: status.members, admin, isKeeper, route }),
     chroot: writer.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
     // Take sessions from the leader's transactions only for external ensembles. Embedded members report all details.

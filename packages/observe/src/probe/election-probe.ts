@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { type Dialled, dial, type Route } from '@vivarium/client';
 import { type Notification, ProbeDialogue } from '@vivarium/engine';
 import { JuteError } from '@vivarium/jute';
 import {
@@ -10,6 +10,7 @@ import {
   type VoteFacts,
 } from '@vivarium/timeline';
 import { type Clock, systemClock } from '../clock.ts';
+import { isRefused, proxyReason } from '../four-letter-word.ts';
 import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
 import { between, type Since } from '../since.ts';
@@ -39,6 +40,7 @@ export interface ElectionProbeOptions {
   readonly sid: number;
   readonly members: readonly ProbedMember[];
   readonly onEvent: (event: TimelineEvent) => void;
+  readonly route?: Route | undefined;
   readonly clock?: Clock;
 }
 
@@ -46,7 +48,7 @@ type Heard = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpo
 
 interface Probed {
   readonly member: ProbedMember;
-  socket: Socket | null;
+  socket: Dialled | null;
   dialogue: ProbeDialogue | null;
   isOpen: boolean;
   askedAtMs: number;
@@ -150,7 +152,7 @@ export class ElectionProbe {
 
   private dial(each: Probed): void {
     const { host, electionPort: port } = each.member;
-    const socket = connect({ host, port, noDelay: true });
+    const socket = dial({ host, port }, this.options.route);
     each.socket = socket;
     each.isOpen = false;
     each.isAnswered = false;
@@ -172,8 +174,8 @@ export class ElectionProbe {
     socket.on('data', (chunk) => this.take(each, socket, chunk));
     socket.on('error', (error: NodeJS.ErrnoException) => {
       const at = whereOf(each);
-      if (error.code === 'ECONNREFUSED') this.fail(each, { code: 'electionPortRefused', at });
-      else this.fail(each, { code: 'electionPortFailed', at, error: error.message });
+      if (isRefused(error)) this.fail(each, { code: 'electionPortRefused', at });
+      else this.fail(each, proxyReason(error) ?? { code: 'electionPortFailed', at, error: error.message });
     });
     socket.once('close', () => {
       if (each.socket === socket) each.socket = null;
@@ -186,7 +188,7 @@ export class ElectionProbe {
     });
   }
 
-  private take(each: Probed, socket: Socket, chunk: Uint8Array): void {
+  private take(each: Probed, socket: Dialled, chunk: Uint8Array): void {
     try {
       for (const notification of each.dialogue?.received(chunk) ?? []) {
         each.isAnswered = true;

@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { type Dialled, dial, type Route } from '@vivarium/client';
 import { committedEvent, DataTree, ObserverTap, type TapPorts } from '@vivarium/engine';
 import { epochOf, JuteError, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import {
@@ -9,6 +9,7 @@ import {
   type TimelineEvent,
 } from '@vivarium/timeline';
 import { type Clock, systemClock } from '../clock.ts';
+import { isRefused, proxyReason } from '../four-letter-word.ts';
 import type { TreeHistory } from '../history/tree-history.ts';
 import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
@@ -51,6 +52,7 @@ export interface QuorumTapOptions {
   readonly onEvent: (event: TimelineEvent) => void;
   /** Called when the leader starts or stops streaming transactions to the local copy of the tree. */
   readonly onStreaming: (isStreaming: boolean) => void;
+  readonly route?: Route | undefined;
   readonly clock?: Clock;
 }
 
@@ -71,7 +73,7 @@ export class QuorumTap {
   private running = false;
   private loop: Promise<void> = Promise.resolve();
   private wake: () => void = () => {};
-  private socket: Socket | null = null;
+  private socket: Dialled | null = null;
   private sourceState: DataSourceState = { name: 'off' };
   private seq = 0;
   private busyUntilMs = 0;
@@ -171,7 +173,7 @@ export class QuorumTap {
     return new Promise((resolve) => {
       const { host, port } = target;
       const where = addressOf(target);
-      const socket = connect({ host, port, noDelay: true });
+      const socket = dial({ host, port }, this.options.route);
       this.socket = socket;
       let tap: ObserverTap | null = null;
       let why: Reason | null = null;
@@ -202,10 +204,9 @@ export class QuorumTap {
         if (tap.endReason !== null || why !== null) socket.destroy();
       });
       socket.on('error', (error: NodeJS.ErrnoException) => {
-        why ??=
-          error.code === 'ECONNREFUSED'
-            ? { code: 'quorumPortRefused', at: where }
-            : { code: 'quoted', text: error.message };
+        why ??= isRefused(error)
+          ? { code: 'quorumPortRefused', at: where }
+          : (proxyReason(error) ?? { code: 'quoted', text: error.message });
       });
       socket.once('close', () => {
         clearTimeout(timer);
@@ -241,7 +242,7 @@ export class QuorumTap {
     };
   }
 
-  private open(socket: Socket, { id }: TapTarget): ObserverTap {
+  private open(socket: Dialled, { id }: TapTarget): ObserverTap {
     const { sid, hashSeed, replica } = this.options;
     return new ObserverTap(
       sid,
@@ -253,7 +254,7 @@ export class QuorumTap {
     );
   }
 
-  private portsFor(socket: Socket, id: number): TapPorts {
+  private portsFor(socket: Dialled, id: number): TapPorts {
     const { replica, history } = this.options;
     return {
       send: (bytes) => socket.write(bytes),

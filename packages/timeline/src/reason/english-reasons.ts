@@ -54,6 +54,9 @@ const ENGLISH: ReasonTexts = {
   noAnswer: ({ at, withinMs }) => `${at} did not answer within ${withinMs} ms`,
   noConnection: ({ at, withinMs }) => `${at} took no connection within ${withinMs} ms`,
   answerTooLong: ({ at, command, maxBytes }) => `${at} answered ${command} with more than ${maxBytes} bytes`,
+  notForwarded: ({ at }) => `the proxy could not connect to ${at}`,
+  proxyFailed: ({ at, fault }) =>
+    `the proxy ${at} ${{ down: 'does not answer', 'not-socks': 'does not speak SOCKS5', login: 'refused the login' }[fault]}`,
   connectionFailed: ({ at, error }) => `${at}: ${error}`,
   notWhitelisted: ({ command, at }) => `${command} is not in 4lw.commands.whitelist of ${at}`,
   notInAllowList: ({ command, at }) => `${command} is not in four_letter_word_allow_list of ${at}`,

@@ -41,7 +41,7 @@ type ErrorReason = {
 /** Why a member gives no status, or does not answer a four-letter command. */
 type AnswerReason =
   | {
-      readonly code: 'nothingListens' | 'otherProgram' | 'closedUnanswered' | 'notServing';
+      readonly code: 'nothingListens' | 'otherProgram' | 'closedUnanswered' | 'notServing' | 'notForwarded';
       readonly at: string;
     }
   | { readonly code: 'noAnswer' | 'noConnection'; readonly at: string; readonly withinMs: number }
@@ -51,6 +51,8 @@ type AnswerReason =
       readonly command: string;
       readonly maxBytes: number;
     }
+  /** The SOCKS proxy at `at` fails, so nothing is known about the members behind it. */
+  | { readonly code: 'proxyFailed'; readonly at: string; readonly fault: 'down' | 'not-socks' | 'login' }
   | { readonly code: 'connectionFailed'; readonly at: string; readonly error: string }
   | { readonly code: 'notWhitelisted' | 'notInAllowList'; readonly command: string; readonly at: string }
   | { readonly code: 'unknownToKeeper' | 'notAsked'; readonly command: string }

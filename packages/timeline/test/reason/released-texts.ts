@@ -25,6 +25,8 @@ export const RELEASED_TEXTS: Samples = {
   answerTooLong: [
     [{ at: 'zk1:2181', command: 'srvr', maxBytes: 9 }, 'zk1:2181 answered srvr with more than 9 bytes'],
   ],
+  notForwarded: [[{ at: 'zk1:2181' }, 'the proxy could not connect to zk1:2181']],
+  proxyFailed: [[{ at: 'localhost:1080', fault: 'down' }, 'the proxy localhost:1080 does not answer']],
   connectionFailed: [
     [{ at: 'zk1:2181', error: 'getaddrinfo ENOTFOUND zk1' }, 'zk1:2181: getaddrinfo ENOTFOUND zk1'],
   ],

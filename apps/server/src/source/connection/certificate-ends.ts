@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { isIP } from 'node:net';
-import { type ConnectionOptions, connect } from 'node:tls';
-import { type Endpoint, formatEndpoint } from '@vivarium/client';
+import type { ConnectionOptions } from 'node:tls';
+import { dialTls, type Endpoint, formatEndpoint, type Route } from '@vivarium/client';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
 const ANSWER_MS = 3_000;
@@ -16,7 +15,7 @@ export interface CertificateEnd {
  * Returns the expiry times of the ZooKeeper servers' certificates and of our client certificate. Servers that do not
  * answer over TLS are omitted. Nothing is sent after the handshake.
  */
-export async function certificateEnds({ login, servers }: EnsembleClients): Promise<CertificateEnd[]> {
+export async function certificateEnds({ login, servers, route }: EnsembleClients): Promise<CertificateEnd[]> {
   let options: ConnectionOptions | undefined;
   try {
     options = typeof login.tls === 'function' ? login.tls() : login.tls;
@@ -24,19 +23,18 @@ export async function certificateEnds({ login, servers }: EnsembleClients): Prom
     // Ignore unreadable TLS files here, because the page already reports them.
   }
   if (options === undefined) return [];
-  const found = await Promise.all(servers.map((server) => endOfServer(server, options)));
+  const found = await Promise.all(servers.map((server) => endOfServer(server, options, route)));
   return [...found, endOfOwn(options)].filter((each) => each !== null);
 }
 
-function endOfServer(server: Endpoint, options: ConnectionOptions): Promise<CertificateEnd | null> {
+function endOfServer(
+  server: Endpoint,
+  options: ConnectionOptions,
+  route: Route,
+): Promise<CertificateEnd | null> {
   return new Promise((resolve) => {
     // Skip verification, so that an expired certificate can be read too.
-    const socket = connect({
-      ...server,
-      ...(isIP(server.host) === 0 ? { servername: server.host } : {}),
-      ...options,
-      rejectUnauthorized: false,
-    });
+    const socket = dialTls(server, { ...options, rejectUnauthorized: false }, route);
     const end = (endsMs: number): void => {
       clearTimeout(timer);
       socket.destroy();

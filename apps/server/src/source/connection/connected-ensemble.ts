@@ -4,6 +4,7 @@ import {
   type DeclaredEnsemble,
   type DeclaredKerberos,
   loadEnsemble,
+  proxyOfFlag,
   withKerberos,
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
@@ -22,6 +23,8 @@ export interface ConnectedOptions {
   readonly connect?: string;
   readonly connectConfig?: ConnectConfig;
   readonly kerberos?: DeclaredKerberos;
+  /** `socks5://HOST:PORT`. */
+  readonly proxy?: string;
   readonly name?: string;
   readonly probe?: boolean;
   readonly tap?: boolean;
@@ -50,6 +53,8 @@ export interface ConnectedEnsemble {
   readonly pollMs: number | null;
   readonly probe: boolean;
   readonly tap: boolean;
+  /** Port of the members' AdminServer; 0 for none. Default: the usual ports. */
+  readonly adminPort?: number;
   /** If true, contact only the servers in the connect string, never addresses that the ensemble reports. */
   readonly isPinned?: boolean;
   /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
@@ -78,7 +83,7 @@ export async function connectedEnsemble(
   if (connect === undefined) return null;
   const clients = new EnsembleClients({
     connectString: connect,
-    options: withKerberos({}, options.kerberos),
+    options: { ...withKerberos({}, options.kerberos), ...proxyOfFlag(options.proxy) },
   });
   return {
     clients,
@@ -110,7 +115,7 @@ export async function declaredEnsemble(
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const clients = new EnsembleClients({
     connectString,
-    options: { ...withKerberos(login, options.kerberos), ...pace },
+    options: { ...withKerberos(login, options.kerberos), ...proxyOfFlag(options.proxy), ...pace },
   });
   const safeMode = options.safeMode ?? writes.mode;
   const unused = {
@@ -125,6 +130,7 @@ export async function declaredEnsemble(
     tag,
     name: options.name ?? ensemble.name.toLowerCase(),
     pollMs: watch.pollMs,
+    ...(watch.adminPort === undefined ? {} : { adminPort: watch.adminPort }),
     probe: options.probe ?? watch.probe ?? false,
     tap: options.tap ?? watch.tap ?? false,
     auditLogs: options.zookeeperAudit ?? watch.zookeeperAudit,

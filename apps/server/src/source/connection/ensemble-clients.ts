@@ -1,12 +1,14 @@
+import { lookup } from 'node:dns/promises';
 import {
   type ConnectString,
   type Endpoint,
   formatConnectString,
   parseConnectString,
+  type Route,
   ZooKeeper,
   type ZooKeeperOptions,
 } from '@vivarium/client';
-import type { Where } from '@vivarium/observe';
+import { type Ask, fourLetterWord, type Where } from '@vivarium/observe';
 import { digestIdsIn, ShellClient } from './shell-client.ts';
 
 /**
@@ -21,16 +23,20 @@ const OPENED_MAX = 1_000;
  */
 export interface EnsembleConnection {
   readonly connectString: string;
-  readonly options: Pick<ZooKeeperOptions, 'tls' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'>;
+  readonly options: Pick<ZooKeeperOptions, 'tls' | 'proxy' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'>;
 }
 
-/** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, TLS and logins. */
+/** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, proxy, TLS and logins. */
 export class EnsembleClients {
   readonly servers: readonly Endpoint[];
   /** Chroot path from the connect string; "" if there is no chroot. */
   readonly chroot: string;
   readonly connectString: string;
   readonly login: EnsembleConnection['options'];
+  /** Route for every connection to a member, whichever port it goes to. */
+  readonly route: Route;
+  /** Sends a four-letter command over `route`. */
+  readonly ask: Ask;
   /**
    * Ids of the sessions that these clients opened, oldest first. The ids of ended sessions are kept too, because
    * members list those sessions until they expire.
@@ -44,6 +50,8 @@ export class EnsembleClients {
     this.chroot = parsed.chroot;
     this.connectString = formatConnectString(parsed);
     this.login = options;
+    this.route = { proxy: options.proxy };
+    this.ask = fourLetterWord({}, this.route);
   }
 
   /** Creates clients without TLS, login or chroot, for members that run inside this process. */
@@ -53,6 +61,19 @@ export class EnsembleClients {
       options: {},
     });
   }
+
+  /** Returns clients without TLS, login or chroot for a member that these clients may not connect to. */
+  anonymousAt(member: Endpoint): EnsembleClients {
+    const { proxy } = this.login;
+    return new EnsembleClients({
+      connectString: formatConnectString({ hosts: [member], chroot: '' }),
+      options: proxy === undefined ? {} : { proxy },
+    });
+  }
+
+  /** Whether a host name has an address. Only the proxy, if there is one, resolves names; so all count as known. */
+  readonly resolves = async (host: string): Promise<boolean> =>
+    this.route.proxy !== undefined || (await lookup(host).catch(() => null)) !== null;
 
   /** Returns clients for the same servers and logins with another chroot. */
   below(chroot: string): EnsembleClients {

@@ -1,12 +1,16 @@
 import { lookup } from 'node:dns/promises';
-import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
-import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import type { LookupFunction } from 'node:net';
+import type { ConnectionOptions } from 'node:tls';
 import {
   type ConnectionFault,
   type ConnectionFaultCode,
   connectionFault,
+  type Dialled,
+  dial,
   type Endpoint,
   formatEndpoint,
+  type Route,
+  startTls,
 } from '@vivarium/client';
 import type { ConnectionStep, ProblemKind, ReachStep } from '@vivarium/contract';
 import { readAnswer } from '@vivarium/observe';
@@ -39,6 +43,10 @@ const KINDS: Readonly<Record<ConnectionFaultCode, ProblemKind>> = {
   'own-key': 'ownFiles',
   unanswered: 'closed',
   closed: 'closed',
+  'proxy-down': 'proxyDown',
+  'proxy-not-socks': 'proxyNotSocks',
+  'proxy-login': 'proxyLogin',
+  'not-forwarded': 'notForwarded',
   other: 'other',
 };
 
@@ -75,8 +83,9 @@ export async function checkServer(
   withSession: boolean,
 ): Promise<ReachStep[]> {
   const steps = new CheckSteps();
-  const addresses = await resolveName(server.host, steps);
-  if (addresses !== null) await new Greeting(clients, server, addresses, steps).run();
+  // A proxy resolves the name at its own end, as a part of connecting.
+  const lookup = clients.route.proxy === undefined ? await resolveName(server.host, steps) : undefined;
+  if (lookup !== null) await new Greeting(clients, server, { ...clients.route, lookup }, steps).run();
   if (withSession && !steps.isFailed) await checkSession(clients, formatEndpoint(server), steps);
   return steps.done;
 }
@@ -105,14 +114,14 @@ async function resolveName(host: string, steps: CheckSteps): Promise<LookupFunct
 class Greeting {
   readonly #clients: EnsembleClients;
   readonly #server: Endpoint;
-  readonly #lookup: LookupFunction;
+  readonly #route: Route;
   readonly #steps: CheckSteps;
   #step: 'port' | 'tls' | 'srvr' = 'port';
 
-  constructor(clients: EnsembleClients, server: Endpoint, addresses: LookupFunction, steps: CheckSteps) {
+  constructor(clients: EnsembleClients, server: Endpoint, route: Route, steps: CheckSteps) {
     this.#clients = clients;
     this.#server = server;
-    this.#lookup = addresses;
+    this.#route = route;
     this.#steps = steps;
   }
 
@@ -135,8 +144,8 @@ class Greeting {
     const server = this.#server;
     return new Promise((resolve) => {
       const chunks: Buffer[] = [];
-      const tcp = connectTcp({ ...server, lookup: this.#lookup, autoSelectFamily: true });
-      let socket: Socket = tcp;
+      const tcp = dial(server, this.#route);
+      let socket: Dialled = tcp;
       let failure: Error | null = null;
       const end = (): void => {
         clearTimeout(timer);
@@ -157,7 +166,7 @@ class Greeting {
         failure = Object.assign(new Error('no answer'), { code: 'ETIMEDOUT' });
         end();
       }, ANSWER_MS);
-      const follow = (each: Socket): void => {
+      const follow = (each: Dialled): void => {
         each.on('error', (error: Error) => {
           failure = error instanceof AggregateError ? (error.errors[0] as Error) : error;
         });
@@ -177,10 +186,9 @@ class Greeting {
           return;
         }
         this.#step = 'tls';
-        const name = isIP(server.host) === 0 ? { servername: server.host } : {};
         try {
           tcp.removeAllListeners('close');
-          const secure = connectTls({ host: server.host, ...name, ...tls, socket: tcp });
+          const secure = startTls(tcp, server, tls);
           socket = secure;
           follow(secure);
           secure.once('secureConnect', ask);
@@ -210,7 +218,7 @@ class Greeting {
     const kind = KINDS[code];
     const isOfTls = isTls && this.#step !== 'port' && code !== 'unanswered' && code !== 'no-answer';
     if (isTls && this.#step === 'srvr' && !isOfTls) this.#steps.passed('tls');
-    if (!isTls && this.#step === 'srvr' && (await speaksTls(this.#server, this.#lookup)))
+    if (!isTls && this.#step === 'srvr' && (await speaksTls(this.#server, this.#route)))
       this.#steps.failed('srvr', 'wantsTls');
     else this.#steps.failed(isOfTls ? 'tls' : this.#step, kind, about, asked);
   }

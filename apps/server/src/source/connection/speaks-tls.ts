@@ -1,17 +1,11 @@
-import type { LookupFunction } from 'node:net';
-import { connect as connectTls } from 'node:tls';
-import type { Endpoint } from '@vivarium/client';
+import { dialTls, type Endpoint, type Route } from '@vivarium/client';
 
 const TLS_HINT_MS = 1_500;
 
 /** Whether a port speaks TLS. Also true if the server rejects the handshake with a TLS alert. Sends no other data. */
-export function speaksTls(server: Endpoint, addresses?: LookupFunction): Promise<boolean> {
+export function speaksTls(server: Endpoint, route: Route): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connectTls({
-      ...server,
-      ...(addresses === undefined ? {} : { lookup: addresses }),
-      rejectUnauthorized: false,
-    });
+    const socket = dialTls(server, { rejectUnauthorized: false }, route);
     const end = (speaks: boolean): void => {
       clearTimeout(timer);
       socket.destroy();

@@ -1,8 +1,6 @@
-import { lookup } from 'node:dns/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ZooKeeper } from '@vivarium/client';
 import {
-  askFourLetterWord,
   type Discovery,
   discoverEnsemble,
   EVERYWHERE,
@@ -10,6 +8,7 @@ import {
   reachableMembers,
 } from '@vivarium/observe';
 import { because, type EventBody, type Reason } from '@vivarium/timeline';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { speaksTls } from '../connection/speaks-tls.ts';
 import { configOf } from './config-of.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
@@ -29,8 +28,7 @@ export interface Search {
   readonly client: () => ZooKeeper;
   /** Emits an event about the ensemble. */
   readonly report: (body: EventBody) => void;
-  /** Whether clients connect to the members over TLS. If so, the members might also use TLS with each other. */
-  readonly isTls: boolean;
+  readonly clients: EnsembleClients;
   /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
   readonly versions: () => readonly (string | null)[];
   /** Which data sources to start once the members are found: the election probe and the observer tap. */
@@ -50,7 +48,7 @@ export function discoverMembers(search: Search): () => void {
 }
 
 async function seek(search: Search, signal: AbortSignal): Promise<void> {
-  const { members, relist, quorumObserver, wanted, report } = search;
+  const { members, relist, quorumObserver, wanted, report, clients } = search;
   let told = '';
   for (let tries = 1; !signal.aborted; tries += 1) {
     const found = await discover(search);
@@ -63,7 +61,8 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (wanted.tap && found.members.size === 0)
         report({ type: 'meansChanged', means: 'observer-tap', state });
     }
-    if (search.isTls && (await isQuorumSecured(found))) {
+    // If clients use TLS, the members might also use it with each other.
+    if (clients.login.tls !== undefined && (await isQuorumSecured(found, clients))) {
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state: SECURED });
       if (wanted.tap) report({ type: 'meansChanged', means: 'observer-tap', state: SECURED });
       return;
@@ -78,7 +77,7 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
         report({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
       if (wanted.tap && unsafe.tap !== null)
         report({ type: 'meansChanged', means: 'observer-tap', state: off(unsafe.tap) });
-      const reachable = { ...found, members: await reachableMembers(found, members, resolves) };
+      const reachable = { ...found, members: await reachableMembers(found, members, clients.resolves) };
       if (isNamed) relist(named(members, reachable));
       await quorumObserver.start(reachable, isNamed, {
         probe: unsafe.probe === null,
@@ -94,24 +93,18 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
  * Whether the members use TLS with each other. Tries a handshake with only one member, because a member without TLS
  * logs a warning for it.
  */
-async function isQuorumSecured({ members }: Discovery): Promise<boolean> {
+async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClients): Promise<boolean> {
   const first = [...members.values()].find(({ host }) => !EVERYWHERE.has(host));
-  return first !== undefined && speaksTls({ host: first.host, port: first.electionPort });
+  return first !== undefined && speaksTls({ host: first.host, port: first.electionPort }, route);
 }
 
-function discover({ members, client }: Search): Promise<Discovery> {
+function discover({ members, client, clients }: Search): Promise<Discovery> {
   return discoverEnsemble({
     targets: members,
-    ask: askFourLetterWord,
+    ask: clients.ask,
     config: () => configOf(client),
   });
 }
-
-export const resolves = (host: string): Promise<boolean> =>
-  lookup(host).then(
-    () => true,
-    () => false,
-  );
 
 /**
  * Returns the members to poll, each with its server id as `id`. The list contains the given `members`, plus every other

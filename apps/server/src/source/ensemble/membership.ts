@@ -3,7 +3,7 @@ import { configuredMembers, type PolledMember, reachableMembers } from '@vivariu
 import type { EventBody } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { configOf, keeperConfigOf } from './config-of.ts';
-import { named, pause, resolves } from './discover-members.ts';
+import { named, pause } from './discover-members.ts';
 import { addressOf } from './observe-members.ts';
 import type { ServerIds } from './server-ids.ts';
 
@@ -111,6 +111,7 @@ export class Membership {
     }
     const sids = this.#sidsOf(asked);
     const isFollowed = follows && isDynamic && !asked.some(({ id }) => isShared(id));
+    const { resolves } = this.#options.clients;
     const reachable = isFollowed ? await reachableMembers({ ...found, sids }, asked, resolves) : new Map();
     if (this.#abort.signal.aborted) return;
     this.#text = text;

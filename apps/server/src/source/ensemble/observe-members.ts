@@ -1,7 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { type Ask, EnsembleObserver, type LinkedMember, type PolledMember } from '@vivarium/observe';
 import type { FailoverRecord } from '@vivarium/timeline';
-import { EnsembleClients } from '../connection/ensemble-clients.ts';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from './watch-ensemble.ts';
 
 /** Timeout of the session held at each member. It is longer than an election, so that the session survives one. */
@@ -42,7 +42,7 @@ function linkOpener(clients: EnsembleClients): (member: LinkedMember) => ZooKeep
   return (member) =>
     clients.reaches(member)
       ? clients.openAt(addressOf(member.host, member.port), options)
-      : EnsembleClients.plain([member]).open(options);
+      : clients.anonymousAt(member).open(options);
 }
 
 export function addressOf(host: string, port: number): string {

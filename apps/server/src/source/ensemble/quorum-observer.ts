@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Identity } from '@vivarium/client';
+import type { Identity, Route } from '@vivarium/client';
 import { LARGE_ZNODE_SHARE } from '@vivarium/contract';
 import {
   type Discovery,
@@ -44,6 +44,7 @@ export interface QuorumObserverDeps {
   readonly view: () => EnsembleView;
   /** Identities of the dashboard's own connection. ACL checks on the local replica of the tree use them. */
   readonly identities: () => readonly Identity[];
+  readonly route?: Route;
   readonly wallMs: () => number;
 }
 
@@ -89,10 +90,10 @@ export class QuorumObserver {
     const sid = await this.#sid();
     const list = [...members.values()];
     if (this.#isClosed || list.length < 2) return;
-    const { accept } = this.#deps;
+    const { accept, route } = this.#deps;
     if (this.#options.probe && allowed.probe && isNamed) {
       const probed = list.map(({ sid: id, host, electionPort }) => ({ id, host, electionPort }));
-      this.#probe = new ElectionProbe({ sid, members: probed, onEvent: accept });
+      this.#probe = new ElectionProbe({ sid, members: probed, route, onEvent: accept });
       this.#probe.start();
     }
     if (!this.#options.tap || !allowed.tap) return;
@@ -118,6 +119,7 @@ export class QuorumObserver {
     this.#tap = new QuorumTap({
       sid,
       targets: () => [...targets].sort((a, b) => this.#rank(a.id) - this.#rank(b.id)),
+      route,
       replica: tree,
       history,
       hashSeed,

@@ -1,11 +1,5 @@
 import { ZooKeeperError } from '@vivarium/client';
-import {
-  type Ask,
-  askFourLetterWord,
-  type Discovery,
-  discoverEnsemble,
-  type PolledMember,
-} from '@vivarium/observe';
+import { type Ask, type Discovery, discoverEnsemble, type PolledMember } from '@vivarium/observe';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { addressOf } from './observe-members.ts';
 
@@ -39,7 +33,7 @@ export class ServerIds {
     const last = this.#last?.key === key ? this.#last : null;
     const isDue = last === null || performance.now() - last.atMs > ASK_AGAIN_MS;
     if (isDue && last?.sids.every((sid) => sid !== null) !== true) {
-      const { members, sids } = await discoverEnsemble({ targets: observed, ask: askFourLetterWord, config });
+      const { members, sids } = await discoverEnsemble({ targets: observed, ask: this.#clients.ask, config });
       const all = sids.map((sid, at) => sid ?? this.#bySession([...members.keys()], observed[at]));
       this.#last = { key, atMs: performance.now(), sids: await Promise.all(all) };
     }

@@ -1,6 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { ReasonView } from '@vivarium/contract';
-import { askFourLetterWord, type PolledMember, setUpFaults, type ToldList } from '@vivarium/observe';
+import { type Ask, type PolledMember, setUpFaults, type ToldList } from '@vivarium/observe';
 import { configOf } from './config-of.ts';
 
 /**
@@ -17,6 +17,7 @@ const FIRST_CHECKS = 5;
 export interface SetUpWatchOptions {
   /** Members to query. The caller may modify this array later. */
   readonly members: readonly PolledMember[];
+  readonly ask: Ask;
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;
   /** Called after each check with the configuration problems that were found. */
@@ -31,12 +32,12 @@ export interface SetUpWatchOptions {
  *
  * @returns a function that stops the checks
  */
-export function watchSetUp({ members, client, onReasons, onConf }: SetUpWatchOptions): () => void {
+export function watchSetUp({ members, ask, client, onReasons, onConf }: SetUpWatchOptions): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let isOver = false;
   let checks = 0;
   const check = async (): Promise<void> => {
-    const [told, config] = await Promise.all([listsOf(members), configOf(client)]);
+    const [told, config] = await Promise.all([listsOf(members, ask), configOf(client)]);
     if (isOver) return;
     for (const { text } of told) onConf(text);
     onReasons(
@@ -53,9 +54,9 @@ export function watchSetUp({ members, client, onReasons, onConf }: SetUpWatchOpt
   };
 }
 
-async function listsOf(members: readonly PolledMember[]): Promise<ToldList[]> {
+async function listsOf(members: readonly PolledMember[], ask: Ask): Promise<ToldList[]> {
   const answers = await Promise.all(
-    members.map(async (member) => ({ id: member.id, answer: await askFourLetterWord(member, 'conf') })),
+    members.map(async (member) => ({ id: member.id, answer: await ask(member, 'conf') })),
   );
   return answers.flatMap(({ id, answer }) => (answer.outcome === 'text' ? [{ id, text: answer.text }] : []));
 }

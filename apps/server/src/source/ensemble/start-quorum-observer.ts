@@ -1,6 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
 import type { EventBody } from '@vivarium/timeline';
+import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { discoverMembers } from './discover-members.ts';
 import { membershipOf } from './membership-of.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
@@ -9,6 +10,7 @@ import type { WatchedEnsemble } from './watch-ensemble.ts';
 interface Parts {
   readonly quorumObserver: QuorumObserver;
   readonly client: () => ZooKeeper;
+  readonly clients: EnsembleClients;
   readonly observer: EnsembleObserver;
   readonly relist: (members: readonly PolledMember[]) => void;
   readonly report: (body: EventBody) => void;
@@ -21,7 +23,7 @@ interface Parts {
  */
 export function startQuorumObserver(
   watched: WatchedEnsemble,
-  { quorumObserver, client, observer, relist, report }: Parts,
+  { quorumObserver, client, clients, observer, relist, report }: Parts,
 ): () => void {
   const { ensemble, quorumObserver: wanted } = watched;
   if (wanted === undefined || (!wanted.probe && !wanted.tap)) return () => {};
@@ -35,7 +37,7 @@ export function startQuorumObserver(
     client,
     wanted,
     versions: () => observer.view.members.map(({ version }) => version),
-    isTls: watched.clients?.login.tls !== undefined,
+    clients,
     relist,
     report,
   });

@@ -1,6 +1,6 @@
 import type { Identity } from '@vivarium/client';
 import type { EmbeddedEnsemble } from '@vivarium/host';
-import { type Ask, askFourLetterWord, type PolledMember } from '@vivarium/observe';
+import type { Ask, PolledMember } from '@vivarium/observe';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { HIDES_NOTHING, type Hides } from '../../tree/masked-tree.ts';
@@ -78,7 +78,7 @@ export async function watchEnsemble(
   watched: WatchedEnsemble,
   hub: Hub,
   wallMs: () => number,
-  ask: Ask = askFourLetterWord,
+  ask?: Ask,
   hides: Hides = HIDES_NOTHING,
 ): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble, embedded } = watched;
@@ -86,13 +86,14 @@ export async function watchEnsemble(
   const clients = watched.clients ?? EnsembleClients.plain(members);
   const failovers = await FailoverLog.open(watched.quorumObserver?.directory ?? null, wallMs);
   const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier);
-  const observer = observeMembers(watched, members, clients, ask, failovers.earlier);
+  const observer = observeMembers(watched, members, clients, ask ?? clients.ask, failovers.earlier);
   const news = new MemberNews(hub);
   let identities: readonly Identity[] = [];
   const quorumObserver = new QuorumObserver(watched.quorumObserver ?? NOTHING_WANTED, {
     accept: (event) => observer.accept(event),
     view: () => observer.view,
     identities: () => identities,
+    route: clients.route,
     wallMs,
   });
   const connected = connectedBy(watched);

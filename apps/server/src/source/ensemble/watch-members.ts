@@ -53,6 +53,7 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
   const endSetUp = isExternal
     ? watchSetUp({
         members,
+        ask: clients.ask,
         client,
         onReasons: (reasons) => viewModel.derive(reasons),
         onConf: (text) => membership.offer(text),
@@ -64,7 +65,14 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
   observer.start();
   if (isExternal) membership.start();
   const relist = (found: readonly PolledMember[]): void => membership.relist(found);
-  const endSearch = startQuorumObserver(watched, { quorumObserver, client, observer, relist, report });
+  const endSearch = startQuorumObserver(watched, {
+    quorumObserver,
+    client,
+    clients,
+    observer,
+    relist,
+    report,
+  });
   return {
     membership,
     serverIds,

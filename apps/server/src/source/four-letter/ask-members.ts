@@ -1,3 +1,4 @@
+import type { Route } from '@vivarium/client';
 import type { BlindSpot, Word } from '@vivarium/contract';
 import { type Answer, type Ask, fourLetterWord, type PolledMember } from '@vivarium/observe';
 import type { AdminAnswer, AdminServers } from './admin-server.ts';
@@ -43,6 +44,7 @@ export interface FourLetterClientOptions {
   readonly admin?: AdminServers | null;
   /** Whether a member reported that it is a ClickHouse Keeper, which refuses commands differently from ZooKeeper. */
   readonly isKeeper?: (id: number) => boolean;
+  readonly route?: Route;
 }
 
 /**
@@ -53,13 +55,15 @@ export class FourLetterClient {
   readonly members: readonly PolledMember[];
   readonly #admin: AdminServers | null;
   readonly #isKeeper: (id: number) => boolean;
-  readonly #ask: Ask = fourLetterWord(LIMITS);
-  readonly #askList: Ask = fourLetterWord(LIST_LIMITS);
+  readonly #ask: Ask;
+  readonly #askList: Ask;
   readonly #refusals = new Map<string, { readonly heard: Heard; readonly untilMs: number }>();
 
-  constructor({ members, admin = null, isKeeper = () => false }: FourLetterClientOptions) {
+  constructor({ members, admin = null, isKeeper = () => false, route }: FourLetterClientOptions) {
     this.members = members;
     this.#admin = admin;
+    this.#ask = fourLetterWord(LIMITS, route);
+    this.#askList = fourLetterWord(LIST_LIMITS, route);
     this.#isKeeper = isKeeper;
   }
 

@@ -1,4 +1,5 @@
 import { get } from 'node:http';
+import { dial, type Route } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import { checkedAddress } from '../../base/address-policy.ts';
 import { parseExactJson } from './exact-json.ts';
@@ -25,6 +26,7 @@ export interface NamedHostsOptions {
   readonly named: readonly Where[];
   /** Returns the dashboard's own ports, so that it does not query itself if it runs on a member's host. */
   readonly ownPorts: () => readonly number[];
+  readonly route?: Route;
   readonly nowMs?: () => number;
 }
 
@@ -51,11 +53,13 @@ export class NamedHosts {
    * which means that some other program answered. Never rejects.
    */
   async read(host: string, port: number, path: string, key: string): Promise<JsonAnswer | null> {
-    const { ownPorts, nowMs = () => performance.now() } = this.#options;
+    const { ownPorts, route = {}, nowMs = () => performance.now() } = this.#options;
     const at = `${host}:${port}`;
     if (this.serversOn(host) === 0 || nowMs() < (this.#silentUntilMs.get(at) ?? 0)) return null;
-    const address = await checkedAddress(host, port, ownPorts());
-    const raw = address === null ? null : await bodyOf(address.address, port, path);
+    // Through a proxy, the name is resolved at the far end, where the dashboard's own ports are not.
+    const address =
+      route.proxy === undefined ? (await checkedAddress(host, port, ownPorts()))?.address : host;
+    const raw = address === undefined ? null : await bodyOf(address, port, path, route);
     const json = raw === null ? null : parseExactJson(raw);
     if (raw === null || json === null || !(key in json)) {
       const pauseMs = this.#known.has(at) ? ASK_KNOWN_AGAIN_MS : ASK_AGAIN_MS;
@@ -68,10 +72,11 @@ export class NamedHosts {
 }
 
 /** Sends a GET request. Returns the response body if the status is 200, otherwise null. Does not follow redirects. */
-function bodyOf(host: string, port: number, path: string): Promise<string | null> {
+function bodyOf(host: string, port: number, path: string, route: Route): Promise<string | null> {
   return new Promise((resolve) => {
     const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const request = get({ host, port, path, signal, agent: false }, (response) => {
+    const createConnection = () => dial({ host, port }, route);
+    const request = get({ host, port, path, signal, createConnection }, (response) => {
       const chunks: Buffer[] = [];
       let bytes = 0;
       response.on('data', (chunk: Buffer) => {

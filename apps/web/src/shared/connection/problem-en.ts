@@ -54,6 +54,15 @@ export const en = {
   mayNotRead: ({ about }) => `This login has no permission to read ${about}.`,
   'fix.mayNotRead':
     'Check the user name and password: ZooKeeper accepts a digest login with a wrong password, but then denies access. If both are correct, ask for read permission.',
+  proxyDown: ({ about }) => `The proxy ${about} does not answer, so the state of the servers is unknown.`,
+  'fix.proxyDown': 'Start the proxy, or the tunnel of ssh -D. Vivarium reconnects automatically.',
+  proxyNotSocks: ({ about }) => `The program at ${about} is not a SOCKS5 proxy.`,
+  'fix.proxyNotSocks': 'Check the port of the proxy. With ssh, it is the one after -D.',
+  proxyLogin: ({ about }) => `The proxy ${about} refused the login.`,
+  'fix.proxyLogin': 'Check the user name in the address of the proxy, and its password.',
+  notForwarded: ({ server }) => `The proxy could not connect to ${server}.`,
+  'fix.notForwarded':
+    'Check that ZooKeeper runs there, that the name resolves at the far end, and that the proxy allows forwarding.',
   other: ({ server, about }) => `Connecting to ${server} failed: ${about}`,
   'fix.other': 'The log of the server may say more.',
   details: 'Test the connection',
