@@ -17,7 +17,10 @@ export async function startRelay(choose: (n: number) => number): Promise<Relay> 
     const member = connect(choose(connections), '127.0.0.1');
     connections += 1;
     clients.add(client);
-    client.on('error', () => undefined).pipe(member.on('error', () => client.destroy())).pipe(client);
+    client
+      .on('error', () => undefined)
+      .pipe(member.on('error', () => client.destroy()))
+      .pipe(client);
     client.on('close', () => {
       clients.delete(client);
       member.destroy();

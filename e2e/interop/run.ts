@@ -37,6 +37,7 @@ import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
 import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
 import { reconfigurationSuite } from './suites/reconfiguration.ts';
+import { relayAndWipeSuite } from './suites/relay-and-wipe.ts';
 import { oldMembersSuite, rollingReplacementSuite } from './suites/rolling-replacement.ts';
 import { saslLoginsSuite } from './suites/sasl-logins.ts';
 import { scriptsSuite } from './suites/scripts.ts';
@@ -48,7 +49,7 @@ import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 
 /** Groups of suites. Each group runs in sequence; the groups run in parallel, because kazoo's tests mostly wait. */
 const lanes: readonly (readonly Suite[])[] = [
-  [kazooSuite, kazooReconfigSuite, saslLoginsSuite, memberLoginsSuite, installSuite],
+  [kazooSuite, kazooReconfigSuite, saslLoginsSuite, memberLoginsSuite, installSuite, relayAndWipeSuite],
   [
     zkCliSuite,
     zkCliTranscriptsSuite,

@@ -1,9 +1,9 @@
-import { deepStrictEqual as same, ok } from 'node:assert/strict';
+import { ok, deepStrictEqual as same } from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
-import type { EnsembleView, GuardView } from '@vivarium/contract';
+import type { ConnectionView, EnsembleView, GuardView } from '@vivarium/contract';
 import { installApacheVersion } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { type Ensemble, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
@@ -33,7 +33,9 @@ export const relayAndWipeSuite: Suite = {
     try {
       const ports = ensemble.members.map(({ server }) => server.port);
       const roundRobin = await startRelay((n) => ports[n % 3]!);
-      const sticky = await startRelay(() => ensemble.members.findLast(({ server }) => server.pid)!.server.port);
+      const sticky = await startRelay(
+        () => ensemble.members.findLast(({ server }) => server.pid)!.server.port,
+      );
       const alone = await startServer({ kind });
       stops.push(roundRobin.close, sticky.close, () => alone.kill());
       await Promise.all([fill(ensemble.address), fill(alone.address)]);
@@ -42,12 +44,16 @@ export const relayAndWipeSuite: Suite = {
         sticky: await open(sticky.address),
         'all members': await open(ensemble.address),
       };
-      await atRest(report, dashboards, roundRobin);
+      const standalone = await open(alone.address);
+      await Promise.all([atRest(report, dashboards, roundRobin), wiped(report, { standalone }, [alone])]);
       await leaderKilled(report, dashboards, ensemble);
       await oneMemberWiped(report, dashboards, ensemble);
       const tapped = await startedInOutage(report, ensemble, open);
-      await wiped(report, { ...dashboards, 'with the tap': tapped }, ensemble.members.map(({ server }) => server));
-      await wiped(report, { standalone: await open(alone.address) }, [alone]);
+      await wiped(
+        report,
+        { ...dashboards, 'with the tap': tapped },
+        ensemble.members.map(({ server }) => server),
+      );
     } finally {
       for (const stop of stops.reverse()) await stop();
     }
@@ -68,7 +74,7 @@ async function fill(address: string): Promise<void> {
 
 /** Creates a znode through the dashboard, as soon as it has a session and has checked the tree. */
 async function edit(dashboard: DashboardClient): Promise<void> {
-  const body = { path: '/edit-', data: '', kind: 'persistentSequential', guard: { reviewed: true } };
+  const body = { path: '/edit-', data: '', kind: 'persistent-sequential', guard: { reviewed: true } };
   for (let tries = 1; ; tries += 1) {
     try {
       await dashboard.post('/api/tree/create', body);
@@ -91,7 +97,9 @@ function each(
   check: (dashboard: DashboardClient) => Promise<void>,
 ): Promise<unknown> {
   return Promise.all(
-    Object.entries(dashboards).map(([name, dashboard]) => report.check(`${name}: ${title}`, () => check(dashboard))),
+    Object.entries(dashboards).map(([name, dashboard]) =>
+      report.check(`${name}: ${title}`, () => check(dashboard)),
+    ),
   );
 }
 
@@ -99,7 +107,10 @@ function each(
 async function expectShared(dashboard: DashboardClient): Promise<EnsembleView> {
   const view = await dashboard.until(
     'a shared address that serves',
-    (now) => isShared(now) && now.standing.verdict.kind === 'leaderUnseen' && now.failovers.at(-1)?.state !== 'running',
+    (now) =>
+      isShared(now) &&
+      now.standing.verdict.kind === 'leaderUnseen' &&
+      now.failovers.at(-1)?.state !== 'running',
   );
   const { members, standing } = view;
   const shared = members.find((member) => member.isShared)!;
@@ -131,16 +142,28 @@ async function leaderKilled(report: SuiteReport, dashboards: Relayed, ensemble: 
   const status = await (await ensemble.untilLed()).server.status();
   const epoch = Number(BigInt(/^Zxid: (\S+)/m.exec(status)![1]!) >> 32n);
   const relayed = { 'round robin': dashboards['round robin'], sticky: dashboards.sticky };
-  await each(report, relayed, 'records the killed leader once, with the epoch of the servers', async (dashboard) => {
-    await dashboard.until('the new epoch', ({ standing }) => standing.epoch === epoch);
-    await expectShared(dashboard);
-    await delay(REST_MS);
-    const { failovers } = await expectShared(dashboard);
-    same(failovers.map(({ toEpoch }) => toEpoch), [epoch]);
-  });
+  await each(
+    report,
+    relayed,
+    'records the killed leader once, with the epoch of the servers',
+    async (dashboard) => {
+      await dashboard.until('the new epoch', ({ standing }) => standing.epoch === epoch);
+      await expectShared(dashboard);
+      await delay(REST_MS);
+      const { failovers } = await expectShared(dashboard);
+      same(
+        failovers.map(({ toEpoch }) => toEpoch),
+        [epoch],
+      );
+    },
+  );
 }
 
-async function oneMemberWiped(report: SuiteReport, dashboards: Dashboards, ensemble: Ensemble): Promise<void> {
+async function oneMemberWiped(
+  report: SuiteReport,
+  dashboards: Dashboards,
+  ensemble: Ensemble,
+): Promise<void> {
   const dead = ensemble.members.find(({ server }) => server.pid === undefined)!;
   dead.wipe();
   await dead.server.start();
@@ -150,11 +173,18 @@ async function oneMemberWiped(report: SuiteReport, dashboards: Dashboards, ensem
 async function expectSameTree(dashboard: DashboardClient): Promise<void> {
   await edit(dashboard);
   same((await dashboard.view()).standing.otherTree, undefined);
-  same((await dashboard.notices()).filter(({ facts }) => facts.what === 'treeLost'), []);
+  same(
+    (await dashboard.notices()).filter(({ facts }) => facts.what === 'treeLost'),
+    [],
+  );
 }
 
 /** Starts a dashboard with probe and tap while only one member runs, and then brings the others back one by one. */
-async function startedInOutage(report: SuiteReport, ensemble: Ensemble, open: Open): Promise<DashboardClient> {
+async function startedInOutage(
+  report: SuiteReport,
+  ensemble: Ensemble,
+  open: Open,
+): Promise<DashboardClient> {
   const [first, second] = [ensemble.member(1).server, ensemble.member(2).server];
   await Promise.all([first.kill(), second.kill()]);
   const dashboard = await open(ensemble.address, '--probe', '--tap');
@@ -171,15 +201,19 @@ async function startedInOutage(report: SuiteReport, ensemble: Ensemble, open: Op
 async function untilSource(dashboard: DashboardClient, means: string, state: string): Promise<void> {
   let found: unknown;
   for (let tries = 0; tries < 300; tries += 1) {
-    const { means: sources } = await dashboard.get<{ means: { means: string; state: string }[] }>('/api/connection');
+    const { means: sources } = await dashboard.get<ConnectionView>('/api/connections');
     found = sources;
-    if (sources.some((source) => source.means === means && source.state === state)) return;
+    if (sources.some((source) => source.name === means && source.state === state)) return;
     await delay(200);
   }
   throw new Error(`${means} is not ${state}: ${JSON.stringify(found)}`);
 }
 
-async function wiped(report: SuiteReport, dashboards: Dashboards, servers: readonly RunningServer[]): Promise<void> {
+async function wiped(
+  report: SuiteReport,
+  dashboards: Dashboards,
+  servers: readonly RunningServer[],
+): Promise<void> {
   await each(report, dashboards, 'takes restarts and new epochs for no loss', expectSameTree);
   await Promise.all(servers.map((server) => server.kill()));
   for (const { dataDir } of servers) rmSync(join(dataDir, 'version-2'), { recursive: true });
@@ -188,9 +222,15 @@ async function wiped(report: SuiteReport, dashboards: Dashboards, servers: reado
   const servedMs = Date.now();
   await each(report, dashboards, 'notices the loss of all data', async (dashboard) => {
     // Without the zxid of `srvr`, the session would be replaced only after 60 s.
-    const { standing, client } = await dashboard.until('the lost tree', (view) => 'otherTree' in view.standing, 45_000);
+    const { standing, client } = await dashboard.until(
+      'the lost tree',
+      (view) => 'otherTree' in view.standing,
+      45_000,
+    );
     const { sinceMs, expectedZxid, foundZxid } = standing.otherTree!;
-    report.note(`wipe noticed ${sinceMs - servedMs} ms after a server served: ${expectedZxid} to ${foundZxid}`);
+    report.note(
+      `wipe noticed ${sinceMs - servedMs} ms after a server served: ${expectedZxid} to ${foundZxid}`,
+    );
     ok(BigInt(foundZxid) < BigInt(expectedZxid));
     same(client.state, 'connected');
     ok((await dashboard.get<GuardView>('/api/guard')).doubt !== undefined);

@@ -83,6 +83,9 @@ export const zhReasons: ReasonTexts = {
   historyTooSlow: () => '磁盘太慢，跟不上写入',
   unknownServerIds: ({ at }) =>
     `无法得知 ${at.join('、')} 的 server id：请把 conf 加入 4lw.commands.whitelist，或在 zoo.cfg 的 server 行中写明客户端端口`,
+  idsNeedServing: ({ at }) => `正在等待 ${at.join('、')}：成员只在提供服务时才报告配置和 server id`,
+  sharedAddress: ({ at }) =>
+    `${at.join('、')} 背后有多台服务器，没有唯一的 server id：请用各成员自己的地址连接`,
   electionPortSilent: ({ at }) => `选举端口 ${at} 没有应答`,
   electionPortBusy: ({ at }) => `选举端口 ${at} 不接受连接`,
   electionPortRefused: ({ at }) => `选举端口 ${at} 拒绝连接`,

@@ -90,6 +90,10 @@ const ENGLISH: ReasonTexts = {
   unknownServerIds: ({ at }) =>
     `nothing tells which server id ${at.join(', ')} has: add conf to 4lw.commands.whitelist, or the client ` +
     'port to the server lines of zoo.cfg',
+  idsNeedServing: ({ at }) =>
+    `waiting for ${at.join(', ')}: a member reports its configuration and server id only while it serves`,
+  sharedAddress: ({ at }) =>
+    `several servers answer at ${at.join(', ')}, so it has no server id: connect with the address of each member`,
   electionPortSilent: ({ at }) => `election port ${at} does not answer`,
   electionPortBusy: ({ at }) => `election port ${at} takes no connection`,
   electionPortRefused: ({ at }) => `election port ${at} refused`,

@@ -86,7 +86,7 @@ type SourceReason =
         | 'historyTakenBack'
         | 'historyTooSlow';
     }
-  | { readonly code: 'unknownServerIds'; readonly at: readonly string[] }
+  | { readonly code: 'unknownServerIds' | 'idsNeedServing' | 'sharedAddress'; readonly at: readonly string[] }
   | {
       readonly code:
         | 'electionPortSilent'

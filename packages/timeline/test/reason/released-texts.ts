@@ -70,6 +70,18 @@ export const RELEASED_TEXTS: Samples = {
   onlyWholeCopy: [[{}, 'the leader offers only a whole copy']],
   historyTakenBack: [[{}, 'the leader takes back what was committed: its history is another one']],
   historyTooSlow: [[{}, 'the disk is too slow for it']],
+  idsNeedServing: [
+    [
+      { at: ['zk1:2181'] },
+      'waiting for zk1:2181: a member reports its configuration and server id only while it serves',
+    ],
+  ],
+  sharedAddress: [
+    [
+      { at: ['zk:2181'] },
+      'several servers answer at zk:2181, so it has no server id: connect with the address of each member',
+    ],
+  ],
   unknownServerIds: [
     [
       { at: ['zk1:2181', 'zk2:2181'] },

@@ -7,7 +7,13 @@ import {
   type PolledMember,
   reachableMembers,
 } from '@vivarium/observe';
-import { because, type EventBody, type Reason } from '@vivarium/timeline';
+import {
+  because,
+  type DataSourceState,
+  type EventBody,
+  type MemberView,
+  type Reason,
+} from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { speaksTls } from '../connection/speaks-tls.ts';
 import { configOf } from './config-of.ts';
@@ -18,6 +24,8 @@ const SECURED = { name: 'failed', ...because({ code: 'sslQuorum' }) } as const;
 const RETRY_MS = 1_000;
 const RETRY_MAX_MS = 10_000;
 const TRIES_FOR_NAMES = 5;
+/** Interval at which the search checks, without asking anybody, whether other members serve, ms. */
+const GLANCE_MS = 250;
 
 export interface Search {
   readonly members: readonly PolledMember[];
@@ -29,8 +37,8 @@ export interface Search {
   /** Emits an event about the ensemble. */
   readonly report: (body: EventBody) => void;
   readonly clients: EnsembleClients;
-  /** ZooKeeper version of each member; null for a member that has not reported its version yet. */
-  readonly versions: () => readonly (string | null)[];
+  /** Current state of the members. */
+  readonly states: () => readonly MemberView[];
   /** Which data sources to start once the members are found: the election probe and the observer tap. */
   readonly wanted: { readonly probe: boolean; readonly tap: boolean };
 }
@@ -50,15 +58,17 @@ export function discoverMembers(search: Search): () => void {
 async function seek(search: Search, signal: AbortSignal): Promise<void> {
   const { members, relist, quorumObserver, wanted, report, clients } = search;
   let told = '';
+  let isTapStarted = false;
   for (let tries = 1; !signal.aborted; tries += 1) {
+    const failing = failingOf(search).join();
     const found = await discover(search);
     if (signal.aborted) return;
     const isNamed = found.reason === null;
-    if (found.reason !== null && JSON.stringify(found.reason) !== told) {
-      told = JSON.stringify(found.reason);
-      const state = { name: 'failed', ...because(found.reason) } as const;
+    const state = found.reason === null ? null : stateWithout(found.reason, search);
+    if (state !== null && JSON.stringify(state) !== told) {
+      told = JSON.stringify(state);
       if (wanted.probe) report({ type: 'meansChanged', means: 'election-probe', state });
-      if (wanted.tap && found.members.size === 0)
+      if (wanted.tap && found.members.size === 0 && !isTapStarted)
         report({ type: 'meansChanged', means: 'observer-tap', state });
     }
     // If clients use TLS, the members might also use it with each other.
@@ -69,9 +79,10 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
     }
     // Wait until a member has reported its version: the election probe and the observer tap are unsafe on some
     // versions. After `TRIES_FOR_NAMES` tries, start the tap even if the ids of unreachable members are still unknown.
-    const isKnown = search.versions().some((version) => version !== null);
-    if (found.members.size > 0 && isKnown && (isNamed || tries >= TRIES_FOR_NAMES)) {
-      const unsafe = unsafeDataSources(search.versions());
+    const versions = search.states().map(({ version }) => version);
+    const isKnown = versions.some((version) => version !== null);
+    if (found.members.size > 0 && isKnown && (isNamed || (tries >= TRIES_FOR_NAMES && !isTapStarted))) {
+      const unsafe = unsafeDataSources(versions);
       const off = (reason: Reason) => ({ name: 'off', ...because(reason) }) as const;
       if (wanted.probe && unsafe.probe !== null)
         report({ type: 'meansChanged', means: 'election-probe', state: off(unsafe.probe) });
@@ -81,12 +92,30 @@ async function seek(search: Search, signal: AbortSignal): Promise<void> {
       if (isNamed) relist(named(members, reachable));
       await quorumObserver.start(reachable, isNamed, {
         probe: unsafe.probe === null,
-        tap: unsafe.tap === null,
+        tap: unsafe.tap === null && !isTapStarted,
       });
-      return;
+      if (isNamed) return;
+      isTapStarted = true;
     }
-    await pause(Math.min(tries * RETRY_MS, RETRY_MAX_MS), signal);
+    // Once the configuration is known, asking again is of use only after a member has begun to serve.
+    const restMs = isTapStarted ? Number.POSITIVE_INFINITY : Math.min(tries * RETRY_MS, RETRY_MAX_MS);
+    for (let ms = 0; ms < restMs && !signal.aborted && failingOf(search).join() === failing; ms += GLANCE_MS)
+      await pause(GLANCE_MS, signal);
   }
+}
+
+/** Returns the addresses of the members that do not serve. These do not answer `conf` either. */
+function failingOf({ states }: Search): string[] {
+  return states().flatMap(({ address, failure }) =>
+    failure === null || failure.kind === 'not-whitelisted' ? [] : [address],
+  );
+}
+
+/** Returns the state of a data source that cannot start for `reason`, which may only be the effect of an outage. */
+function stateWithout(reason: Reason, search: Search): DataSourceState {
+  const at = failingOf(search);
+  if (at.length === 0 || reason.code === 'sharedAddress') return { name: 'failed', ...because(reason) };
+  return { name: 'waiting', ...because({ code: 'idsNeedServing', at }) };
 }
 
 /**
@@ -98,12 +127,16 @@ async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClient
   return first !== undefined && speaksTls({ host: first.host, port: first.electionPort }, route);
 }
 
-function discover({ members, client, clients }: Search): Promise<Discovery> {
-  return discoverEnsemble({
+async function discover({ members, states, client, clients }: Search): Promise<Discovery> {
+  const found = await discoverEnsemble({
     targets: members,
     ask: clients.ask,
     config: () => configOf(client),
   });
+  // `conf` names whichever server answered at a shared address.
+  const at = states().flatMap(({ address, isShared }) => (isShared === true ? [address] : []));
+  if (at.length === 0 || found.members.size === 0) return found;
+  return { ...found, sids: members.map(() => null), ...because({ code: 'sharedAddress', at }) };
 }
 
 /**

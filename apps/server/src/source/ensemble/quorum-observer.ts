@@ -70,6 +70,8 @@ export class QuorumObserver {
   #fault: Reason | null = null;
   readonly #listeners: TxnListener[] = [];
   #isClosed = false;
+  /** Whether the ids of the polled members are their server ids, which the tap's events use. */
+  #isNamed = false;
   #leader: number | null = null;
 
   constructor(options: QuorumObserverOptions, deps: QuorumObserverDeps) {
@@ -80,13 +82,15 @@ export class QuorumObserver {
   /**
    * Starts the election probe, which polls the members' votes, and the observer tap, which receives transactions.
    *
-   * @param isNamed whether the server ids of the polled members are known; the probe starts only if they are
+   * @param isNamed whether the server ids of the polled members are known; the probe starts only if they are.
+   *   Call again without the tap if they become known later.
    */
   async start(
     { members }: Pick<Discovery, 'members'>,
     isNamed: boolean,
     allowed: { readonly probe: boolean; readonly tap: boolean } = { probe: true, tap: true },
   ): Promise<void> {
+    this.#isNamed = isNamed;
     const sid = await this.#sid();
     const list = [...members.values()];
     if (this.#isClosed || list.length < 2) return;
@@ -124,7 +128,7 @@ export class QuorumObserver {
       history,
       hashSeed,
       onEvent: (event) => {
-        if (isNamed || event.type === 'meansChanged') accept(event);
+        if (this.#isNamed || event.type === 'meansChanged') accept(event);
       },
       onStreaming: (isStreaming) => this.#streaming(isStreaming),
     });

@@ -36,7 +36,7 @@ export function startQuorumObserver(
     quorumObserver,
     client,
     wanted,
-    versions: () => observer.view.members.map(({ version }) => version),
+    states: () => observer.view.members,
     clients,
     relist,
     report,
