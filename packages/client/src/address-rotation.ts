@@ -7,6 +7,23 @@ type Resolve = (
   callback: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void,
 ) => void;
 
+/** Returns the addresses of a host name, or rejects. */
+export type ResolveHost = (name: string) => Promise<readonly LookupAddress[]>;
+
+/** Returns a lookup function with its own `AddressRotation`. By default, it uses the system's resolver. */
+export function rotatingLookup(
+  resolveHost?: ResolveHost,
+  random: () => number = Math.random,
+): LookupFunction {
+  if (resolveHost === undefined) return new AddressRotation(random).lookup;
+  return new AddressRotation(random, (name, _options, callback) => {
+    resolveHost(name).then(
+      (addresses) => callback(null, [...addresses]),
+      (error: Error) => callback(error, []),
+    );
+  }).lookup;
+}
+
 /**
  * Resolves host names for every connection attempt and rotates the addresses. The first attempt starts with a random
  * address, so that clients that use the same host name spread over its servers. Each later attempt starts with the next

@@ -1,3 +1,4 @@
+export { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 export type { CallOptions } from './call.ts';
 export { claimPort, isStranger } from './claimed-ports.ts';
 export type { ClientState, LoginRefusal, SessionFacts } from './client-state.ts';

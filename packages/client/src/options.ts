@@ -1,4 +1,5 @@
 import type { ConnectionOptions } from 'node:tls';
+import type { ResolveHost } from './address-rotation.ts';
 import type { CallOptions } from './call.ts';
 import type { AuthCredentials, SaslCredentials } from './login/credentials.ts';
 import type { KerberosCredentials } from './login/kerberos-credentials.ts';
@@ -23,6 +24,8 @@ export interface ZooKeeperOptions {
   readonly tls?: ConnectionOptions | (() => ConnectionOptions);
   /** Connect through a SOCKS5 proxy, such as that of `ssh -D`. The proxy resolves the servers' names. */
   readonly proxy?: SocksProxy;
+  /** Resolves a server's name for each direct connection. Default: the system's resolver. */
+  readonly resolve?: ResolveHost;
   /**
    * Credentials that are sent first on every connection. If the server refuses them, the client ends in the state
    * `auth-failed`.

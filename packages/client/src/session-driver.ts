@@ -1,6 +1,6 @@
 import { isIPv6, type LookupFunction } from 'node:net';
 import type { Stat } from '@vivarium/jute';
-import { AddressRotation } from './address-rotation.ts';
+import { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
 import { type Call, Turn } from './call.ts';
 import type { ClientState } from './client-state.ts';
@@ -37,6 +37,7 @@ export interface DriverOptions {
   readonly limits: MachineLimits;
   readonly tls: TlsSource;
   readonly proxy?: SocksProxy | undefined;
+  readonly resolve?: ResolveHost | undefined;
   readonly login: LoginPlan;
   readonly random: () => number;
   /** Removes the chroot from a server path. */
@@ -72,7 +73,7 @@ export class SessionDriver {
   constructor(options: DriverOptions) {
     this.options = options;
     this.turn = new Turn(options.strip, options.statOf);
-    this.route = { proxy: options.proxy, lookup: new AddressRotation(options.random).lookup };
+    this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
     this.machine = new ConnectionMachine(
       new HostList(options.hosts, options.random),
       options.limits,

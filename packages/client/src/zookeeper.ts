@@ -68,6 +68,7 @@ export class ZooKeeper {
       hosts,
       tls: options.tls ?? null,
       proxy: options.proxy,
+      resolve: options.resolve,
       login: loginPlan(options.auth ?? [], options.sasl ?? null),
       random: options.random ?? Math.random,
       limits: {

@@ -83,14 +83,20 @@ export async function checkedAddress(
   ownPorts: readonly number[],
   resolve: Resolve = resolveName,
 ): Promise<CheckedAddress | null> {
+  return (await checkedAddresses(host, [port], ownPorts, resolve))[0] ?? null;
+}
+
+/** Like `checkedAddress`, but returns all addresses of the name, or none, for connections to any of `ports`. */
+export async function checkedAddresses(
+  host: string,
+  ports: readonly number[],
+  ownPorts: readonly number[],
+  resolve: Resolve = resolveName,
+): Promise<CheckedAddress[]> {
   // Resolvers accept `0x7f.1` and `2130706433` as addresses, which `isIP` does not know. Refuse such notations.
-  if (isNumeric(host) && isIP(host) === 0) return null;
+  if (isNumeric(host) && isIP(host) === 0) return [];
   const found = await resolve(host).catch(() => []);
-  const [first] = found;
-  const areFit = found.every(
-    ({ address }) => isDiallable(address) && !(ownPorts.includes(port) && isOwnAddress(address)),
-  );
-  return first === undefined || !areFit
-    ? null
-    : { address: first.address, family: first.family === 6 ? 6 : 4 };
+  const isOwnPort = ports.some((port) => ownPorts.includes(port));
+  const areFit = found.every(({ address }) => isDiallable(address) && !(isOwnPort && isOwnAddress(address)));
+  return areFit ? found.map(({ address, family }) => ({ address, family: family === 6 ? 6 : 4 })) : [];
 }

@@ -135,7 +135,7 @@ export class AddedEnsembles {
     }
   }
 
-  async #open({ name, title, tag }: StoredEnsemble, { clients, servers }: Pinned): Promise<void> {
+  async #open({ name, title, tag }: StoredEnsemble, { clients }: Pinned): Promise<void> {
     if (clients === null || this.#closing.signal.aborted) return;
     const { server, dataDir, print, log } = this.#options;
     const external: ConnectedEnsemble = {
@@ -144,7 +144,6 @@ export class AddedEnsembles {
       title,
       tag,
       name,
-      memberNames: servers.flatMap((each) => (each.server === null ? [] : [each.name])),
       pollMs: null,
       // Contact only the servers that the user entered. Probing election ports, joining as an observer (`tap`) and
       // following a `reconfig` would all connect to unchecked addresses that the ensemble reports.

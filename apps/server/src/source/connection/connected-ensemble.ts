@@ -40,8 +40,6 @@ export interface ConnectedEnsemble {
   readonly label: string;
   /** Display name without the ensemble's tag, such as PROD. Defaults to `label`, which includes the tag. */
   readonly title?: string;
-  /** Display names of the servers, in the order of the connect string. Default: their addresses. */
-  readonly memberNames?: readonly string[];
   /** Tag from the configuration file, such as PROD; null if the ensemble has no tag. */
   readonly tag: string | null;
   /**

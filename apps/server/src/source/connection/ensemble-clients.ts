@@ -4,7 +4,9 @@ import {
   type Endpoint,
   formatConnectString,
   parseConnectString,
+  type ResolveHost,
   type Route,
+  rotatingLookup,
   ZooKeeper,
   type ZooKeeperOptions,
 } from '@vivarium/client';
@@ -23,7 +25,10 @@ const OPENED_MAX = 1_000;
  */
 export interface EnsembleConnection {
   readonly connectString: string;
-  readonly options: Pick<ZooKeeperOptions, 'tls' | 'proxy' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'>;
+  readonly options: Pick<
+    ZooKeeperOptions,
+    'tls' | 'proxy' | 'resolve' | 'auth' | 'sasl' | 'kerberos' | 'beforeRead'
+  >;
 }
 
 /** Creates every ZooKeeper client of the dashboard, so that all have the same servers, chroot, proxy, TLS and logins. */
@@ -50,8 +55,10 @@ export class EnsembleClients {
     this.chroot = parsed.chroot;
     this.connectString = formatConnectString(parsed);
     this.login = options;
-    this.route = { proxy: options.proxy };
-    this.ask = fourLetterWord({}, this.route);
+    const { proxy, resolve } = options;
+    this.route = resolve === undefined ? { proxy } : { proxy, lookup: rotatingLookup(resolve) };
+    // Take a name's addresses in turn, so that the status poll notices if they are different servers.
+    this.ask = fourLetterWord({}, { proxy, lookup: rotatingLookup(resolve) });
   }
 
   /** Creates clients without TLS, login or chroot, for members that run inside this process. */
@@ -64,16 +71,19 @@ export class EnsembleClients {
 
   /** Returns clients without TLS, login or chroot for a member that these clients may not connect to. */
   anonymousAt(member: Endpoint): EnsembleClients {
-    const { proxy } = this.login;
+    const { proxy, resolve } = this.login;
     return new EnsembleClients({
       connectString: formatConnectString({ hosts: [member], chroot: '' }),
-      options: proxy === undefined ? {} : { proxy },
+      options: { ...(proxy === undefined ? {} : { proxy }), ...(resolve === undefined ? {} : { resolve }) },
     });
   }
 
   /** Whether a host name has an address. Only the proxy, if there is one, resolves names; so all count as known. */
   readonly resolves = async (host: string): Promise<boolean> =>
-    this.route.proxy !== undefined || (await lookup(host).catch(() => null)) !== null;
+    this.route.proxy !== undefined || (await this.addressesOf(host).catch(() => null)) !== null;
+
+  /** Resolves a host name as these clients do for a direct connection. */
+  readonly addressesOf: ResolveHost = (host) => this.login.resolve?.(host) ?? lookup(host, { all: true });
 
   /** Returns clients for the same servers and logins with another chroot. */
   below(chroot: string): EnsembleClients {

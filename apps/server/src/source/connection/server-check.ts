@@ -1,4 +1,3 @@
-import { lookup } from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import {
@@ -84,23 +83,28 @@ export async function checkServer(
 ): Promise<ReachStep[]> {
   const steps = new CheckSteps();
   // A proxy resolves the name at its own end, as a part of connecting.
-  const lookup = clients.route.proxy === undefined ? await resolveName(server.host, steps) : undefined;
+  const lookup =
+    clients.route.proxy === undefined ? await resolveName(clients, server.host, steps) : undefined;
   if (lookup !== null) await new Greeting(clients, server, { ...clients.route, lookup }, steps).run();
   if (withSession && !steps.isFailed) await checkSession(clients, formatEndpoint(server), steps);
   return steps.done;
 }
 
-async function resolveName(host: string, steps: CheckSteps): Promise<LookupFunction | null> {
+async function resolveName(
+  clients: EnsembleClients,
+  host: string,
+  steps: CheckSteps,
+): Promise<LookupFunction | null> {
   const late = new Promise<'late'>((resolve) => setTimeout(() => resolve('late'), NAME_MS).unref());
   try {
-    const found = await Promise.race([lookup(host, { all: true }), late]);
+    const found = await Promise.race([clients.addressesOf(host), late]);
     if (found === 'late') {
       steps.failed('resolve', 'noNameServer');
       return null;
     }
     steps.passed('resolve', found.map(({ address }) => address).join(', '));
     return (_name, { all }, callback) => {
-      if (all === true) callback(null, found);
+      if (all === true) callback(null, [...found]);
       else callback(null, found[0]?.address ?? '', found[0]?.family);
     };
   } catch (error) {

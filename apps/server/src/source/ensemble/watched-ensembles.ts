@@ -52,14 +52,14 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
  * outages) is off, so nothing is written unless a user asks.
  */
 export function connectedWatch(
-  { clients, label, memberNames, pollMs, probe, tap, auditLogs, isPinned = false }: ConnectedEnsemble,
+  { clients, label, pollMs, probe, tap, auditLogs, isPinned = false }: ConnectedEnsemble,
   adminPort: number | undefined,
   history: string,
 ): WatchedEnsemble {
   const { tls } = clients.login;
   const members = clients.servers.map((server, at) => ({
     id: at + 1,
-    name: memberNames?.[at] ?? formatEndpoint(server),
+    name: formatEndpoint(server),
     ...server,
     ...(tls === undefined ? {} : { tls }),
   }));
