@@ -30,7 +30,7 @@ export const clientDrills: readonly Drill[] = [
     cause:
       'One client stalls for 25 s, again and again, so its session of 18 s expires and it loses its role.',
     rule: 'session-expired',
-    consequences: ['session-silent'],
+    consequences: ['silent-session'],
     async stage(scene) {
       await startWithShop(scene);
       const client = scene.client(CULPRIT, { timeoutMs: 18_000 });
@@ -76,7 +76,15 @@ export const clientDrills: readonly Drill[] = [
     rule: 'oversized-transaction',
     consequences: [
       ...['heavy-session', 'cannot-load', 'no-leader', 'leader-changes', 'member-silent', 'peer-unreachable'],
-      ...['session-expired', 'session-silent', 'stale-owner', 'reconnect-loop', 'lag'],
+      ...[
+        'session-expired',
+        'silent-session',
+        'stale-owner',
+        'reconnect-loop',
+        'lag',
+        'not-serving',
+        'no-session',
+      ],
     ],
     needsLog: true,
     members: 3,
@@ -95,7 +103,7 @@ export const clientDrills: readonly Drill[] = [
   {
     name: 'connection-leak',
     cause: 'One host never closes its clients; it has reached maxClientCnxns, and further ones are refused.',
-    rule: 'many-connections',
+    rule: 'host-connections',
     async stage(scene) {
       await startWithShop(scene);
       for (let at = 0; at < 62; at += 1) {
@@ -112,7 +120,7 @@ export const clientDrills: readonly Drill[] = [
     cause:
       'A restarted process gets NodeExists: its old session, with a timeout of 10 minutes, owns the znode.',
     rule: 'stale-owner',
-    consequences: ['session-silent', 'failed-writes'],
+    consequences: ['silent-session', 'failed-writes'],
     async stage(scene) {
       const timeoutMs = 600_000;
       const path = '/payments/ids/1';

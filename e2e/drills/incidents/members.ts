@@ -38,7 +38,7 @@ export const memberDrills: readonly Drill[] = [
     name: 'no-quorum',
     cause: 'All members run, but each listens for its peers on another address than the one that they dial.',
     rule: 'peer-unreachable',
-    consequences: ['no-leader'],
+    consequences: ['no-leader', 'not-serving', 'no-session'],
     needsLog: true,
     members: 3,
     async stage(scene) {
@@ -82,7 +82,7 @@ export const memberDrills: readonly Drill[] = [
     name: 'config-drift',
     cause: "One member's zoo.cfg differs: tickTime, maxClientCnxns, and a fourth server that does not exist.",
     rule: 'config-drift',
-    consequences: ['lists-differ', 'even-voters', 'member-silent', 'peer-unreachable'],
+    consequences: ['member-set-up', 'even-voters', 'member-silent', 'peer-unreachable'],
     members: 3,
     async stage(scene) {
       const { config, address } = scene.member(1);
@@ -96,7 +96,7 @@ export const memberDrills: readonly Drill[] = [
     name: 'expired-cert',
     cause: 'The certificate of the TLS port ended 10 days ago.',
     rule: 'certificate',
-    consequences: ['member-silent', 'no-leader'],
+    consequences: ['member-silent', 'no-leader', 'no-session'],
     members: 1,
     stage: serveExpiredCertificate,
   },

@@ -85,7 +85,7 @@ export const storageDrills: readonly Drill[] = [
   {
     name: 'slow-disk',
     cause: 'Each fsync of member 1 takes 1.5 s.',
-    rule: 'fsync',
+    rule: 'slow-disk',
     consequences: ['outstanding'],
     async stage(scene) {
       const flag = join(scene.dir, 'slow');
