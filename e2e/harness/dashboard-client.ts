@@ -21,9 +21,12 @@ const STREAM_MS = 60_000;
 /** A client of the dashboard's HTTP API. */
 export class DashboardClient {
   readonly #origin: string;
+  /** Replaces `/api/` in each path. */
+  readonly #api: string;
   readonly #headers: Readonly<Record<string, string>>;
 
-  private constructor(origin: string, credentials: Readonly<Record<string, string>>) {
+  private constructor(origin: string, credentials: Readonly<Record<string, string>>, api = '/api/') {
+    this.#api = api;
     this.#origin = origin;
     this.#headers = { ...credentials, origin };
   }
@@ -64,6 +67,11 @@ export class DashboardClient {
     return new DashboardClient(vivarium.origin, { cookie: vivarium.cookieHeader() });
   }
 
+  /** Returns a client of one of the ensembles of `vivarium serve`. */
+  at(ensemble: string): DashboardClient {
+    return new DashboardClient(this.#origin, this.#headers, `/api/c/${ensemble}/`);
+  }
+
   get<T>(path: string, query: Readonly<Record<string, string>> = {}): Promise<T> {
     return this.#call(`${path}?${new URLSearchParams(query)}`, {});
   }
@@ -75,14 +83,18 @@ export class DashboardClient {
 
   /** Requests a file from the API and returns its text. */
   async text(path: string): Promise<string> {
-    const answer = await fetch(this.#origin + path, { headers: this.#headers });
+    const answer = await fetch(this.#urlOf(path), { headers: this.#headers });
     if (!answer.ok) throw new Error(`GET ${path}: ${answer.status} ${await answer.text()}`);
     return answer.text();
   }
 
+  #urlOf(path: string): string {
+    return this.#origin + path.replace(/^\/api\//, this.#api);
+  }
+
   async #call<T>(path: string, init: RequestInit): Promise<T> {
     const headers = { ...this.#headers, ...(init.headers as Record<string, string> | undefined) };
-    const answer = await fetch(this.#origin + path, { ...init, headers });
+    const answer = await fetch(this.#urlOf(path), { ...init, headers });
     const text = await answer.text();
     if (!answer.ok) throw new Error(`${init.method ?? 'GET'} ${path}: ${answer.status} ${text}`);
     return JSON.parse(text) as T;
@@ -123,7 +135,7 @@ export class DashboardClient {
     pick: (message: ServerMessage) => T | undefined,
   ): Promise<T> {
     const { ticket } = await this.post<{ readonly ticket: string }>('/api/ticket', {});
-    const socket = new WebSocket(`${this.#origin.replace('http', 'ws')}/api/stream`, {
+    const socket = new WebSocket(this.#urlOf('/api/stream').replace('http', 'ws'), {
       headers: this.#headers,
     });
     try {

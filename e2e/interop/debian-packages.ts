@@ -20,6 +20,10 @@ const wanted: Readonly<Record<string, string>> = {
   curl: '/usr/bin/curl',
   openssl: '/usr/bin/openssl',
   iproute2: '/usr/sbin/ip',
+  'krb5-kdc': '/usr/sbin/krb5kdc',
+  'krb5-admin-server': '/usr/sbin/kadmin.local',
+  'krb5-user': '/usr/bin/kinit',
+  faketime: '/usr/bin/faketime',
   maven: '/usr/bin/mvn',
   'nginx-light': '/usr/sbin/nginx',
 };

@@ -27,6 +27,7 @@ import { installSuite } from './suites/install.ts';
 import { kafkaSuite } from './suites/kafka.ts';
 import { kazooSuite } from './suites/kazoo.ts';
 import { kazooReconfigSuite } from './suites/kazoo-reconfig.ts';
+import { kerberosSuite } from './suites/kerberos.ts';
 import { killsSuite } from './suites/kills.ts';
 import { leaderKillsSuite } from './suites/leader-kills.ts';
 import { memberChangesSuite } from './suites/member-changes.ts';
@@ -70,6 +71,7 @@ const lanes: readonly (readonly Suite[])[] = [
     reconfigurationSuite,
     reconfigRequestsSuite,
     dashboardKillsSuite,
+    kerberosSuite,
   ],
   [
     mixedEnsemblesSuite,

@@ -1,7 +1,13 @@
 export { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 export type { CallOptions } from './call.ts';
 export { claimPort, isStranger } from './claimed-ports.ts';
-export type { ClientState, LoginRefusal, SessionFacts } from './client-state.ts';
+export type {
+  ClientState,
+  KerberosFault,
+  KerberosFaultCode,
+  LoginRefusal,
+  SessionFacts,
+} from './client-state.ts';
 export {
   type ConnectString,
   DEFAULT_CLIENT_PORT,
@@ -46,7 +52,8 @@ export { Configuration, type ConfigurationVersion } from './recipes/configuratio
 export { Counter } from './recipes/counter.ts';
 export { type CandidateState, LeaderElection, type Participant } from './recipes/election.ts';
 export { Group, type GroupMember, Membership, type MembershipState } from './recipes/group.ts';
-export type { Lease, LeaseState } from './recipes/lease.ts';
+export type { Hold, LeaseState } from './recipes/hold.ts';
+export type { Lease } from './recipes/lease.ts';
 export { type AcquireOptions, Lock, ReadWriteLock } from './recipes/lock.ts';
 export { PlaceLostError, RecipeDeadlineError, SessionLostError } from './recipes/recipe-error.ts';
 export type { RecipeOptions } from './recipes/term.ts';

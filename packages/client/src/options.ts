@@ -9,6 +9,11 @@ import type { WatchCallback } from './watch-event.ts';
 export interface ZooKeeperOptions {
   /** Session timeout to request; the server limits it to between 2 and 20 times its `tickTime`. Default: 30 s. */
   readonly sessionTimeoutMs?: number;
+  /**
+   * If true, the client ends in the state `expired` once no server has answered for 4/3 of the session timeout, like
+   * Apache's client of 3.9. Default: false; the client reconnects until a server says what became of the session.
+   */
+  readonly expireWhenUnreachable?: boolean;
   /** Longest time to wait for each reply, including the wait for a connection. Default: 30 s. */
   readonly requestDeadlineMs?: number;
   /**

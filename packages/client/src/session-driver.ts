@@ -3,15 +3,17 @@ import type { Stat } from '@vivarium/jute';
 import { type ResolveHost, rotatingLookup } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
 import { type Call, Turn } from './call.ts';
+import { callEach } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import type { Route } from './dial.ts';
 import { ConnectionMachine } from './machine/connection-machine.ts';
 import { type Delivery, type MachineInput, MachineOutbox } from './machine/dialogue.ts';
 import { type Endpoint, HostList } from './machine/host-list.ts';
 import type { MachineLimits } from './machine/limits.ts';
-import { Login, type LoginPlan } from './machine/login.ts';
+import { Login, type LoginPlan, LoginRefused, type SaslExchange } from './machine/login.ts';
 import { ServerAbilities } from './machine/server-abilities.ts';
 import { ServerMemory } from './server-memory.ts';
+import { SessionConfirmation } from './session-confirmation.ts';
 import { Connection, type TlsSource } from './socket.ts';
 import type { SocksProxy } from './socks-tunnel.ts';
 import type { WatchCallback, WatchEvent } from './watch-event.ts';
@@ -59,8 +61,10 @@ function fixedLookup(address: string): LookupFunction {
 export class SessionDriver {
   readonly machine: ConnectionMachine<Call>;
   readonly turn: Turn;
+  readonly confirmation: SessionConfirmation;
   private readonly options: DriverOptions;
   private readonly route: Route;
+  private readonly login: Login;
   private readonly outbox = new MachineOutbox<Call>();
   private connection: Connection | null = null;
   private abilities = new ServerAbilities();
@@ -74,10 +78,15 @@ export class SessionDriver {
     this.options = options;
     this.turn = new Turn(options.strip, options.statOf);
     this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
+    this.login = new Login(options.login);
     this.machine = new ConnectionMachine(
       new HostList(options.hosts, options.random),
       options.limits,
-      new Login(options.login),
+      this.login,
+    );
+    this.confirmation = new SessionConfirmation(
+      () => this.machine.isConfirmedAt(this.nowMs()),
+      options.onCallbackError,
     );
   }
 
@@ -85,7 +94,10 @@ export class SessionDriver {
   start(): void {
     if (this.started) return;
     this.started = true;
-    this.ticking = setInterval(() => this.step({ type: 'tick', nowMs: this.nowMs() }), TICK_MS);
+    this.ticking = setInterval(() => {
+      this.step({ type: 'tick', nowMs: this.nowMs() });
+      this.confirmation.check();
+    }, TICK_MS);
     this.step({ type: 'tick', nowMs: this.nowMs() });
     this.step({ type: 'start' });
   }
@@ -115,6 +127,10 @@ export class SessionDriver {
       outbox.askVersion = false;
       void this.askVersion();
     }
+    if (outbox.saslAnswer !== null) {
+      this.continueLogin(outbox.saslAnswer, (token) => this.step({ type: 'saslAnswer', token }));
+      outbox.saslAnswer = null;
+    }
     if (machine.outgoing.length >= LONG_WRITE_BYTES) this.flush();
     else if (machine.outgoing.length > 0) this.planFlush();
     if (outbox.deliveries.length > 0) this.deliver();
@@ -123,22 +139,59 @@ export class SessionDriver {
   private dial(server: Endpoint): void {
     this.connection?.hangUp();
     this.connection = new Connection(server, this.options.tls, this.route, {
-      up: () => this.greet(server),
+      up: () => this.prepareLogin(server),
       received: (bytes) => this.step({ type: 'received', bytes }),
       down: (cause) => {
-        this.connection = null;
-        this.step({ type: 'connectionDown', cause });
+        const down = () => {
+          this.connection = null;
+          this.step({ type: 'connectionDown', cause });
+        };
+        // A server closes the connection right after it has refused a login. Let the login find the cause first.
+        const { pending } = this.login;
+        if (pending === null) down();
+        else this.continueLogin(pending, down);
       },
     });
   }
 
-  private greet(server: Endpoint): void {
+  private prepareLogin(server: Endpoint): void {
+    const { prepare } = this.options.login;
+    if (prepare === undefined) {
+      this.greet(server);
+      return;
+    }
+    this.step({ type: 'loginPreparing' });
+    const prepared = prepare(server.host, this.connection?.remoteAddress ?? null);
+    this.continueLogin(
+      prepared,
+      (sasl) => this.greet(server, sasl),
+      (sasl) => sasl.end?.(),
+    );
+  }
+
+  /** Passes the result of a step of the login to `use`, or to `discard` if its connection has ended meanwhile. */
+  private continueLogin<T>(result: Promise<T>, use: (value: T) => void, discard?: (value: T) => void): void {
+    const { connection } = this;
+    const isCurrent = () => connection !== null && this.connection === connection;
+    result.then(
+      (value) => (isCurrent() ? use(value) : discard?.(value)),
+      (failure: Error) => {
+        const error =
+          failure instanceof LoginRefused
+            ? failure
+            : new LoginRefused(`has not logged us in: ${failure.message}`);
+        if (isCurrent()) this.step({ type: 'loginFailed', error });
+      },
+    );
+  }
+
+  private greet(server: Endpoint, sasl?: SaslExchange): void {
     const { proxy } = this.route;
     // Behind different proxies, the same address can be a different server.
     const via = proxy === undefined ? '' : ` ${proxy.host} ${proxy.port}`;
     const address = `${this.connection?.remoteAddress ?? server.host} ${server.port}${via}`;
     this.abilities = memory.abilitiesOf(address, this.nowMs());
-    this.step({ type: 'connectionUp', abilities: this.abilities });
+    this.step({ type: 'connectionUp', abilities: this.abilities, ...(sasl === undefined ? {} : { sasl }) });
   }
 
   /**
@@ -238,13 +291,7 @@ export class SessionDriver {
   }
 
   private tell(watchers: readonly object[], event: WatchEvent): void {
-    for (const watcher of watchers) {
-      try {
-        (watcher as WatchCallback)(event);
-      } catch (error) {
-        this.options.onCallbackError(error);
-      }
-    }
+    callEach(watchers as readonly WatchCallback[], event, this.options.onCallbackError);
   }
 
   private stateChanged(state: ClientState): void {
@@ -256,5 +303,6 @@ export class SessionDriver {
       this.started = true;
     }
     this.options.onState(state);
+    this.confirmation.check();
   }
 }

@@ -1,9 +1,11 @@
 import { type Acl, AddWatchMode, ErrorCode, isWithin, OpCode, type Stat, WatcherType } from '@vivarium/jute';
 import { badArguments, pathFault, rootFault, versionFault } from './arguments.ts';
 import { AbortableCall, Call, type CallOptions, type CallShape } from './call.ts';
+import { callEach } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import { parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
 import { loginPlan } from './login/credentials.ts';
+import { limitsOf } from './machine/limits.ts';
 import type { WatchKind, WatchRegistration } from './machine/request.ts';
 import {
   type CreateOptions,
@@ -29,6 +31,7 @@ import type {
   ZooKeeperOptions,
 } from './options.ts';
 import { KINDS_OF, TYPE_OF } from './removable-watch.ts';
+import type { SessionConfirmation } from './session-confirmation.ts';
 import { SessionDriver } from './session-driver.ts';
 import { statOfMade } from './stat-of-made.ts';
 import { Transaction } from './transaction.ts';
@@ -69,33 +72,26 @@ export class ZooKeeper {
       tls: options.tls ?? null,
       proxy: options.proxy,
       resolve: options.resolve,
-      login: loginPlan(options.auth ?? [], options.sasl ?? null),
+      login: loginPlan(options.auth ?? [], options.sasl ?? null, options.kerberos ?? null),
       random: options.random ?? Math.random,
-      limits: {
-        sessionTimeoutMs: options.sessionTimeoutMs ?? 30_000,
-        acceptReadOnly: options.acceptReadOnly ?? false,
-        maxReplyBytes: options.maxReplyBytes ?? 64 * 1024 * 1024,
-        maxRequestBytes: options.maxRequestBytes ?? 0xf_ffff,
-        maxOutstanding: options.maxOutstanding ?? 262_144,
-      },
+      limits: limitsOf(options),
       strip: this.strip,
       statOf: this.statOf,
       onCallbackError,
       onState: (state) => {
         this.current = state;
-        for (const listener of [...this.listeners]) {
-          try {
-            listener(state);
-          } catch (error) {
-            onCallbackError(error);
-          }
-        }
+        callEach(this.listeners, state, onCallbackError);
       },
     });
   }
 
   get state(): ClientState {
     return this.current;
+  }
+
+  /** Whether this session's ephemeral nodes are safe. Recipes derive the state of a lease from it. */
+  get confirmation(): SessionConfirmation {
+    return this.driver.confirmation;
   }
 
   /** Number of requests without a reply. */

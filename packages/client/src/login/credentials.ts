@@ -1,6 +1,7 @@
 import type { LoginPlan } from '../machine/login.ts';
 import { toBytes } from '../multi.ts';
 import { DigestMd5 } from './digest-md5.ts';
+import type { KerberosCredentials } from './kerberos-credentials.ts';
 
 /** A password or other secret: text, bytes, or a function that returns it and is called for each connection. */
 export type Secret = string | Uint8Array | (() => string | Uint8Array);
@@ -17,8 +18,21 @@ export interface SaslCredentials {
   readonly password: Secret;
 }
 
-export function loginPlan(auth: readonly AuthCredentials[], sasl: SaslCredentials | null): LoginPlan {
+/** @throws TypeError if there are two SASL logins */
+export function loginPlan(
+  auth: readonly AuthCredentials[],
+  sasl: SaslCredentials | null,
+  kerberos: KerberosCredentials | null,
+): LoginPlan {
+  if (sasl !== null && kerberos !== null)
+    throw new TypeError('a session has one SASL login: set either sasl or kerberos');
   return {
+    ...(kerberos === null
+      ? {}
+      : {
+          prepare: async (host, address) =>
+            (await import('./kerberos.ts')).prepareKerberos(kerberos, host, address),
+        }),
     auth: auth.map((each) => ({ scheme: each.scheme, read: () => bytesIn(each.auth) })),
     sasl:
       sasl === null

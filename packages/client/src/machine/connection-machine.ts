@@ -8,15 +8,15 @@ import {
   Xid,
   type Zxid,
 } from '@vivarium/jute';
-import type { ClientState, LoginRefusal } from '../client-state.ts';
+import type { ClientState } from '../client-state.ts';
 import { formatEndpoint } from '../connect-string.ts';
 import { Conversation, type Ending } from './conversation.ts';
 import type { MachineInput, MachineOutbox } from './dialogue.ts';
 import { FrameSplitter } from './frame-splitter.ts';
-import { writeGreeting, writePing } from './frames.ts';
+import { writeGreeting } from './frames.ts';
 import type { Endpoint, HostList } from './host-list.ts';
 import type { MachineLimits } from './limits.ts';
-import { type Login, LoginRefused } from './login.ts';
+import { type Login, LoginRefused, type SaslExchange } from './login.ts';
 import { ReadWriteSearch } from './read-write-search.ts';
 import type { Request } from './request.ts';
 import type { ServerAbilities } from './server-abilities.ts';
@@ -43,6 +43,9 @@ const MIN_DIALS = 3;
 const LONGEST_PING_INTERVAL_MS = 10_000;
 /** Protocol version with which ClickHouse Keeper answers while it has no leader. Source: its KeeperTCPHandler. */
 const KEEPER_WITHOUT_LEADER = 42;
+
+/** Share of the session timeout after which `expireWhenUnreachable` applies. Source: Apache's ClientCnxn. */
+const GIVE_UP_SHARE = 4 / 3;
 
 type Phase = 'idle' | 'waiting' | 'dialling' | 'greeting' | 'login' | 'live' | 'closing' | 'over';
 /** Phases in which the connect timeout applies. */
@@ -83,6 +86,8 @@ export class ConnectionMachine<R extends Request> {
   private retryAtMs = 0;
   private connectDeadlineMs = 0;
   private lastHeardMs = 0;
+  /** When a server last sent something to this session. Unlike `lastHeardMs`, a pause or a new socket do not move it. */
+  private lastContactMs = 0;
   private liveSinceMs = 0;
   private isReadOnly = false;
   /**
@@ -118,6 +123,12 @@ export class ConnectionMachine<R extends Request> {
     return this.talk.queues.outstanding;
   }
 
+  /** Whether the session is connected, and certain to exist for another third of its timeout after `nowMs`. */
+  isConfirmedAt(nowMs: number): boolean {
+    if ((this.phase !== 'live' && this.phase !== 'closing') || this.isReadOnly) return false;
+    return nowMs - this.talk.confirmation.atMs < (this.ticket.timeoutMs * 2) / 3;
+  }
+
   step(input: MachineInput<R>, outbox: MachineOutbox<R>): void {
     this.outbox = outbox;
     this.talk.outbox = outbox;
@@ -135,7 +146,18 @@ export class ConnectionMachine<R extends Request> {
         this.start();
         break;
       case 'connectionUp':
-        this.greet(input.abilities);
+        this.greet(input.abilities, input.sasl);
+        break;
+      case 'loginPreparing':
+        this.connectDeadlineMs = Number.POSITIVE_INFINITY;
+        break;
+      case 'saslAnswer':
+        if (this.phase !== 'login') break;
+        this.login.send(this.outgoing, input.token);
+        this.startConnectTimeout();
+        break;
+      case 'loginFailed':
+        if (CONNECTING.includes(this.phase)) this.refused(input.error);
         break;
       case 'connectionDown':
         if (this.phase !== 'over') this.drop(input.cause, false);
@@ -189,13 +211,19 @@ export class ConnectionMachine<R extends Request> {
   private dial(): void {
     this.server = this.hosts.take();
     this.phase = 'dialling';
-    const share = this.limits.sessionTimeoutMs / Math.max(this.hosts.size, MIN_DIALS);
-    this.connectDeadlineMs = this.nowMs + Math.max(share, STABLE_MS);
+    this.startConnectTimeout();
     if (this.outbox !== null) this.outbox.dial = this.server;
   }
 
-  private greet(abilities: ServerAbilities): void {
+  private startConnectTimeout(): void {
+    const share = this.limits.sessionTimeoutMs / Math.max(this.hosts.size, MIN_DIALS);
+    this.connectDeadlineMs = this.nowMs + Math.max(share, STABLE_MS);
+  }
+
+  private greet(abilities: ServerAbilities, sasl: SaslExchange | null = null): void {
     if (this.phase !== 'dialling') return;
+    this.login.prepared = sasl;
+    if (sasl !== null) this.startConnectTimeout();
     this.phase = 'greeting';
     this.talk.gate.open(abilities);
     this.splitter.reset();
@@ -205,7 +233,7 @@ export class ConnectionMachine<R extends Request> {
   }
 
   /** Gives up the current connection and schedules an attempt on the next server. `hangUp` closes the socket too. */
-  private drop(cause: string, hangUp: boolean): void {
+  private drop(cause: string, hangUp: boolean, error?: LoginRefused): void {
     if (this.phase === 'idle' || this.phase === 'waiting') return;
     if (this.phase === 'closing') {
       this.finish('closed', cause);
@@ -213,7 +241,7 @@ export class ConnectionMachine<R extends Request> {
     }
     const refusal = this.phase === 'login' && !hangUp ? this.login.closed() : null;
     if (refusal !== null) {
-      this.finish('auth-failed', `${this.serverName} ${refusal}`);
+      this.refused(refusal);
       return;
     }
     const isStable = this.phase === 'live' && this.nowMs - this.liveSinceMs >= STABLE_MS;
@@ -222,7 +250,8 @@ export class ConnectionMachine<R extends Request> {
     this.phase = 'waiting';
     this.splitter.reset();
     this.talk.leave();
-    this.publish(this.isAnnounced ? { name: 'disconnected', cause } : { name: 'connecting', cause });
+    this.login.leave();
+    this.publish({ name: this.isAnnounced ? 'disconnected' : 'connecting', cause, ...error?.details });
     this.talk.queues.lose();
     if (isStable) this.hosts.succeeded();
     const timeoutMs = this.ticket.timeoutMs || this.limits.sessionTimeoutMs;
@@ -238,12 +267,22 @@ export class ConnectionMachine<R extends Request> {
     this.drop(`${formatEndpoint(server)} has a quorum`, true);
   }
 
-  private finish(state: FinalState, cause: string, refusal: LoginRefusal = 'credentials'): void {
+  private refused(error: LoginRefused): void {
+    const cause = `${this.serverName} ${error.message}`;
+    if (error.isTemporary(this.isAnnounced)) this.drop(cause, true, error);
+    else this.finish('auth-failed', cause, error);
+  }
+
+  private finish(state: FinalState, cause: string, error?: LoginRefused): void {
     if (this.phase !== 'idle' && this.phase !== 'waiting' && this.outbox !== null) this.outbox.hangUp = cause;
     this.phase = 'over';
     this.final = state;
     this.splitter.reset();
-    this.publish(state === 'auth-failed' ? { name: state, cause, refusal } : { name: state });
+    this.login.leave();
+    const refusal = error?.refusal ?? 'credentials';
+    this.publish(
+      state === 'auth-failed' ? { name: state, cause, refusal, ...error?.details } : { name: state },
+    );
     this.talk.end(FINAL_ERROR[state], state);
   }
 
@@ -260,10 +299,14 @@ export class ConnectionMachine<R extends Request> {
     const stalledMs = gap > STALL_MS ? gap : 0;
     this.lastHeardMs += stalledMs;
     this.connectDeadlineMs += stalledMs;
-    if (this.phase === 'waiting') {
+    if (this.isUnreachable) {
+      this.finish('expired', 'no server has answered within the session timeout');
+    } else if (this.phase === 'waiting') {
       if (nowMs >= this.retryAtMs) this.dial();
     } else if (CONNECTING.includes(this.phase)) {
-      if (nowMs >= this.connectDeadlineMs) this.drop(`no answer from ${this.serverName}`, true);
+      // A pending answer of the login has its own timeout.
+      if (nowMs >= this.connectDeadlineMs && this.login.pending === null)
+        this.drop(`no answer from ${this.serverName}`, true);
     } else if (this.phase === 'live' || this.phase === 'closing') {
       this.keepAlive(nowMs);
     }
@@ -271,6 +314,12 @@ export class ConnectionMachine<R extends Request> {
       this.finish('closed', 'the server did not answer the close in time');
     }
     this.talk.queues.expire(nowMs);
+  }
+
+  private get isUnreachable(): boolean {
+    if (this.limits.expireWhenUnreachable !== true || !this.isAnnounced) return false;
+    const isAway = this.phase === 'waiting' || CONNECTING.includes(this.phase);
+    return isAway && this.nowMs - this.lastContactMs >= this.ticket.timeoutMs * GIVE_UP_SHARE;
   }
 
   /**
@@ -286,10 +335,7 @@ export class ConnectionMachine<R extends Request> {
     if (this.isReadOnly && this.search.isDue(nowMs) && this.outbox !== null)
       this.outbox.probe = this.hosts.other();
     const pingAfterMs = Math.min(this.ticket.timeoutMs / 3, LONGEST_PING_INTERVAL_MS);
-    if (this.phase === 'live' && nowMs - this.talk.lastSentMs >= pingAfterMs) {
-      writePing(this.outgoing);
-      this.talk.lastSentMs = nowMs;
-    }
+    if (this.phase === 'live' && nowMs - this.talk.lastSentMs >= pingAfterMs) this.talk.ping();
   }
 
   // Messages from the server
@@ -297,11 +343,11 @@ export class ConnectionMachine<R extends Request> {
   private received(bytes: Uint8Array): void {
     if (!LISTENING.includes(this.phase)) return;
     this.lastHeardMs = this.nowMs;
+    if (this.phase !== 'greeting') this.lastContactMs = this.nowMs;
     try {
       this.splitter.push(bytes, this.onFrame);
     } catch (error) {
-      if (error instanceof LoginRefused)
-        this.finish('auth-failed', `${this.serverName} ${error.message}`, error.refusal);
+      if (error instanceof LoginRefused) this.refused(error);
       else if (error instanceof JuteError)
         this.drop(`${this.serverName} does not speak ZooKeeper's protocol: ${error.message}`, true);
       else throw error;
@@ -331,6 +377,8 @@ export class ConnectionMachine<R extends Request> {
       this.finish('expired', 'the server opened another session instead');
     } else {
       ticket.take(response, isReadOnly);
+      this.lastContactMs = this.nowMs;
+      this.talk.confirmation.granted(this.talk.lastSentMs);
       this.isReadOnly = isReadOnly;
       this.isReattached = had && this.isAnnounced;
       if (this.login.isNeeded) this.beginLogin();
@@ -355,6 +403,7 @@ export class ConnectionMachine<R extends Request> {
       xid === Xid.auth
         ? this.login.authAnswered(err, reader.offset)
         : this.login.saslAnswered(reader, xid, err, this.outgoing);
+    if (xid !== Xid.auth && this.outbox !== null) this.outbox.saslAnswer = this.login.pending;
     if (!isDone) return;
     this.talk.lastXid = Math.max(this.talk.lastXid, this.login.lastXid);
     this.goLive();

@@ -9,8 +9,9 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
+import { Confirmation } from './confirmation.ts';
 import type { Delivery, MachineOutbox, WatchNotice } from './dialogue.ts';
-import { writeRequest } from './frames.ts';
+import { writePing, writeRequest } from './frames.ts';
 import type { MachineLimits } from './limits.ts';
 import type { Request, Watcher } from './request.ts';
 import { RequestQueues } from './request-queues.ts';
@@ -33,6 +34,7 @@ export class Conversation<R extends Request> {
   readonly watches = new WatchTable();
   readonly queues: RequestQueues<R>;
   readonly gate = new VersionGate();
+  readonly confirmation = new Confirmation();
   lastZxidSeen: Zxid = ZERO_ZXID;
   lastXid = 0;
   /** Request that closes the session; the session ends with its reply. */
@@ -49,6 +51,16 @@ export class Conversation<R extends Request> {
   constructor(limits: MachineLimits) {
     this.limits = limits;
     this.queues = new RequestQueues((request) => this.outbox?.deliveries.push(request));
+  }
+
+  ping(): void {
+    writePing(this.outgoing);
+    this.sent(Xid.ping);
+  }
+
+  private sent(xid: number): void {
+    this.lastSentMs = this.nowMs;
+    this.confirmation.sent(xid, this.nowMs);
   }
 
   /** Sends a request, or queues it until there is a connection. */
@@ -149,7 +161,7 @@ export class Conversation<R extends Request> {
       return false;
     }
     request.xid = xid;
-    this.lastSentMs = this.nowMs;
+    this.sent(xid);
     return true;
   }
 
@@ -162,6 +174,7 @@ export class Conversation<R extends Request> {
     const xid = reader.i32();
     const zxid = reader.i64() as Zxid;
     const err = reader.i32();
+    this.confirmation.answered(xid);
     if (xid > 0) return this.answered(reader, xid, zxid, err);
     if (xid === Xid.notification) {
       const { type: eventType, path } = watcherEvent.read(reader);

@@ -1,5 +1,6 @@
 import type { ClientState } from '../client-state.ts';
 import type { Endpoint } from './host-list.ts';
+import type { LoginRefused, SaslExchange } from './login.ts';
 import type { Request, Watcher, WatchKind } from './request.ts';
 import type { ServerAbilities } from './server-abilities.ts';
 
@@ -12,7 +13,15 @@ export type MachineInput<R extends Request> =
    * The socket has connected. `abilities` records which operations the server supports; all connections to that server
    * share this object.
    */
-  | { readonly type: 'connectionUp'; readonly abilities: ServerAbilities }
+  | { readonly type: 'connectionUp'; readonly abilities: ServerAbilities; readonly sasl?: SaslExchange }
+  /**
+   * The socket has connected, but `LoginPlan.prepare` runs first, with its own timeout. `connectionUp` with its result
+   * follows, or `loginFailed`.
+   */
+  | { readonly type: 'loginPreparing' }
+  /** The result of `MachineOutbox.saslAnswer`. */
+  | { readonly type: 'saslAnswer'; readonly token: Uint8Array }
+  | { readonly type: 'loginFailed'; readonly error: LoginRefused }
   /** The query for the server's version has ended. If the server answered, `ServerAbilities` is already updated. */
   | { readonly type: 'versionAsked' }
   | { readonly type: 'connectionDown'; readonly cause: string }
@@ -74,4 +83,6 @@ export class MachineOutbox<R extends Request> {
   probe: Endpoint | null = null;
   /** If true, the caller must ask the connected server for its version (`srvr`), then send the input `versionAsked`. */
   askVersion = false;
+  /** If not null, the caller must wait for this, then send the input `saslAnswer` or `loginFailed`. */
+  saslAnswer: Promise<Uint8Array> | null = null;
 }

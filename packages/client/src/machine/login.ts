@@ -1,50 +1,72 @@
 import { type ByteReader, type ByteWriter, ErrorCode, JuteError, saslToken } from '@vivarium/jute';
-import type { LoginRefusal } from '../client-state.ts';
+import type { KerberosFault, LoginRefusal } from '../client-state.ts';
 import { writeAuth, writeSasl } from './frames.ts';
 
-/** One SASL login: answers the server's challenges. */
+/** The next token for the server, or null if the login is complete. A promise rejects with LoginRefused. */
+export type SaslAnswer = Uint8Array | null | Promise<Uint8Array>;
+
+/** One SASL login: answers the server's challenges. Its methods throw LoginRefused. */
 export interface SaslExchange {
-  /** User name, for error messages. */
-  readonly username: string;
-  /**
-   * Returns the answer to a challenge; null after the last one.
-   *
-   * @throws Error for an invalid challenge
-   */
-  respond(challenge: Uint8Array): Uint8Array | null;
+  readonly firstToken: Uint8Array;
+  respond(challenge: Uint8Array): SaslAnswer;
+  /** Handles a reply that has no token. `isError` is true if it has an error code instead. */
+  withoutToken(isError: boolean): SaslAnswer;
+  /** What it means if the server closes the connection now; null if it has nothing to refuse yet. */
+  readonly refusalByClose: LoginRefused | null;
+  /** Frees what the login holds. */
+  end?(): void;
 }
 
 /** Credentials that a client sends first on each connection. Secrets are read again each time. */
 export interface LoginPlan {
   readonly auth: readonly { readonly scheme: string; read(): Uint8Array }[];
-  /** Creates the SASL exchange for a connection; null if no SASL login is configured. */
+  /** Creates the SASL exchange for a connection; null if there is none, or if `prepare` creates it. */
   readonly sasl: (() => SaslExchange) | null;
+  /**
+   * Creates a SASL exchange that needs time, such as for fetching a ticket. Runs before the session is requested, so
+   * that the wait does not count towards its timeout. Rejects with LoginRefused.
+   */
+  readonly prepare?: (host: string, address: string | null) => Promise<SaslExchange>;
 }
 
-/** The server refused these credentials. */
+/** The login failed. The message continues a sentence that begins with the server. */
 export class LoginRefused extends Error {
   readonly refusal: LoginRefusal;
+  readonly kerberos: KerberosFault | undefined;
 
-  constructor(message: string, refusal: LoginRefusal = 'credentials') {
+  constructor(message: string, refusal: LoginRefusal = 'credentials', kerberos?: KerberosFault) {
     super(message);
     this.refusal = refusal;
+    this.kerberos = kerberos;
+  }
+
+  /** Fields that the client's state gets in addition to the cause. */
+  get details(): { readonly kerberos?: KerberosFault } {
+    return this.kerberos === undefined ? {} : { kerberos: this.kerberos };
+  }
+
+  /** Whether to try again: a KDC may come back, and somebody may run `kinit` in time to save a session. */
+  isTemporary(hasSession: boolean): boolean {
+    return this.kerberos?.code === 'no-kdc' || (hasSession && this.kerberos?.code === 'no-ticket');
   }
 }
 
 /**
  * A SASL login counts as refused when the server has closed the connection this many times in a row after our proof of
- * the password. A single disconnect may be a coincidence.
+ * identity. A single disconnect may be a coincidence.
  */
 const CLOSED_IS_REFUSED = 2;
 
 /** Sends the configured credentials on each new connection and waits until the server has accepted them. */
 export class Login {
+  /** The exchange that `LoginPlan.prepare` created for this connection. */
+  prepared: SaslExchange | null = null;
+  /** The answer that the exchange is still working on. Its token goes to `send`. */
+  pending: Promise<Uint8Array> | null = null;
   private readonly plan: LoginPlan;
   private schemes: string[] = [];
   private sasl: SaslExchange | null = null;
   private saslXid = 0;
-  /** True if we have sent our proof of the password and the server has not confirmed it yet. */
-  private hasProved = false;
   private closedAfterProof = 0;
 
   constructor(plan: LoginPlan) {
@@ -52,7 +74,7 @@ export class Login {
   }
 
   get isNeeded(): boolean {
-    return this.plan.auth.length > 0 || this.plan.sasl !== null;
+    return this.plan.auth.length > 0 || this.plan.sasl !== null || this.prepared !== null;
   }
 
   /**
@@ -62,12 +84,12 @@ export class Login {
    */
   begin(out: ByteWriter, xid: number): void {
     const packets = this.plan.auth.map(({ scheme, read }) => ({ scheme, auth: read() }));
-    this.sasl = this.plan.sasl?.() ?? null;
+    this.sasl = this.prepared ?? this.plan.sasl?.() ?? null;
     this.schemes = packets.map(({ scheme }) => scheme);
-    this.hasProved = false;
     for (const { scheme, auth } of packets) writeAuth(out, scheme, auth);
-    // In DIGEST-MD5 the server sends the first challenge; an empty token asks for it.
-    if (this.sasl !== null) this.send(out, xid, new Uint8Array());
+    if (this.sasl === null) return;
+    this.saslXid = xid - 1;
+    this.send(out, this.sasl.firstToken);
   }
 
   /**
@@ -83,45 +105,49 @@ export class Login {
   }
 
   /**
-   * Handles a SASL token and appends the answer. Returns true when all credentials are accepted.
+   * Handles a SASL token, and appends the answer unless that is `pending`. Returns true when all credentials are
+   * accepted.
    *
    * @throws LoginRefused
    */
   saslAnswered(reader: ByteReader, xid: number, err: number, out: ByteWriter): boolean {
     const { sasl } = this;
-    if (sasl === null || xid !== this.saslXid)
+    if (sasl === null || xid !== this.saslXid || this.pending !== null)
       throw new JuteError('malformed', `a reply with xid ${xid} during the login`, reader.offset);
-    if (err !== ErrorCode.ok) {
-      if (this.hasProved) throw new LoginRefused(wrongPassword(sasl));
-      throw new LoginRefused(NO_DIGEST_MD5, 'not-offered');
-    }
-    const { token } = saslToken.read(reader);
-    if (token === null) {
-      if (this.hasProved) throw new LoginRefused(wrongPassword(sasl));
-      throw new LoginRefused(
-        'has no SASL login: no jaas configuration with a section "Server"',
-        'not-offered',
-      );
-    }
-    const response = sasl.respond(token);
-    if (response === null) {
-      this.sasl = null;
+    const token = err === ErrorCode.ok ? saslToken.read(reader).token : null;
+    const answer = token === null ? sasl.withoutToken(err !== ErrorCode.ok) : sasl.respond(token);
+    if (answer instanceof Promise) this.pending = answer;
+    else if (answer !== null) this.send(out, answer);
+    else {
+      this.leave();
       this.closedAfterProof = 0;
-      return this.isDone;
     }
-    this.send(out, xid + 1, response);
-    this.hasProved = true;
-    return false;
+    return this.isDone;
+  }
+
+  send(out: ByteWriter, token: Uint8Array): void {
+    this.pending = null;
+    this.saslXid += 1;
+    writeSasl(out, this.saslXid, token);
   }
 
   /**
-   * Call when the connection closes during the login. Returns an error message if the close counts as a refusal,
-   * otherwise null. ZooKeeper 3.4 refuses a SASL login only by closing the connection.
+   * Call when the connection closes during the login. Returns the refusal if the close counts as one, otherwise null.
+   * ZooKeeper 3.4 refuses a SASL login only by closing the connection.
    */
-  closed(): string | null {
-    if (this.sasl === null || !this.hasProved) return null;
+  closed(): LoginRefused | null {
+    const refusal = this.sasl?.refusalByClose ?? null;
+    if (refusal === null) return null;
     this.closedAfterProof += 1;
-    return this.closedAfterProof < CLOSED_IS_REFUSED ? null : wrongPassword(this.sasl);
+    return this.closedAfterProof < CLOSED_IS_REFUSED ? null : refusal;
+  }
+
+  /** Ends the SASL exchange of this connection. */
+  leave(): void {
+    (this.sasl ?? this.prepared)?.end?.();
+    this.sasl = null;
+    this.prepared = null;
+    this.pending = null;
   }
 
   /** Xid of the last login packet; the xids of ordinary requests continue from there. */
@@ -132,16 +158,4 @@ export class Login {
   private get isDone(): boolean {
     return this.schemes.length === 0 && this.sasl === null;
   }
-
-  private send(out: ByteWriter, xid: number, token: Uint8Array): void {
-    this.saslXid = xid;
-    writeSasl(out, xid, token);
-  }
-}
-
-const NO_DIGEST_MD5 =
-  'offers no SASL login by DIGEST-MD5: ZooKeeper 3.9 and later want -Dzookeeper.fips-mode=false for it';
-
-function wrongPassword({ username }: SaslExchange): string {
-  return `refused the SASL login of ${username}: wrong user name or password`;
 }

@@ -38,7 +38,8 @@ export interface Participant {
 /**
  * A candidate for leadership. `start` creates its node at the end of the waiting line; the first in line is the leader.
  * If somebody deletes the node, the candidate joins again at the end. If the session ends, its state becomes `lost` for
- * good. While a leader has no connection, its lease is `unconfirmed` and it should not act as leader.
+ * good. While a leader has no connection, its lease is `unconfirmed` and it should not act as leader;
+ * `lease.subscribe` reports that.
  */
 export class LeaderElection {
   readonly id: string;

@@ -5,8 +5,9 @@ import { oneShotWatch } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
 import { ensurePath } from './ensure-path.ts';
+import { type Hold, SessionHold } from './hold.ts';
 import { deleteIf, isOwnedBy } from './own-node.ts';
-import { SessionLostError } from './recipe-error.ts';
+import { PlaceLostError, SessionLostError } from './recipe-error.ts';
 import { hasCode, type RecipeOptions, Term, within } from './term.ts';
 import { TreeCache } from './tree-cache.ts';
 
@@ -33,6 +34,7 @@ export class Membership {
   private readonly listeners = new Set<(state: MembershipState) => void>();
   private readonly ending = new AbortController();
   private current: MembershipState = { name: 'joining' };
+  private held: SessionHold | null = null;
   private readonly running: Promise<void>;
 
   /** Starts joining the group at once; `joined()` resolves when the member's node exists. */
@@ -47,6 +49,11 @@ export class Membership {
 
   get state(): MembershipState {
     return this.current;
+  }
+
+  /** Reports whether the member's node is safe; null unless the state is `joined`. Each join has its own. */
+  get hold(): Hold | null {
+    return this.held;
   }
 
   /** Calls `listener` on every later change of state. Returns a function that ends the subscription. */
@@ -88,6 +95,7 @@ export class Membership {
   /** Leaves the group. Resolves when the node is deleted or the session has ended. */
   async leave(): Promise<void> {
     this.ending.abort(new Error('The member has left.'));
+    this.held?.end();
     await this.running;
     if (this.current.name !== 'lost') this.become({ name: 'left' });
   }
@@ -113,6 +121,7 @@ export class Membership {
     const { watch, fired } = oneShotWatch();
     const stat = await term.repeat((call) => client.exists(path, { ...call, watch }));
     if (stat === null) {
+      this.held?.end(new PlaceLostError(path));
       await this.make(term);
       return;
     }
@@ -157,6 +166,8 @@ export class Membership {
   }
 
   private become(state: MembershipState): void {
+    this.held?.end(new PlaceLostError(this.path));
+    this.held = state.name === 'joined' ? new SessionHold(this.client) : null;
     this.current = state;
     for (const listener of [...this.listeners]) listener(state);
   }

@@ -1,16 +1,11 @@
 import type { ZooKeeper } from '../zookeeper.ts';
+import { type Hold, type LeaseState, SessionHold } from './hold.ts';
 import type { Place } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
-import { finalCause, type RecipeOptions, within } from './term.ts';
-
-/**
- * State of a lease. `held`: the session is connected. `unconfirmed`: there is no connection and the session may have
- * expired, so do not start work that needs mutual exclusion. `lost` and `released` are final.
- */
-export type LeaseState = 'held' | 'unconfirmed' | 'lost' | 'released';
+import { type RecipeOptions, within } from './term.ts';
 
 /** A lock or leadership, held while the owner's sequential node is first in line. */
-export class Lease {
+export class Lease implements Hold {
   /** Path of the node that holds the lease. */
   readonly path: string;
   /**
@@ -20,8 +15,7 @@ export class Lease {
   readonly token: number;
   private readonly client: ZooKeeper;
   private readonly place: Place;
-  private readonly controller = new AbortController();
-  private readonly unsubscribe: () => void;
+  private readonly hold: SessionHold;
   private released: Promise<void> | null = null;
 
   constructor(client: ZooKeeper, place: Place) {
@@ -29,19 +23,20 @@ export class Lease {
     this.place = place;
     this.path = place.path;
     this.token = place.czxid;
-    const look = () => {
-      const cause = finalCause(client.state);
-      if (cause !== null) this.lose(new SessionLostError(cause));
-    };
-    this.unsubscribe = client.subscribe(look);
-    void place.lost.then((error) => this.lose(error));
-    look();
+    this.hold = new SessionHold(client);
+    void place.lost.then((error) => this.hold.end(error));
   }
 
   get state(): LeaseState {
-    if (this.released !== null) return 'released';
-    if (this.controller.signal.aborted) return 'lost';
-    return this.client.state.name === 'connected' ? 'held' : 'unconfirmed';
+    return this.hold.state;
+  }
+
+  /**
+   * Calls `listener` on every later change of state. `unconfirmed` comes a third of the session timeout before another
+   * client can get the lease. Returns a function that ends the subscription.
+   */
+  subscribe(listener: (state: LeaseState) => void): () => void {
+    return this.hold.subscribe(listener);
   }
 
   /**
@@ -49,7 +44,7 @@ export class Lease {
    * the work that the lease protects.
    */
   get signal(): AbortSignal {
-    return this.controller.signal;
+    return this.hold.signal;
   }
 
   /**
@@ -57,8 +52,8 @@ export class Lease {
    * long the caller waits; the retries continue. Also resolves if the lease was already lost.
    */
   release(options: RecipeOptions = {}): Promise<void> {
-    this.unsubscribe();
     this.released ??= this.place.leave();
+    this.hold.end();
     const gone = this.released;
     return within(this.client, options, (term) => term.until(gone)).catch((error) => {
       if (!(error instanceof SessionLostError || error instanceof PlaceLostError)) throw error;
@@ -68,11 +63,5 @@ export class Lease {
   /** Releases the lease at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.release();
-  }
-
-  private lose(error: SessionLostError | PlaceLostError): void {
-    if (this.released !== null) return;
-    this.unsubscribe();
-    this.controller.abort(error);
   }
 }

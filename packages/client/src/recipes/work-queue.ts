@@ -4,10 +4,12 @@ import { oneShotWatch, type WatchCallback } from '../watch-event.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { ZooKeeperError } from '../zookeeper-error.ts';
 import { ensurePath } from './ensure-path.ts';
+import { type Hold, SessionHold } from './hold.ts';
 import { inOrder } from './line.ts';
 import { Lock } from './lock.ts';
 import { deleteIf, isOwnedBy } from './own-node.ts';
 import { unwrapItems, wrapItems } from './queue-envelope.ts';
+import { PlaceLostError } from './recipe-error.ts';
 import { absent, hasCode, type RecipeOptions, Term, within } from './term.ts';
 
 /**
@@ -40,6 +42,8 @@ export interface ClaimedItem {
   readonly data: Uint8Array;
   /** Fencing token: a later claim has a greater one, so a former owner that finishes late can be recognised. */
   readonly token: number;
+  /** Reports whether the session, and with it the claim, is safe. `claim` always sets it. */
+  readonly hold?: Hold;
   /**
    * Removes the item from the queue. Rejects with ItemLostError if the claim was lost and another consumer has, or had,
    * the item. If the connection is lost during the call, checks afterwards whether the item was removed.
@@ -151,7 +155,7 @@ export class WorkQueue {
    * Claims the first unclaimed item, waiting for one if necessary. Delivers at least once. Idle consumers form a line
    * and only the first one watches the queue, so that a new item wakes one consumer.
    */
-  claim(options: RecipeOptions = {}): Promise<ClaimedItem> {
+  claim(options: RecipeOptions = {}): Promise<Required<ClaimedItem>> {
     return within(this.client, options, async (term) => {
       const taken = await this.claims(term);
       const free = (await this.list(term)).filter((name) => !taken.has(name));
@@ -227,7 +231,7 @@ export class WorkQueue {
     }
   }
 
-  private async claimOne(term: Term, names: readonly string[]): Promise<ClaimedItem | null> {
+  private async claimOne(term: Term, names: readonly string[]): Promise<Required<ClaimedItem> | null> {
     for (const name of names) {
       const claimPath = joinPath(this.claimsPath, name);
       const token = await this.enterClaim(term, claimPath);
@@ -271,16 +275,35 @@ export class WorkQueue {
     }
   }
 
-  private claimed(name: string, path: string, claimPath: string, head: Head, token: number): ClaimedItem {
+  private claimed(
+    name: string,
+    path: string,
+    claimPath: string,
+    head: Head,
+    token: number,
+  ): Required<ClaimedItem> {
     const { client } = this;
-    const finish = (term: Term): Promise<void> => this.finish(term, path, claimPath, head, token);
+    const hold = new SessionHold(client);
+    const finish = async (term: Term): Promise<void> => {
+      try {
+        await this.finish(term, path, claimPath, head, token);
+        hold.end();
+      } catch (error) {
+        if (error instanceof ItemLostError) hold.end(new PlaceLostError(claimPath));
+        throw error;
+      }
+    };
     return {
       name,
       path,
       data: head.data,
       token,
+      hold,
       finish: (options = {}) => within(client, options, finish),
-      giveBack: (options = {}) => within(client, options, (term) => this.release(term, claimPath, token)),
+      giveBack: (options = {}) => {
+        hold.end();
+        return within(client, options, (term) => this.release(term, claimPath, token));
+      },
     };
   }
 

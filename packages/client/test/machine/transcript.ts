@@ -1,19 +1,21 @@
 import type { EventType } from '@vivarium/jute';
 import { OpCode } from '@vivarium/jute';
-import type { LoginPlan, SaslExchange } from '../../src/machine/login.ts';
+import { DigestMd5 } from '../../src/login/digest-md5.ts';
+import type { LoginPlan } from '../../src/machine/login.ts';
 import * as operations from '../../src/operations.ts';
 import { Rig, request, requestOf, server } from './rig.ts';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 /** Answers each challenge with `proof of <challenge>` until the server sends `welcome`. */
-const exchange = (): SaslExchange => ({
-  username: 'bob',
-  respond: (challenge) => {
+class ReadableLogin extends DigestMd5 {
+  override respond(challenge: Uint8Array): Uint8Array | null {
     const text = new TextDecoder().decode(challenge);
-    return text === 'welcome' ? null : bytes(`proof of ${text}`);
-  },
-});
+    if (text === 'welcome') return null;
+    super.respond(bytes('nonce="n"'));
+    return bytes(`proof of ${text}`);
+  }
+}
 
 /** Builds the login plan from a transcript option such as `login=digest,sasl`. */
 function planIn(words: readonly string[]): LoginPlan {
@@ -25,7 +27,7 @@ function planIn(words: readonly string[]): LoginPlan {
   const auth = schemes.filter((scheme) => scheme !== 'sasl');
   return {
     auth: auth.map((scheme) => ({ scheme, read: () => bytes('user:password') })),
-    sasl: schemes.includes('sasl') ? exchange : null,
+    sasl: schemes.includes('sasl') ? () => new ReadableLogin('bob', 'secret') : null,
   };
 }
 

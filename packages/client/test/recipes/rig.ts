@@ -13,6 +13,8 @@ export interface Relay {
   heal(): void;
   /** Drops all replies of the member from now on. */
   mute(): void;
+  /** Drops everything in both directions for good, and closes no connection of the client. */
+  silence(): void;
   /** Forwards the next write, then closes the connection so that the reply is lost. Resolves when it has done so. */
   loseNextReply(): Promise<void>;
 }
@@ -98,6 +100,7 @@ export class Rig {
     const sockets = new Set<Socket>();
     let isCut = false;
     let isMute = false;
+    let isSilent = false;
     let losing: (() => void) | null = null;
     const server = createServer((near) => {
       if (isCut) {
@@ -109,6 +112,7 @@ export class Rig {
         sockets.add(socket);
         socket.on('error', () => undefined);
         socket.on('close', () => {
+          if (isSilent) return;
           sockets.delete(socket);
           near.destroy();
           far.destroy();
@@ -116,7 +120,7 @@ export class Rig {
       }
       near.on('data', (bytes) => {
         if (losing !== null && holdsWrite(bytes)) isMute = true;
-        far.write(bytes);
+        if (!isSilent) far.write(bytes);
       });
       far.on('data', (bytes) => {
         if (!isMute) near.write(bytes);
@@ -144,6 +148,10 @@ export class Rig {
         isMute = false;
       },
       mute() {
+        isMute = true;
+      },
+      silence() {
+        isSilent = true;
         isMute = true;
       },
       loseNextReply: () =>

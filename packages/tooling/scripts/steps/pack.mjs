@@ -10,6 +10,7 @@ const ENTRIES = {
   // The root package.json maps `import 'vivarium'` and `import 'vivarium/testing'` to the next two entries.
   client: join(root, 'packages', 'client', 'dist', 'index.js'),
   testing: join(root, 'packages', 'testing', 'dist', 'index.js'),
+  'gss-process': join(root, 'packages', 'client', 'dist', 'login', 'gss-process.js'),
   'member-worker': join(root, 'packages', 'host', 'dist', 'thread', 'member-worker.js'),
   'upload-process': join(root, 'apps', 'server', 'dist', 'writes', 'transfer', 'upload-process.js'),
 };

@@ -1,8 +1,31 @@
-import { type LoginRefusal, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import {
+  type KerberosFault,
+  type KerberosFaultCode,
+  type LoginRefusal,
+  type ZooKeeper,
+  ZooKeeperError,
+} from '@vivarium/client';
+import type { ProblemKind } from '@vivarium/contract';
 import type { EnsembleClients } from './ensemble-clients.ts';
 import type { CheckSteps, Problem } from './server-check.ts';
 
 const LOGIN_MS = 1_500;
+/** Longer than the client waits for DNS and for a KDC, so that a silent KDC is reported as such. */
+const KERBEROS_LOGIN_MS = 20_000;
+
+const KERBEROS_PROBLEMS: Readonly<Record<KerberosFaultCode, ProblemKind>> = {
+  'no-module': 'kerberosModule',
+  'no-library': 'kerberosLibrary',
+  'no-ticket': 'kerberosNoTicket',
+  keytab: 'kerberosKeytab',
+  'unknown-principal': 'kerberosPrincipal',
+  'unknown-service': 'kerberosService',
+  clock: 'kerberosClock',
+  'no-kdc': 'kerberosNoKdc',
+  'ticket-refused': 'kerberosRefused',
+  'not-offered': 'kerberosNotOffered',
+  other: 'kerberosOther',
+};
 
 /** Opens a session at one server with the login of the dashboard, and reads the root of its tree. */
 export async function checkSession(
@@ -16,11 +39,16 @@ export async function checkSession(
     requestDeadlineMs: LOGIN_MS,
   });
   let refusal: LoginRefusal | null = null;
+  let kerberos = null as KerberosFault | null;
   client.subscribe((state) => {
     if (state.name === 'auth-failed') refusal = state.refusal;
+    if (!('kerberos' in state) || state.kerberos === undefined) return;
+    kerberos = state.kerberos;
+    // The client would keep trying to reach a KDC.
+    void client.close();
   });
   try {
-    await client.connect();
+    await client.connect(clients.login.kerberos === undefined ? {} : { deadlineMs: KERBEROS_LOGIN_MS });
     // A server that requires a login still accepts the session, and only refuses the first request.
     const problem = await readRoot(client, clients.chroot);
     steps.passed('login', await identitiesOf(client));
@@ -28,7 +56,8 @@ export async function checkSession(
     else steps.failed('permissions', problem.kind, problem.about);
   } catch (error) {
     if (!(error instanceof ZooKeeperError)) throw error;
-    if (refusal !== null) steps.failed('login', refusal === 'credentials' ? 'credentials' : 'noSasl');
+    if (kerberos !== null) steps.failed('login', KERBEROS_PROBLEMS[kerberos.code], kerberos.about);
+    else if (refusal !== null) steps.failed('login', refusal === 'credentials' ? 'credentials' : 'noSasl');
     else if (error.codeName === 'SESSIONCLOSEDREQUIRESASLAUTH') steps.failed('login', 'loginRequired');
     else steps.failed('login', 'other', error.words);
   } finally {

@@ -46,9 +46,37 @@ export const en = {
   noSasl: ({ server }) => `${server} offers no SASL login by DIGEST-MD5.`,
   'fix.noSasl':
     'Add a "Server" section to the server’s JAAS file. ZooKeeper 3.9 and later also need -Dzookeeper.fips-mode=false.',
+  kerberosModule: 'Kerberos needs the package koffi, which cannot be loaded.',
+  'fix.kerberosModule': 'Run "npm install koffi" where Vivarium is installed, with -g if Vivarium is global.',
+  kerberosLibrary: 'Kerberos needs the GSSAPI library of MIT Kerberos, which cannot be loaded.',
+  'fix.kerberosLibrary':
+    'On the machine that Vivarium runs on, install libgssapi-krb5-2 (Debian, Ubuntu), krb5-libs (Red Hat, Alpine) or krb5 (Homebrew).',
+  kerberosNoTicket: ({ about }) => `There is no valid Kerberos ticket: ${about}`,
+  'fix.kerberosNoTicket':
+    'Run kinit as the user that runs Vivarium, or use a keytab. No restart is needed after kinit.',
+  kerberosKeytab: ({ about }) => `The keytab has no valid key for the principal: ${about}`,
+  'fix.kerberosKeytab': 'Compare the principal with the output of "klist -k", or export the keytab again.',
+  kerberosPrincipal: ({ about }) => `The KDC does not accept the principal: ${about}`,
+  'fix.kerberosPrincipal': 'Check its name and realm, and that it is not locked.',
+  kerberosService: ({ server, about }) => `The KDC does not know the principal of ${server}: ${about}`,
+  'fix.kerberosService':
+    'Set --service-principal or kerberos.servicePrincipal to the principal in the server’s JAAS file.',
+  kerberosClock: ({ about }) =>
+    `The clocks of the KDC and of the machine that Vivarium runs on differ too much: ${about}`,
+  'fix.kerberosClock': 'Synchronize them, for example with NTP. Kerberos usually allows 5 minutes.',
+  kerberosNoKdc: ({ about }) => `No Kerberos KDC answers: ${about}`,
+  'fix.kerberosNoKdc': 'Check the realm and its kdc in krb5.conf, and the network.',
+  kerberosRefused: ({ server, about }) => `${server} refused the Kerberos ticket for ${about}.`,
+  'fix.kerberosRefused':
+    'Compare this principal with the server’s JAAS file, and check the server’s keytab and clock.',
+  kerberosNotOffered: ({ server }) => `${server} offers no Kerberos login, or ignores ours.`,
+  'fix.kerberosNotOffered':
+    'Check the "Server" section of the server’s JAAS file and its log, or connect without Kerberos.',
+  kerberosOther: ({ server, about }) => `The Kerberos login at ${server} failed: ${about}`,
+  'fix.kerberosOther': 'Start Vivarium with KRB5_TRACE=/dev/stderr to see the steps of the login.',
   loginRequired: ({ server }) => `${server} accepts no requests without a login.`,
   'fix.loginRequired':
-    'Set auth in the file you pass to --connect-config. Use a scheme listed in the server’s enforce.auth.schemes.',
+    'Set auth or kerberos in the file you pass to --connect-config. Use a scheme listed in the server’s enforce.auth.schemes.',
   noChroot: ({ about }) => `The chroot ${about} does not exist in this ensemble.`,
   'fix.noChroot': 'Correct the chroot, or create this node.',
   mayNotRead: ({ about }) => `This login has no permission to read ${about}.`,

@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import type { NodeView, ProblemKind } from '@vivarium/contract';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import { freePort, freshDirectory, type RunningServer, run, vivariumCommand } from '../../harness/index.ts';
+import { startServe, terminate, Vivarium } from '../../harness/vivarium-up.ts';
+import type { Kdc } from '../kdc.ts';
+import type { SuiteReport } from '../report.ts';
+
+/** A znode that only `sasl:hbase` may read, and its data. */
+export const PATH = '/replication';
+export const SECRET = 'only for hbase';
+/** Lifetime of the tickets that have to expire during the suite. */
+export const SHORT_LIFE_S = 6;
+
+export interface Setting {
+  readonly report: SuiteReport;
+  readonly kdc: Kdc;
+  readonly server: RunningServer;
+  /** Environment of a process whose clock is off. */
+  readonly fastClock: Readonly<Record<string, string>>;
+}
+
+/**
+ * Tests `vivarium up` and `vivarium serve`. `meanwhile` runs while they are logged in; it waits for the short tickets to
+ * expire, and then calls `restart`.
+ */
+export async function dashboardsOf(
+  setting: Setting,
+  meanwhile: (restart: () => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const { report, kdc, server, fastClock } = setting;
+  const ends: (() => Promise<void>)[] = [];
+  const up = async (flags: readonly string[], env = {}): Promise<DashboardClient> => {
+    const args = ['--connect', server.address, ...flags];
+    const vivarium = await Vivarium.on(0, freshDirectory('kerberos-up'), args, { ...kdc.env, ...env });
+    ends.push(() => vivarium.stop());
+    return DashboardClient.enter(vivarium);
+  };
+  try {
+    const byKeytab = await up(['--keytab', kdc.keytab('hbase/dashboard')]);
+    const ahead = await up(['--ticket-cache', await kdc.kinit('hbase', 'ahead.cache')], fastClock);
+    const team = await serve(setting, ends);
+    await report.check('vivarium up logs in with a keytab', () => reads(byKeytab));
+    await report.check('the page names a clock that is off', () => names(ahead, 'kerberosClock'));
+    await report.check('the page names a wrong principal', () => names(team.at('wrong'), 'kerberosKeytab'));
+    await report.check('the page names a missing ticket, and logs in after kinit', async () => {
+      await names(team.at('cache'), 'kerberosNoTicket');
+      await kdc.kinit('hbase', 'serve.cache');
+      await reads(team.at('cache'));
+    });
+    await report.check('vivarium serve has one identity for each ensemble', async () => {
+      await reads(team.at('hbase'));
+      assert.ok(!(await dataOf(team.at('kafka'))).includes(SECRET));
+    });
+    let before = Number.POSITIVE_INFINITY;
+    await meanwhile(async () => {
+      await server.kill();
+      await byKeytab.until('no session', ({ client }) => client.state !== 'connected');
+      before = kdc.ticketsOf('hbase/dashboard');
+      await server.start();
+    });
+    await report.check('vivarium up logs in again after its first ticket has expired', async () => {
+      await reads(byKeytab);
+      assert.ok(kdc.ticketsOf('hbase/dashboard') > before);
+    });
+  } finally {
+    await Promise.all(ends.map((end) => end()));
+  }
+}
+
+/** Starts `vivarium serve` with the same server as four ensembles, each with another login. */
+async function serve({ kdc, server }: Setting, ends: (() => Promise<void>)[]): Promise<DashboardClient> {
+  const listen = `127.0.0.1:${await freePort()}`;
+  const logins = {
+    hbase: { keytab: 'hbase.keytab' },
+    kafka: { keytab: 'kafka.keytab' },
+    wrong: { keytab: 'hbase.keytab', principal: 'hbsae' },
+    cache: { ticketCache: 'serve.cache' },
+  };
+  const config = {
+    version: 1,
+    server: { listen, dataDir: 'serve' },
+    login: { local: true },
+    access: [{ role: 'admin', to: ['token:test'], on: ['*'] }],
+    ensembles: Object.entries(logins).map(([name, kerberos]) => ({
+      name,
+      connect: server.address,
+      kerberos,
+    })),
+  };
+  const file = kdc.path('vivarium.yaml');
+  writeFileSync(file, JSON.stringify(config));
+  const { stdout, stderr } = await run(vivariumCommand.file, [
+    ...vivariumCommand.args,
+    'token',
+    'add',
+    'test',
+    '--config',
+    file,
+  ]);
+  const token = /\S{30,}/.exec(stdout)?.[0];
+  if (token === undefined) throw new Error(`no token: ${stdout}${stderr}`);
+  const child = await startServe(file, kdc.env);
+  ends.push(() => terminate(child));
+  return DashboardClient.withToken(`http://${listen}`, token);
+}
+
+/** Returns the data of the znode as the page gets it; "" if it may not be read. */
+async function dataOf(dashboard: DashboardClient): Promise<string> {
+  await dashboard.until('a session', ({ client }) => client.state === 'connected');
+  const { data } = await dashboard.get<NodeView>('/api/tree/node', { path: PATH });
+  return Buffer.from(data ?? '', 'base64').toString();
+}
+
+async function reads(dashboard: DashboardClient): Promise<void> {
+  assert.equal(await dataOf(dashboard), SECRET);
+}
+
+async function names(dashboard: DashboardClient, kind: ProblemKind): Promise<void> {
+  const { client } = await dashboard.until('a cause', ({ client }) => client.problem !== undefined);
+  assert.equal(client.problem?.kind, kind, JSON.stringify(client.problem));
+}
