@@ -16,25 +16,13 @@ test('the printed URL opens the overview, and a shortcut opens the tree', async 
   expect(strays).toEqual([]);
 });
 
-test('the tree page shows the mode, version and zxid that the leader reports', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('the tree page names the leader and the member that was read', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/'));
-  await expect(page.getByTestId('mode')).toHaveText('Mode: leader');
   const answers = await Promise.all(vivarium.members.map((member) => vivarium.ask('srvr', member)));
-  const srvr = answers.find((answer) => answer.includes('Mode: leader')) ?? '';
-  const mode = /^Mode: .*$/m.exec(srvr)?.[0] ?? 'no mode';
-  await expect(page.getByTestId('mode')).toHaveText(mode);
-  await expect(page.locator('[data-figure=version]')).toHaveText(
-    /Zookeeper version: ([\d.]+)/.exec(srvr)?.[1] ?? '?',
-  );
-  const { stat } = await other.create('/first-visit');
-  // Other sessions keep writing, such as the canary that measures write outages. The page may therefore show a zxid
-  // later than `stat.czxid`.
-  const zxid = async () => Number(await page.locator('[data-figure=zxid]').textContent());
-  await expect.poll(zxid).toBeGreaterThanOrEqual(stat.czxid);
+  const leader = answers.findIndex((answer) => answer.includes('Mode: leader')) + 1;
+  await expect(page.getByTestId('leader-note')).toHaveText(`zk-${leader} leads, 3 of 3 voters`);
+  const { server } = await (await page.request.get(`${vivarium.origin}/api/tree/node?path=/`)).json();
+  await expect(page.getByTestId('read-from')).toHaveText(`read from zk-${vivarium.members.indexOf(server.address) + 1}`);
 });
 
 test('a single member is shown as standalone and not in the color of a leader', async ({ page }) => {

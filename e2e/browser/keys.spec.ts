@@ -113,6 +113,12 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   await expect(row(page, '/keys/host')).toBeVisible();
   await check('ArrowDown', selects('/keys/host'));
   await check('z', selects('/zookeeper'));
+  await check('F6', () =>
+    expect(page.getByRole('region', { name: 'Node' }).locator(':focus')).toHaveCount(1),
+  );
+  await check('F6', () => expect(page.getByRole('button', { name: 'Events' })).toBeFocused());
+  await check('F6', () => expect(page.getByRole('button', { name: 'Go to path' })).toBeFocused());
+  await check('F6', () => expect(tree).toBeFocused());
   await check('/', () => expect(page.getByLabel('Filter the loaded nodes')).toBeFocused());
   await check('Control+Shift+F', () => expect(page).toHaveURL(/\/search/));
   await page.goBack();
@@ -120,7 +126,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
 
 /** Checks the path bar and the transaction timeline. */
 async function checkBars(page: Page, check: Check): Promise<void> {
-  await page.getByRole('button', { name: 'Path of the znode' }).click();
+  await page.getByRole('button', { name: 'Go to path' }).click();
   await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/keys');
   await check('Enter', () => expect(page).toHaveURL(/path=\/keys(&|$)/));
   const slider = page.getByRole('slider', { name: /^Transaction history/ });

@@ -20,24 +20,19 @@ test('theme and language can be changed and persist after a reload', async ({ pa
   await expect.poll(ground).toBe(light);
 });
 
-test('at 390 by 844 px the tree, the node and the member are each one tap away', async ({
-  page,
-  vivarium,
-  other,
-}) => {
+test('at 390 by 844 px the list and the node are each one tap away', async ({ page, vivarium, other }) => {
   await other.create('/narrow', 'small');
   await page.setViewportSize(PHONE);
   await vivarium.open(page, treeUrl('/narrow'));
   // A link to a znode without children opens its data.
   await expect(editor(page)).toBeVisible();
-  await page.getByRole('button', { name: 'Tree', exact: true }).click();
+  await page.getByRole('button', { name: 'Back to the list' }).click();
   await expect(row(page, '/narrow')).toBeVisible();
   await expectFitting(page);
-  await page.getByRole('button', { name: 'Node', exact: true }).click();
+  await row(page, '/narrow').click();
   await expect(editor(page)).toHaveText('small');
   await expectFitting(page);
-  await page.getByRole('button', { name: 'Member', exact: true }).click();
-  await expect(page.getByTestId('mode')).toBeVisible();
+  await expect(row(page, '/narrow')).toBeHidden();
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 

@@ -43,14 +43,24 @@ test('nodes with unusual names survive the URL, a reload and an edit', async ({
   expect(strays).toEqual([]);
 });
 
-test('a pasted path opens its node', async ({ page, vivarium, other }) => {
-  await other.create('/pasted');
-  await other.create('/pasted/deep');
+test('a pasted path opens its node, also if the name ends with a blank', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  for (const path of ['/pasted', '/pasted/deep', '/pasted/deep ']) await other.create(path);
   await vivarium.open(page, treeUrl('/'));
-  await page.getByRole('button', { name: 'Path of the znode' }).click();
-  await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/pasted/deep');
-  await page.keyboard.press('Enter');
-  await expect(row(page, '/pasted/deep')).toHaveAttribute('aria-selected', 'true');
+  for (const [text, path] of [
+    [' "pasted//deep/" ', '/pasted/deep'],
+    ['/pasted/deep ', '/pasted/deep '],
+    ['[zk: localhost:2181(CONNECTED) 0] ls /pasted ', '/pasted'],
+  ] as const) {
+    await page.getByRole('button', { name: 'Go to path' }).click();
+    await page.getByRole('textbox', { name: 'Path of the znode' }).fill(text);
+    await page.keyboard.press('Enter');
+    await expect(row(page, path)).toHaveAttribute('aria-selected', 'true');
+    await expect(page.getByRole('tree')).toBeFocused();
+  }
 });
 
 test('hidden characters and those that change the text direction are escaped', async ({

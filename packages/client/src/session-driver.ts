@@ -5,6 +5,7 @@ import { askServer } from './ask-server.ts';
 import { type Call, Turn } from './call.ts';
 import { callEach } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
+import { formatEndpoint } from './connect-string.ts';
 import type { Route } from './dial.ts';
 import { ConnectionMachine } from './machine/connection-machine.ts';
 import { type Delivery, type MachineInput, MachineOutbox } from './machine/dialogue.ts';
@@ -134,6 +135,13 @@ export class SessionDriver {
     if (machine.outgoing.length >= LONG_WRITE_BYTES) this.flush();
     else if (machine.outgoing.length > 0) this.planFlush();
     if (outbox.deliveries.length > 0) this.deliver();
+  }
+
+  get peer(): { readonly address: string; readonly resolved: string } | null {
+    const { server } = this.machine;
+    if (server === null || this.connection === null) return null;
+    const host = this.connection.remoteAddress ?? server.host;
+    return { address: formatEndpoint(server), resolved: formatEndpoint({ ...server, host }) };
   }
 
   private dial(server: Endpoint): void {

@@ -94,6 +94,11 @@ export class ZooKeeper {
     return this.driver.confirmation;
   }
 
+  /** The server of the open connection: `host:port` as it was dialled, and with the host's IP address. */
+  get peer(): { readonly address: string; readonly resolved: string } | null {
+    return this.driver.peer;
+  }
+
   /** Number of requests without a reply. */
   get outstanding(): number {
     return this.driver.machine.outstanding;

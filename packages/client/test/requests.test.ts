@@ -125,7 +125,9 @@ describe('a client of a read-only member', () => {
       });
     });
     await client.connect();
+    expect(client.peer?.address).toBe(reader.address);
     await moved;
+    expect(client.peer).toEqual({ address: quorum.address, resolved: quorum.address });
     expect(states).toEqual(['connecting', 'connecting', 'read-only', 'disconnected', 'connected']);
     // Other members do not know a session that a read-only member created, so the client must request a new session.
     expect(quorum.connections.at(-1)?.greeting?.sessionId).toBe(0n);

@@ -1,3 +1,5 @@
+import { CALL_FAULT_TEXTS } from './call-fault-text.ts';
+
 /** An error in plain words: what it means, and what to do next. */
 export interface FaultText {
   readonly meaning: string;
@@ -326,14 +328,8 @@ export const FAULT_TEXTS = {
     meaning: 'This page has sent too many requests.',
     next: 'Wait a second, then try again.',
   },
-  UNREACHABLE: {
-    meaning: 'The Vivarium server does not answer.',
-    next: 'Check that `vivarium up` is still running; this page reconnects by itself.',
-  },
-  INTERNAL: {
-    meaning: 'The Vivarium server had an internal error.',
-    next: 'See its output for details. No write was confirmed.',
-  },
+  UNREACHABLE: CALL_FAULT_TEXTS.UNREACHABLE,
+  INTERNAL: CALL_FAULT_TEXTS.INTERNAL,
 } as const satisfies Record<string, FaultText>;
 
 export type FaultCode = keyof typeof FAULT_TEXTS;

@@ -94,6 +94,7 @@ export {
   deletePlanBody,
   deleteTreeBody,
 } from './bulk.ts';
+export { CALL_FAULT_TEXTS } from './call-fault-text.ts';
 export {
   type ConnectionProblem,
   type ConnectionStep,

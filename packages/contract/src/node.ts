@@ -56,6 +56,10 @@ export const nodeView = Type.Object(
     kindKnown: Type.Optional(Type.Boolean()),
     /** Whether `data` is empty because the configuration file hides the value. */
     isMasked: Type.Optional(Type.Boolean()),
+    /** Whether a member returned the data, or the dashboard's replica while no member answers. Absent for the past. */
+    readFrom: Type.Optional(Type.Union([Type.Literal('replica'), Type.Literal('connection')])),
+    /** The server that returned the data: `host:port` as it was dialled, and with the host's IP address. */
+    server: Type.Optional(Type.Object({ address: Type.String(), resolved: Type.String() }, closed)),
     readAtMs: wallMs,
   },
   closed,

@@ -45,6 +45,8 @@ export interface ZnodeReaderDeps {
   /** Not needed for a tree that never changes. */
   readonly observer?: Pick<TreeObserver, 'watching' | 'list'>;
   readonly lastKnown?: LastKnownSource;
+  /** Returns the server that answers `tree` at this moment. */
+  readonly server?: () => NodeView['server'];
 }
 
 /** Reads znodes in the form that the page shows. ZooKeeper has neither paging nor sorting, so both are done here. */
@@ -76,15 +78,21 @@ export class ZnodeReader {
         ).data(path),
       );
       const content = contentOf(path, read, kindIn(replica, path, read.stat));
-      return { ...content, acl: [], aclFault: 'CONNECTIONLOSS', readAtMs: inSyncAtMs };
+      return { ...content, acl: [], aclFault: 'CONNECTIONLOSS', readFrom: 'replica', readAtMs: inSyncAtMs };
     });
   }
 
   /** Returns a node's current state, for editing. Never falls back to the last known state. */
   async read(path: string): Promise<NodeRead> {
-    const [read, list] = await Promise.all([this.#deps.tree.data(path).then(orThrow), this.#acl(path)]);
+    // Ask for the server as soon as the data arrive: the session may move before the other reads are answered.
+    const data = this.#deps.tree.data(path).then((read) => [orThrow(read), this.#deps.server?.()] as const);
+    const [[read, server], list] = await Promise.all([data, this.#acl(path)]);
+    const from = server && ({ readFrom: 'connection', server } as const);
     const made = await this.kindOf(path, read.stat);
-    return { view: { ...contentOf(path, read, made), ...list, readAtMs: this.#deps.wallMs() }, made };
+    return {
+      view: { ...contentOf(path, read, made), ...list, ...from, readAtMs: this.#deps.wallMs() },
+      made,
+    };
   }
 
   /** Returns the data of many small nodes as base64, from the replica if there is one; see `readDataResult`. */

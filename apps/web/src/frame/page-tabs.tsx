@@ -1,6 +1,7 @@
 import { Link, useMatches } from '@tanstack/react-router';
 import { useEffect, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
+import { besideTabs } from '../shared/ui/beside-tabs.tsx';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';
 import { entryOf, linkTo, type MenuEntry, nameOfEntry, type Page, pageAt } from './pages.ts';
@@ -12,7 +13,14 @@ export function PageTabs() {
   const page = match && pageAt(match);
   const entry = entryOf(page);
   if (!match || !page || !entry || entry.pages.length === 1) return null;
-  return <Tabs key={nameOfEntry(entry)} entry={entry} current={page} search={match.search as TabsProps['search']} />;
+  return (
+    <Tabs
+      key={nameOfEntry(entry)}
+      entry={entry}
+      current={page}
+      search={match.search as TabsProps['search']}
+    />
+  );
 }
 
 interface TabsProps {
@@ -53,6 +61,7 @@ function Tabs({ entry, current, search }: TabsProps) {
           </Link>
         ))}
       </nav>
+      <div ref={besideTabs.set} className={css.beside} />
     </div>
   );
 }

@@ -62,7 +62,8 @@ export function watchTree(
     return tree.session;
   };
   const ensembleTree = clientTree(client);
-  const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown });
+  const server = () => tree.session.peer ?? undefined;
+  const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown, server });
   const feed = new TreeFeed(hub, changedNodes(replica, ensembleTree, hides));
   const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {

@@ -214,7 +214,8 @@ describe('election probe and observer tap', () => {
     const askedAtMs = Date.now();
     const node = await get<NodeView>('/api/tree/node?path=/known');
     expect(Buffer.from(node.data, 'base64').toString()).toBe('as it was');
-    expect(node).toMatchObject({ acl: [], aclFault: 'CONNECTIONLOSS' });
+    expect(node).toMatchObject({ acl: [], aclFault: 'CONNECTIONLOSS', readFrom: 'replica' });
+    expect(node.server).toBeUndefined();
     expect(node.readAtMs).toBeLessThanOrEqual(askedAtMs);
     const children = await get<ChildrenPage>('/api/tree/children?path=/');
     expect(children.rows.map(({ name }) => name)).toContain('known');

@@ -29,6 +29,7 @@ export const en = {
   'keys.create': 'create a child',
   'keys.delete': 'delete the znode',
   'keys.filter': 'filter the list',
+  'keys.pane': 'go to the next pane',
   'keys.type': 'type to jump to a name',
   'keys.editor': 'In the editor',
   'keys.review': 'review the changes',

@@ -34,6 +34,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
         ['Insert', pt('keys.create')],
         ['Del', pt('keys.delete')],
         ['/', pt('keys.filter')],
+        ['F6', pt('keys.pane')],
         ['A–Z', pt('keys.type')],
       ],
     ],

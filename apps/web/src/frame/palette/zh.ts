@@ -28,6 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'keys.create': '创建子节点',
   'keys.delete': '删除 znode',
   'keys.filter': '筛选已列出的节点',
+  'keys.pane': '切换到下一个窗格',
   'keys.type': '输入名称快速定位',
   'keys.editor': '在编辑器中',
   'keys.review': '预览改动',

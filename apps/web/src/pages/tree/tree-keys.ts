@@ -2,8 +2,9 @@ import { parentOf } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/known.ts';
 import { ownerKind } from './owner-kind.ts';
 
-/** Actions on a node of the tree. */
+/** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. */
 export type TreeCommand =
+  | 'pick'
   | 'open'
   | 'close'
   | 'edit'

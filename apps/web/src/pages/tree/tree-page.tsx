@@ -3,27 +3,23 @@ import type { NodeView } from '@vivarium/contract';
 import { lazy, useEffect, useState } from 'react';
 import { nodeQuery } from '../../shared/api/tree.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { EventsPane } from '../../shared/member/events-pane.tsx';
-import { Verdict } from '../../shared/member/verdict.tsx';
 import { nameOf, parentOf, visible } from '../../shared/path.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
-import { Choice } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { fetched } from '../../shared/ui/fetched.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Part } from '../../shared/ui/part.tsx';
 import { say } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { PANES, type Pane } from '../../shared/url/tree-search.ts';
+import type { Pane } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
-import { useNodeTexts } from './en.ts';
-import { MemberPane } from './member-pane.tsx';
 import { NODE_ACTS_ID, type NodeAct } from './node/node-acts.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import type { TreeAct } from './tree-keys.ts';
-import css from './tree-page.module.css';
 import { TreePane } from './tree-pane.tsx';
+import { TreeEvents } from './workbench/tree-events.tsx';
+import { Workbench } from './workbench/workbench.tsx';
 
 // Dialogs load on first use.
 const CreateDialog = lazy(async () => ({
@@ -61,7 +57,6 @@ export function TreePage() {
 
 function LiveTreePage() {
   const t = useTranslate();
-  const nt = useNodeTexts();
   const tree = useTree();
   const { path, search, go } = usePlace();
   const { data: node } = useQuery(nodeQuery(path));
@@ -99,31 +94,18 @@ function LiveTreePage() {
   };
   return (
     <>
-      <Verdict />
-      <div className={css.switch}>
-        <Choice
-          label={nt('pane.switch')}
-          value={pane}
-          onChoose={(next) => void go({ pane: next }, true)}
-          options={PANES.map((value) => ({ value, text: nt(`pane.${value}`) }))}
-        />
-      </div>
-      <div className={css.panes} data-pane={pane}>
-        <div className={css.tree}>
-          <TreePane onAct={(next) => void act(next)} />
-        </div>
-        <div className={css.node}>
+      <Workbench
+        pane={pane}
+        tree={<TreePane onAct={(next) => void act(next)} />}
+        node={
           <NodePane
             onCreate={(parent, name = '') => setAsked({ what: 'create', parent, name })}
             onDelete={(shown) => setAsked({ what: 'delete', node: shown })}
             onAct={(what, at) => setAsked({ what, path: at })}
           />
-        </div>
-        <div className={css.member}>
-          <MemberPane />
-          <EventsPane first="all" />
-        </div>
-      </div>
+        }
+        below={<TreeEvents folder={node?.stat.numChildren ? path : parentOf(path)} />}
+      />
       <Part fallback={null} takesKeys>
         {asked === null ? null : (
           <Asking asked={asked} onClose={() => setAsked(null)} onMade={made} onGone={gone} />

@@ -5,6 +5,7 @@ import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { SORTS, type Sort } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
@@ -22,6 +23,7 @@ export function TreePane({ onAct }: TreePaneProps) {
   const nt = useNodeTexts();
   const tree = useTree();
   const { search, path, go } = usePlace();
+  const isPhone = useIsPhone();
   const filter = useRef<HTMLInputElement>(null);
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const q = search.q ?? '';
@@ -36,6 +38,7 @@ export function TreePane({ onAct }: TreePaneProps) {
       return;
     }
     if (next.act === 'go') return void go({ path: next.path }, true);
+    if (next.act === 'pick') return void go({ path: next.path, ...(isPhone && { pane: 'node' }) }, !isPhone);
     if (next.act === 'open') return void tree.open(next.path);
     if (next.act === 'close') {
       tree.close(next.path);
@@ -53,7 +56,6 @@ export function TreePane({ onAct }: TreePaneProps) {
   return (
     <Pane
       title={nt('pane.tree')}
-      caption={<span className={css.rows}>{nt('tree.rows', { n: count })}</span>}
       className={css.pane}
       end={
         <>
@@ -92,6 +94,11 @@ export function TreePane({ onAct }: TreePaneProps) {
     >
       <AgedNote readAtMs={readAtMs} />
       {isUnsorted ? <p className={css.unsorted}>{nt('tree.unsorted')}</p> : null}
+      <div className={`label ${css.columns}`} aria-hidden="true">
+        <span>{nt('column.name')}</span>
+        <span>{nt('column.children')}</span>
+        <span>{nt('column.size')}</span>
+      </div>
       <TreeRows rows={rows} cursor={path} onAct={act} />
       {q !== '' && count <= 1 ? <p className={css.hint}>{nt('tree.noMatch')}</p> : null}
       {isBare ? (

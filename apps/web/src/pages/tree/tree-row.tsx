@@ -45,8 +45,8 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       data-mark={row.mark ?? undefined}
       data-since={row.since?.what}
       data-path={row.path}
-      style={{ paddingLeft: 10 + row.depth * 16 }}
-      onClick={() => onAct({ act: 'go', path: row.path })}
+      style={{ paddingLeft: 10 + row.depth * 14 }}
+      onClick={() => onAct({ act: 'pick', path: row.path })}
       onDoubleClick={() => onAct({ act: row.open ? 'close' : 'open', path: row.path })}
     >
       <span
@@ -67,11 +67,11 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
           {SIGNS[row.since.what]}
         </span>
       )}
-      <span className={`mono ${css.name}`} title={row.path}>
+      <span className={`mono ${css.name}`} title={row.path} data-name>
         {visibleName(decoded ?? row.name)}
         {decoded === null ? null : <span className={css.raw}>{visibleName(row.name)}</span>}
       </span>
-      {isEphemeral ? <span className={`label ${css.kind}`}>{nt('tree.ephemeral')}</span> : null}
+      {isEphemeral ? <span className="unseen">{nt('tree.ephemeral')}</span> : null}
       {isClosed(row) ? (
         <span className={css.lock} title={nt('tree.closed')}>
           <Lock size={13} strokeWidth={1.75} aria-hidden="true" />
@@ -143,6 +143,7 @@ function shortSize(bytes: number, t: Parameters<typeof formatBytes>[1]): string 
 
 /** A solid dot for persistent nodes, a leaf for ephemeral ones. */
 function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolean }) {
+  const nt = useNodeTexts();
   return (
     <svg
       width="12"
@@ -153,7 +154,9 @@ function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolea
       data-leaf={isEphemeral}
     >
       {isEphemeral ? (
-        <path d="M6 14C10.5 10.5 9.5 5 6 2 2.5 5 1.5 10.5 6 14Z" />
+        <path d="M6 14C10.5 10.5 9.5 5 6 2 2.5 5 1.5 10.5 6 14Z" pointerEvents="all">
+          <title>{nt('tree.ephemeral')}</title>
+        </path>
       ) : (
         <circle cx="6" cy="8" r={isParent ? 3.5 : 2.6} />
       )}
@@ -165,7 +168,7 @@ const SKELETONS = [62, 41, 74, 53, 38, 66, 47, 58];
 
 function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
   const nt = useNodeTexts();
-  const style = { paddingLeft: 40 + (row.depth - 1) * 16 };
+  const style = { paddingLeft: 40 + (row.depth - 1) * 14 };
   if (row.kind === 'fault' && row.fault !== null) {
     return (
       <div role="presentation" className={css.fault} style={style}>

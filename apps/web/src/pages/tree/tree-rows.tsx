@@ -15,6 +15,7 @@ import { useNodeTexts } from './en.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { rowId, TreeRow } from './tree-row.tsx';
+import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
 const keyOf = (row: Row): string => `${row.kind} ${row.path}`;
@@ -106,6 +107,7 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
           </div>
         </div>
       </div>
+      <WholeName list={list} cursor={cursor} rows={rows} scrollPx={scrollPx} />
     </div>
   );
 }

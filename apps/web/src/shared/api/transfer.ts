@@ -1,7 +1,7 @@
 import { mutationOptions } from '@tanstack/react-query';
 import {
+  CALL_FAULT_TEXTS,
   type ExportBody,
-  FAULT_TEXTS,
   type Fault,
   type ImportBody,
   type ImportPlanBody,
@@ -45,11 +45,11 @@ function upload(file: Blob, onProgress: (share: number) => void): Promise<Upload
     for (const [name, value] of Object.entries(keyHeaders())) request.setRequestHeader(name, value);
     request.responseType = 'json';
     request.upload.onprogress = ({ loaded, total }) => onProgress(total === 0 ? 1 : loaded / total);
-    request.onerror = () => fail({ code: 'UNREACHABLE', ...FAULT_TEXTS.UNREACHABLE });
+    request.onerror = () => fail({ code: 'UNREACHABLE', ...CALL_FAULT_TEXTS.UNREACHABLE });
     request.onload = () => {
       if (request.status === 200) resolve(request.response as UploadResult);
       else if (isFault(request.response)) fail(request.response, request.status);
-      else fail({ code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL });
+      else fail({ code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL });
     };
     request.send(file);
   });

@@ -21,6 +21,13 @@ export const fetchNode = (path: string, at: string | null, signal?: AbortSignal)
 export const fetchNodeOf = (ensemble: string, path: string) =>
   get('/api/tree/node', { path }, undefined, ensemble);
 
+/** Whether a znode exists, readable or not, at the past time `at` or now. False if that cannot be found out. */
+export const nodeExists = (path: string, at: string | null): Promise<boolean> =>
+  get('/api/tree/access', { path, at }).then(
+    () => true,
+    () => false,
+  );
+
 export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
 
 /** Fetches the data of several znodes in one request. */

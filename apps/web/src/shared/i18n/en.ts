@@ -55,8 +55,6 @@ export const en = {
   'notify.isOn': 'The browser will notify you when the leader changes or the quorum is lost.',
   'notify.isOff': 'Notifications are off.',
   'notify.refused': 'The browser blocks notifications from this site. Allow them in its site settings.',
-  'path.label': 'Path of the znode; paste one and press Enter',
-  'path.copy': 'Copy path',
   'path.copied': 'Path copied',
   'path.copyFailed': 'The browser refused to copy',
 
@@ -78,6 +76,7 @@ export const en = {
   'verdict.standalone': 'Standalone server, running.',
   'verdict.held': 'Quorum held',
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
+  'verdict.short': ({ n, voters }) => `leads, ${n} of ${many(voters, 'voter', 'voters')}`,
   'verdict.leads': ({ name }) => `${name} leads.`,
   'verdict.leaderUnseen': '. Leader not seen.',
   'verdict.unobserved': ({ n, voters }) => ` ${n} of ${voters} voters not observed.`,

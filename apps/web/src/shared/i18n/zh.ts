@@ -53,8 +53,6 @@ export const zh = {
   'notify.isOff': '通知已关闭。',
   'notify.refused': '浏览器阻止了此网站的通知。请在网站设置中允许。',
   'language.label': '语言',
-  'path.label': '节点路径；粘贴后按 Enter',
-  'path.copy': '复制路径',
   'path.copied': '路径已复制',
   'path.copyFailed': '浏览器拒绝复制',
 
@@ -76,6 +74,7 @@ export const zh = {
   'verdict.standalone': '单机服务器，正在运行。',
   'verdict.held': '多数派正常',
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
+  'verdict.short': ({ n, voters }) => `是 leader，投票成员 ${n}/${voters}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
   'verdict.leaderUnseen': '，但看不到 leader。',
   'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,

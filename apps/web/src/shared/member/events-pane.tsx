@@ -55,13 +55,6 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
   const all = useDeferredValue(useStore(live, (now) => now.events));
   const [shown, setShown] = useState(first);
   const events = useMemo(() => (shown === 'all' ? all : all.filter(isImportant)), [all, shown]);
-  // Defer this value like the events. Otherwise the empty-list message would flash before the events render.
-  const isKnown = useDeferredValue(useStore(live, (now) => now.ensemble !== null));
-  const [isScrolled, setScrolled] = useState(false);
-  // Until the user scrolls down, render only the lines that fit. Each line has a link and an icon, which are costly.
-  const [list, { width, height }] = useSize<HTMLOListElement>({ width: 0, height: 0 });
-  const pathChars = Math.max(PATH_CHARS_MIN, Math.floor((width - BESIDE_PATH_PX) / CHAR_PX));
-  const inSight = isScrolled ? events.length : Math.ceil(height / LINE_PX) + 1;
   return (
     <Pane
       title={t('events.title')}
@@ -79,29 +72,48 @@ export function EventsPane({ first, important, foot }: EventsPaneProps) {
       {shown === 'important' && important !== undefined ? (
         important
       ) : (
-        <>
-          {events.length === 0 ? (
-            <p className={css.wait}>{t(isKnown ? 'events.none' : 'verdict.connecting')}</p>
-          ) : null}
-          <ol
-            ref={list}
-            className={css.list}
-            // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-            tabIndex={0}
-            aria-label={t('events.title')}
-            onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > 0)}
-          >
-            {events.slice(0, inSight).map((event) => (
-              <Line key={event.id} event={event} pathChars={pathChars} />
-            ))}
-            {events.length > inSight ? (
-              <li aria-hidden="true" style={{ height: (events.length - inSight) * LINE_PX }} />
-            ) : null}
-          </ol>
-        </>
+        <EventList events={events} none={t('events.none')} />
       )}
       {foot}
     </Pane>
+  );
+}
+
+/** Lists events; shows the text `none` if there are none. */
+export function EventList({
+  events,
+  none,
+}: {
+  readonly events: readonly EventView[];
+  readonly none: string;
+}) {
+  const t = useTranslate();
+  // Defer this value like the events. Otherwise the empty-list message would flash before the events render.
+  const isKnown = useDeferredValue(useStore(live, (now) => now.ensemble !== null));
+  const [isScrolled, setScrolled] = useState(false);
+  // Until the user scrolls down, render only the lines that fit. Each line has a link and an icon, which are costly.
+  const [list, { width, height }] = useSize<HTMLOListElement>({ width: 0, height: 0 });
+  const pathChars = Math.max(PATH_CHARS_MIN, Math.floor((width - BESIDE_PATH_PX) / CHAR_PX));
+  const inSight = isScrolled ? events.length : Math.ceil(height / LINE_PX) + 1;
+  return (
+    <>
+      {events.length === 0 ? <p className={css.wait}>{isKnown ? none : t('verdict.connecting')}</p> : null}
+      <ol
+        ref={list}
+        className={css.list}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
+        tabIndex={0}
+        aria-label={t('events.title')}
+        onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop > 0)}
+      >
+        {events.slice(0, inSight).map((event) => (
+          <Line key={event.id} event={event} pathChars={pathChars} />
+        ))}
+        {events.length > inSight ? (
+          <li aria-hidden="true" style={{ height: (events.length - inSight) * LINE_PX }} />
+        ) : null}
+      </ol>
+    </>
   );
 }
 

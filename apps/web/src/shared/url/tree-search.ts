@@ -21,7 +21,7 @@ export const VIEWS = [
 export type View = (typeof VIEWS)[number];
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
 export type Sort = (typeof SORTS)[number];
-export const PANES = ['tree', 'node', 'member'] as const;
+const PANES = ['tree', 'node'] as const;
 export type Pane = (typeof PANES)[number];
 
 /** State of the Tree page. A missing key means the default. */

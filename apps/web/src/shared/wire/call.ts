@@ -1,5 +1,5 @@
 import {
-  FAULT_TEXTS,
+  CALL_FAULT_TEXTS,
   type Fault,
   type RouteBody,
   type RoutePath,
@@ -24,12 +24,12 @@ async function call<T>(address: string, init: Ask): Promise<T> {
       redirect: 'error',
     });
   } catch {
-    throw new ApiFault({ code: 'UNREACHABLE', ...FAULT_TEXTS.UNREACHABLE });
+    throw new ApiFault({ code: 'UNREACHABLE', ...CALL_FAULT_TEXTS.UNREACHABLE });
   }
   const body: unknown = await response.json().catch(() => null);
   if (response.ok) return body as T;
   if (isFault(body)) throw new ApiFault(body, response.status);
-  throw new ApiFault({ code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL });
+  throw new ApiFault({ code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL });
 }
 
 function isFault(body: unknown): body is Fault {

@@ -1,4 +1,4 @@
-import { FAULT_TEXTS, type Fault } from '@vivarium/contract';
+import { CALL_FAULT_TEXTS, type Fault } from '@vivarium/contract';
 
 /** A failed API call. `fault` explains the error and what the user can do about it. */
 export class ApiFault extends Error {
@@ -15,5 +15,5 @@ export class ApiFault extends Error {
 }
 
 export function faultOf(error: unknown): Fault {
-  return error instanceof ApiFault ? error.fault : { code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL };
+  return error instanceof ApiFault ? error.fault : { code: 'INTERNAL', ...CALL_FAULT_TEXTS.INTERNAL };
 }

@@ -4,7 +4,6 @@ import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
-import { shortPath, visibleName } from '../../../shared/path.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -16,6 +15,8 @@ import { AclTable } from '../node/acl-table.tsx';
 import { DataPart } from '../node/data-part.tsx';
 import { MaskedPart } from '../node/masked-part.tsx';
 import nodeCss from '../node/node.module.css';
+import headCss from '../node/node-head.module.css';
+import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
@@ -43,14 +44,9 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
   return (
     <Pane
       title={t('node')}
-      caption={then === undefined ? undefined : <Caption node={then} moment={moment} />}
+      head={<NodeHead path={path} caption={then && <Caption node={then} moment={moment} />} />}
       className={nodeCss.pane}
     >
-      <div className={nodeCss.title}>
-        <span className={`mono ${nodeCss.path}`} title={path} data-testid="node-path">
-          {shortPath(path.split('/').map(visibleName).join('/'), 90)}
-        </span>
-      </div>
       {fault === null ? null : fault.code === 'NONODE' ? (
         <div className={css.part}>
           <p>{t('node.absent', { time })}</p>
@@ -65,7 +61,7 @@ export function PastNodePane({ moment, later, onRestore }: PastNodePaneProps) {
       )}
       {then === undefined ? null : (
         <>
-          <div className={nodeCss.tabs}>
+          <div className={headCss.tabs}>
             <Choice
               label={t('node.parts')}
               value={part}

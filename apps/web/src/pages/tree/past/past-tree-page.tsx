@@ -5,16 +5,15 @@ import { PastMembers } from '../../../shared/past/past-members.tsx';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { TreeContext, useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
-import { Choice } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import { say } from '../../../shared/ui/toast.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { useNodeTexts } from '../en.ts';
-import css from '../tree-page.module.css';
+import { Workbench } from '../workbench/workbench.tsx';
 import { useLater } from './compare-menu.tsx';
+import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
 import { PastTreePane } from './past-tree-pane.tsx';
 import type { Restoring } from './restore-acts.tsx';
@@ -24,7 +23,6 @@ import { SincePane } from './since-pane.tsx';
 /** The tree at a moment in the past, compared with the present. Nothing can be written except by restoring. */
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
   const { path, search, go } = usePlace();
   const later = useLater();
   const tree = usePastTree(moment.zxid, later?.zxid ?? null);
@@ -43,31 +41,24 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   };
   return (
     <TreeContext value={tree}>
-      <div className={css.switch}>
-        <Choice
-          label={nt('pane.switch')}
-          value={pane}
-          onChoose={(next) => void go({ pane: next }, true)}
-          options={(['tree', 'node'] as const).map((value) => ({ value, text: nt(`pane.${value}`) }))}
-        />
-      </div>
-      <div className={css.panes} data-pane={pane} data-past>
-        <div className={css.tree}>
+      <Workbench
+        pane={pane}
+        tree={
           <PastTreePane
             moment={moment}
             later={later}
             onCopy={(text) => void copy(text)}
             onRestore={setRestoring}
           />
-        </div>
-        <div className={css.node}>
-          <PastNodePane moment={moment} later={later} onRestore={setRestoring} />
-        </div>
-        <div className={css.member}>
-          <SincePane moment={moment} later={later} />
-          <PastMembers moment={moment} />
-        </div>
-      </div>
+        }
+        node={<PastNodePane moment={moment} later={later} onRestore={setRestoring} />}
+        below={
+          <div className={css.below}>
+            <SincePane moment={moment} later={later} />
+            <PastMembers moment={moment} />
+          </div>
+        }
+      />
       <Part fallback={null} takesKeys>
         {restoring === null ? null : (
           <RestoreDialog

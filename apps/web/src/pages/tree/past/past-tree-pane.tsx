@@ -39,6 +39,9 @@ export function PastTreePane({ moment, later, onCopy, onRestore }: PastTreePaneP
   const rows = useMemo(() => (isShort ? all.filter(isDifferent) : all), [all, isShort]);
   const act = (next: TreeAct): void => {
     if (next.act === 'go') return void go({ path: next.path }, true);
+    // On phones the first tap selects a znode for the restore buttons below the list, and the second opens it.
+    if (next.act === 'pick')
+      return void go({ path: next.path, ...(isPhone && next.path === path && { pane: 'node' }) }, true);
     if (next.act === 'open') return void tree.open(next.path);
     if (next.act === 'more') return void tree.more(next.path);
     if (next.act === 'close') tree.close(next.path);

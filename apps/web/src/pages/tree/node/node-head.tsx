@@ -1,0 +1,90 @@
+import type { NodeView } from '@vivarium/contract';
+import type { ReactNode } from 'react';
+import { formatAge } from '../../../shared/i18n/format.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { decodedName, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { useStore } from '../../../shared/store.ts';
+import { useNowMs } from '../../../shared/stores/clock.ts';
+import { live } from '../../../shared/stores/live.ts';
+import { useNodeTexts } from '../en.ts';
+import { ownerKind } from '../owner-kind.ts';
+import css from './node-head.module.css';
+
+export interface NodeHeadProps {
+  readonly path: string;
+  readonly caption: ReactNode;
+  /** Buttons that act on the znode. */
+  readonly children?: ReactNode;
+}
+
+/** Header of the node pane: the znode's name, and its decoded form if it is URL-encoded. */
+export function NodeHead({ path, caption, children }: NodeHeadProps) {
+  const decoded = decodedName(nameOf(path));
+  const name = visibleName(nameOf(path));
+  return (
+    <header className={css.head}>
+      <div className={css.title}>
+        <h2 className="mono" title={name}>
+          {name}
+        </h2>
+        <span className="caption">{caption}</span>
+        {decoded === null ? null : <span className={`mono ${css.decoded}`}>{visible(decoded)}</span>}
+      </div>
+      <div className={css.acts}>{children}</div>
+    </header>
+  );
+}
+
+/** The kind of a znode, as far as the server reveals it, and the number of its children. */
+export function NodeCaption({ node: { stat, kindKnown } }: { readonly node: NodeView }) {
+  const t = useTranslate();
+  const nt = useNodeTexts();
+  const kind = ownerKind(stat.ephemeralOwner);
+  if (kind === 'session') return nt('tree.ephemeral');
+  const words = [
+    ...(kind === 'container' ? [nt('stat.container')] : []),
+    ...(kindKnown === true && BigInt(stat.ephemeralOwner) === 0n ? [nt('node.persistent')] : []),
+    ...(stat.numChildren > 0 ? [t('tree.children', { n: stat.numChildren })] : []),
+  ];
+  return words.join(t('between.clauses'));
+}
+
+/** The version of a znode, its age, and where it was read. */
+export function NodeFacts({ node }: { readonly node: NodeView }) {
+  const t = useTranslate();
+  const nt = useNodeTexts();
+  const nowMs = useNowMs() + useStore(live, (now) => now.skewMs);
+  const { version, mtimeMs } = node.stat;
+  return (
+    <span className={css.facts}>
+      <span className="mono" data-testid="node-version">
+        {nt('node.version', { version })}
+      </span>
+      {/* Znodes that ZooKeeper created itself have an mtime of 0, so show no age. */}
+      {mtimeMs === 0 ? null : <span>{nt('node.changed', { age: formatAge(nowMs - mtimeMs, t) })}</span>}
+      <ReadFrom node={node} />
+    </span>
+  );
+}
+
+function ReadFrom({ node: { readFrom, server } }: { readonly node: NodeView }) {
+  const nt = useNodeTexts();
+  const name = useStore(live, ({ ensemble }) => {
+    const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
+    // A host name can stand for several members, so the address that it resolved to comes first.
+    return (at(server?.resolved) ?? at(server?.address))?.name;
+  });
+  if (readFrom === 'replica')
+    return (
+      <span data-testid="read-from" title={nt('read.copyHint')}>
+        {nt('read.copy')}
+      </span>
+    );
+  if (server === undefined) return null;
+  const addresses = [...new Set([server.address, server.resolved])].join(' = ');
+  return (
+    <span data-testid="read-from" title={nt('read.memberHint', { address: addresses })}>
+      {nt('read.member', { name: name ?? server.resolved })}
+    </span>
+  );
+}

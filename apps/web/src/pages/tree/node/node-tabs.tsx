@@ -1,0 +1,62 @@
+import type { NodeView } from '@vivarium/contract';
+import type { ComponentType } from 'react';
+import { Choice } from '../../../shared/ui/button.tsx';
+import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useNodeTexts } from '../en.ts';
+import { AclPart } from './acl-part.tsx';
+import { DataPart } from './data-part.tsx';
+import { HistoryPart } from './history-part.tsx';
+import { MaskedPart } from './masked-part.tsx';
+import css from './node-head.module.css';
+import { NodeFacts } from './node-head.tsx';
+import { QuotaPart } from './quota-part.tsx';
+import { StatTable } from './stat-table.tsx';
+import { WatchesPart } from './watches-part.tsx';
+
+export interface NodeTabProps {
+  readonly node: NodeView;
+  /** False if writes are blocked, or the znode is gone. */
+  readonly canWrite: boolean;
+  /** Whether the znode was deleted; `node` is then its last known state. */
+  readonly isGone: boolean;
+}
+
+/** The content of each tab. It is mounted anew for each znode. */
+const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
+  data: (props) => (props.node.isMasked === true ? <MaskedPart {...props} /> : <DataPart {...props} />),
+  stat: ({ node }) => <StatTable stat={node.stat} />,
+  acl: AclPart,
+  watches: WatchesPart,
+  quota: ({ node, isGone }) => <QuotaPart node={node} canWrite={!isGone} />,
+  history: HistoryTab,
+};
+
+/** The tabs of a znode, and the content of the chosen one. */
+export function NodeTabs(props: NodeTabProps) {
+  const nt = useNodeTexts();
+  const { search, go } = usePlace();
+  const tab = search.tab ?? 'data';
+  const Content = CONTENT[tab];
+  return (
+    <>
+      <div className={css.tabs}>
+        <Choice
+          label={nt('node.tabs')}
+          value={tab}
+          onChoose={(next) => void go({ tab: next }, true)}
+          options={TABS.map((value) => ({ value, text: nt(`tab.${value}`) }))}
+        />
+        <NodeFacts node={props.node} />
+      </div>
+      <Content key={props.node.path} {...props} />
+    </>
+  );
+}
+
+function HistoryTab({ node, canWrite }: NodeTabProps) {
+  const { go } = usePlace();
+  return (
+    <HistoryPart node={node} canWrite={canWrite} onRestore={() => void go({ tab: 'data', as: 'text' })} />
+  );
+}

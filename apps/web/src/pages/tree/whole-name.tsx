@@ -1,0 +1,60 @@
+import { type RefObject, useEffect, useState } from 'react';
+import type { Row } from '../../shared/stores/known.ts';
+import css from './tree-pane.module.css';
+import { rowId } from './tree-row.tsx';
+
+export interface WholeNameProps {
+  readonly list: RefObject<HTMLElement | null>;
+  readonly cursor: string;
+  /** The rows and the scroll position; a change of either moves the names. */
+  readonly rows: readonly Row[];
+  readonly scrollPx: number;
+}
+
+interface Shown {
+  readonly text: string;
+  readonly left: number;
+  readonly top: number;
+}
+
+/** Lays the whole name over a row whose name is cut: the row under the mouse, or the keyboard's. Esc hides it. */
+export function WholeName({ list, cursor, rows, scrollPx }: WholeNameProps) {
+  const [row, setRow] = useState<Element | 'cursor' | null>(null);
+  const [shown, setShown] = useState<Shown | null>(null);
+  useEffect(() => {
+    const element = list.current;
+    if (element === null) return;
+    const stop = new AbortController();
+    const on = <K extends keyof HTMLElementEventMap>(type: K, run: (event: HTMLElementEventMap[K]) => void) =>
+      element.addEventListener(type, run, stop);
+    on('mousemove', ({ target }) => setRow((target as Element).closest('[role=treeitem]')));
+    on('mouseleave', () => setRow(null));
+    on('focus', () => element.matches(':focus-visible') && setRow('cursor'));
+    on('keydown', ({ key }) => setRow(key === 'Escape' ? null : 'cursor'));
+    on('blur', () => setRow(null));
+    return () => stop.abort();
+  }, [list]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: rows and scrolling move the element.
+  useEffect(() => {
+    const element = row === 'cursor' ? document.getElementById(rowId(cursor)) : row;
+    setShown(cutName(element, list.current));
+  }, [list, row, cursor, rows, scrollPx]);
+  if (shown === null) return null;
+  const { text, left, top } = shown;
+  return (
+    // Screen readers get the whole name from the row.
+    <div className={`mono ${css.whole}`} style={{ left, top }} aria-hidden="true" data-testid="whole-name">
+      {text}
+    </div>
+  );
+}
+
+function cutName(row: Element | null, list: Element | null): Shown | null {
+  const name = row?.querySelector('[data-name]');
+  if (!name || list === null || name.scrollWidth <= name.clientWidth) return null;
+  const { left, top } = name.getBoundingClientRect();
+  const view = list.getBoundingClientRect();
+  if (top < view.top - 1 || top >= view.bottom) return null;
+  const text = [...name.childNodes].map(({ textContent }) => textContent).join('\n');
+  return { text, left: Math.min(left, view.right - 40), top };
+}

@@ -1,0 +1,140 @@
+import { Copy, ListTree, Pencil } from 'lucide-react';
+import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { nodeExists } from '../../../shared/api/tree.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { useSize } from '../../../shared/ui/use-size.ts';
+import { usePastMoment } from '../../../shared/url/past-moment.ts';
+import type { Pane } from '../../../shared/url/tree-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useNodeTexts } from '../en.ts';
+import { pastedPath, resolvePath } from './pasted-path.ts';
+import css from './path-bar.module.css';
+
+const ICON = { size: 14, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Shows the whole path of the selected znode, and turns into a text field for another one. */
+export function PathBar({ pane }: { readonly pane: Pane }) {
+  const t = useTranslate();
+  const nt = useNodeTexts();
+  const { path, go } = usePlace();
+  const at = usePastMoment()?.zxid ?? null;
+  const isPhone = useIsPhone();
+  const [isEditing, setEditing] = useState(false);
+  const asked = useRef(0);
+  // An answer that arrives after the user went elsewhere is dropped.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each path.
+  useEffect(() => () => void asked.current++, [path]);
+  const open = async (text: string): Promise<void> => {
+    const pasted = pastedPath(text);
+    if (pasted === null) return;
+    const turn = ++asked.current;
+    const next = await resolvePath(pasted, (each) => nodeExists(each, at));
+    if (turn === asked.current) await go({ path: next, ...(isPhone && { pane: 'node' }) });
+  };
+  const isAlone = isPhone && pane === 'node';
+  return (
+    <div className={css.bar} data-pane-stop data-hides-tabs={isAlone}>
+      {isAlone ? (
+        <Button look="quiet" aria-label={nt('path.list')} onClick={() => void go({ pane: 'tree' }, true)}>
+          <ListTree {...ICON} size={18} />
+        </Button>
+      ) : null}
+      {isEditing ? (
+        <PathInput path={path} onOpen={(text) => void open(text)} onClose={() => setEditing(false)} />
+      ) : (
+        <Crumbs path={path} onGo={(next) => void go({ path: next })} onEdit={() => setEditing(true)} />
+      )}
+      <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
+        <Pencil {...ICON} />
+        <span className="unseen-on-phone">{nt('path.go')}</span>
+      </Button>
+      <Button
+        look="quiet"
+        onClick={async () => say(t((await copyText(path)) ? 'path.copied' : 'path.copyFailed'))}
+      >
+        <Copy {...ICON} />
+        <span className="unseen-on-phone">{nt('more.copyPath')}</span>
+      </Button>
+    </div>
+  );
+}
+
+interface CrumbsProps {
+  readonly path: string;
+  readonly onGo: (path: string) => void;
+  readonly onEdit: () => void;
+}
+
+/** One button for each ancestor. A path that is wider than the bar scrolls, and starts at its end. */
+function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
+  const [box, { width }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
+  const [isScrolled, setScrolled] = useState(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each path and width.
+  useLayoutEffect(() => {
+    box.current?.scrollTo({ left: box.current.scrollWidth });
+  }, [box, path, width]);
+  return (
+    // biome-ignore lint/a11y: a click on the free space does the same as the button beside it.
+    <div
+      ref={box}
+      className={`mono ${css.crumbs}`}
+      data-testid="node-path"
+      data-scrolled={isScrolled}
+      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollLeft > 0)}
+      onClick={({ target, currentTarget }) => target === currentTarget && onEdit()}
+    >
+      {lineageOf(path).map((step, depth) => (
+        <Fragment key={step}>
+          {depth > 1 ? <span aria-hidden="true">/</span> : null}
+          <button type="button" title={visible(step)} onClick={() => (step === path ? onEdit() : onGo(step))}>
+            {visibleName(nameOf(step))}
+          </button>
+        </Fragment>
+      ))}
+    </div>
+  );
+}
+
+interface PathInputProps {
+  readonly path: string;
+  readonly onOpen: (text: string) => void;
+  readonly onClose: () => void;
+}
+
+function PathInput({ path, onOpen, onClose }: PathInputProps) {
+  const nt = useNodeTexts();
+  const input = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => {
+    input.current?.focus();
+    input.current?.select();
+  }, []);
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    // Ignore the Enter that ends an IME composition.
+    if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    event.preventDefault();
+    if (event.key === 'Enter') onOpen(event.currentTarget.value);
+    document.getElementById('tree')?.focus();
+    onClose();
+  };
+  return (
+    <input
+      ref={input}
+      className={`mono ${css.input}`}
+      aria-label={nt('path.label')}
+      placeholder={nt('path.label')}
+      defaultValue={path}
+      spellCheck={false}
+      autoCapitalize="off"
+      autoComplete="off"
+      enterKeyHint="go"
+      onKeyDown={onKeyDown}
+      // Stay open while the user copies a path in another window.
+      onBlur={() => document.hasFocus() && onClose()}
+    />
+  );
+}

@@ -1,0 +1,95 @@
+import { TriangleAlert } from 'lucide-react';
+import { type ReactNode, useEffect } from 'react';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { verdictSentence } from '../../../shared/member/verdict.tsx';
+import { useStore } from '../../../shared/store.ts';
+import { live } from '../../../shared/stores/live.ts';
+import banner from '../../../shared/ui/banner.module.css';
+import { BesideTabs } from '../../../shared/ui/beside-tabs.tsx';
+import { usePastMoment } from '../../../shared/url/past-moment.ts';
+import type { Pane } from '../../../shared/url/tree-search.ts';
+import { Divider, liveShare, pastShare } from './divider.tsx';
+import { PathBar } from './path-bar.tsx';
+import css from './workbench.module.css';
+
+export interface WorkbenchProps {
+  /** The pane that phones show. */
+  readonly pane: Pane;
+  readonly tree: ReactNode;
+  readonly node: ReactNode;
+  readonly below: ReactNode;
+}
+
+/** Layout of the Tree page, live or past: the path bar, two panes with a divider, and a strip below them. */
+export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
+  const isPast = usePastMoment() !== null;
+  const kept = isPast ? pastShare : liveShare;
+  const share = useStore(kept, (now) => now);
+  usePaneKey();
+  return (
+    <>
+      <BesideTabs>
+        <PathBar pane={pane} />
+      </BesideTabs>
+      {isPast ? null : <Heading />}
+      <div className={css.panes} data-pane={pane} style={{ '--node': `${share}vw` } as object}>
+        <div className={css.tree} data-pane-stop>
+          {tree}
+        </div>
+        <Divider kept={kept} />
+        <div className={css.node} data-pane-stop>
+          {node}
+        </div>
+        <div className={css.below} data-pane-stop>
+          {below}
+        </div>
+      </div>
+    </>
+  );
+}
+
+/** The page has no visible heading, unless the ensemble cannot serve the tree as usual. */
+function Heading() {
+  const t = useTranslate();
+  const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
+  // An election is over in a moment, and a banner would move the rows twice. The top bar names it.
+  if (verdict === undefined || !['noQuorum', 'unreachable', 'split'].includes(verdict.kind))
+    return <h1 className="unseen">{t('nav.tree')}</h1>;
+  return (
+    <div className={`${banner.banner} ${banner.line}`}>
+      <TriangleAlert size={16} strokeWidth={1.75} aria-hidden="true" />
+      <h1 className={css.verdict} data-testid="verdict" data-kind={verdict.kind}>
+        {verdictSentence(verdict, t)}
+      </h1>
+    </div>
+  );
+}
+
+/** What receives the focus in a pane, in order of preference. */
+const FOCUSED = ['#tree, #editor, [data-pane-focus]', '[aria-pressed=true]', 'button:enabled, a'];
+
+/** Moves the focus to the next pane on F6, and to the previous one on Shift F6. */
+function usePaneKey(): void {
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== 'F6' || event.isComposing || document.querySelector('dialog[open]') !== null) return;
+      event.preventDefault();
+      const stops = [...document.querySelectorAll('[data-pane-stop]')];
+      // From elsewhere, start as if in the path bar, so that the tree is next.
+      const from = Math.max(
+        0,
+        stops.findIndex((stop) => stop.contains(document.activeElement)),
+      );
+      for (let step = 1; step <= stops.length; step += 1) {
+        const stop = stops.at((from + (event.shiftKey ? -step : step)) % stops.length);
+        for (const selector of FOCUSED) {
+          const target = stop?.querySelector<HTMLElement>(selector);
+          target?.focus();
+          if (target === document.activeElement) return;
+        }
+      }
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+}

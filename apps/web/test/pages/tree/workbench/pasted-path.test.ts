@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { pastedPath, resolvePath } from '../../../../src/pages/tree/workbench/pasted-path.ts';
+
+async function opened(text: string, ...existing: string[]): Promise<string | null> {
+  const pasted = pastedPath(text);
+  return pasted && resolvePath(pasted, async (path) => path === '/' || existing.includes(path));
+}
+
+describe('a pasted path', () => {
+  it.each([
+    '/app/db',
+    '  /app/db \r\n',
+    '\t/app/db',
+    'app/db',
+    '/app/db/',
+    '//app///db//',
+    '"/app/db"',
+    "' /app/db/ '",
+    '`app/db`',
+    '“/app/db”',
+    '「／app／db」',
+    '"/app/db",',
+    '\ufeff/app\u200b/db\u00a0',
+    '\u202a/app/db\u202c',
+    '/ app / db',
+    'app / db',
+    'get /app/db',
+    'get -s -w "/app/db"',
+    'set /app/db /other/value',
+    '[zk: localhost:2181(CONNECTED) 0] ls /app/db',
+    '[zk: 10.0.0.1:2181/chroot(CONNECTED) 3] get /app/db',
+    'zkCli.sh -server zk1:2181 get /app/db',
+    'bin/zkCli.sh -server zk1:2181/app get /db',
+    '/opt/zk/bin/zkCli.sh -server zk1:2181 get /app/db',
+    'zk1:2181,zk2:2181/app/db',
+    'zk1:2181, zk2:2181/app/db',
+    'zk1,zk2/app/db',
+    '[::1]:2181/app/db',
+    'zk://zk1/app/db',
+    'zookeeper.connect=zk1:2181/app/db',
+    'zookeeper.connect = "zk1:2181/app/db"',
+    'KeeperErrorCode = NoNode for /app/db.',
+    'Error Path:/app/db Error:KeeperErrorCode = NoNode',
+    'https://zk.example/c/shop/tree?tab=acl&path=%2Fapp%2Fdb',
+  ])('%j opens /app/db, whether or not that exists', async (text) => {
+    expect(await opened(text, '/app', '/app/db')).toBe('/app/db');
+    expect(await opened(text)).toBe('/app/db');
+  });
+
+  it.each([
+    '/app/db ',
+    '/app/ db',
+    '/"app"',
+    '/get /app',
+    '/app\u200b',
+    '/zk1:2181/app',
+    '/a b/c.',
+    '/(app)',
+  ])('reaches the znode %j although a tidier name exists too', async (path) => {
+    const tidier = ['/app', '/app/db', '/a b/c'];
+    expect(await opened(path, path, ...tidier)).toBe(path);
+    expect(await opened(path.slice(1), path, ...tidier)).toBe(path);
+  });
+
+  it('keeps blanks inside a name, and reads the escapes that the page shows', async () => {
+    expect(await opened(' my app/a b ')).toBe('/my app/a b');
+    expect(await opened('get "/my app/a b"')).toBe('/my app/a b');
+    expect(await opened('/db\\u{20}', '/db', '/db ')).toBe('/db ');
+  });
+
+  it('opens the root, and nothing for a blank text', async () => {
+    for (const text of ['/', ' // ', 'ls /', 'ls / true', 'zk1:2181/']) expect(await opened(text)).toBe('/');
+    expect(await opened(' \u200b ')).toBeNull();
+  });
+
+  it('needs no request if it is clean', async () => {
+    const pasted = pastedPath('app/db/');
+    expect(pasted && (await resolvePath(pasted, () => Promise.reject(new Error('asked'))))).toBe('/app/db');
+  });
+});
