@@ -21,7 +21,14 @@ function disconnected() {
   const tell = (member: number, body: EventBody & { means?: 'observer-tap' }): void =>
     observer.accept({ seq: 0, atMs: performance.now(), wallMs: 0, member, ...body });
   const poll = (member: number, mode: Mode, zxid: number, answerMs = 0): void => {
-    const status = { version: '3.9.6', mode, zxid, answerMs, latencyMs: { min: 0, avg: 0, max: 0 }, ...FIGURES };
+    const status = {
+      version: '3.9.6',
+      mode,
+      zxid,
+      answerMs,
+      latencyMs: { min: 0, avg: 0, max: 0 },
+      ...FIGURES,
+    };
     tell(member, { type: 'statusPolled', status });
   };
   poll(1, 'follower', SEEN);

@@ -19,6 +19,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const wordOf = (member: MemberView, kind: ReturnType<typeof glyphOf>): string => {
     if (isSilent(member)) return ct('members.silent');
     if (kind !== 'follower' && kind !== 'observer') return t(`glyph.${kind}`);
+    if (member.isShared) return t('member.shared');
     const { lagTxns } = member;
     return lagTxns === null ? t(`glyph.${kind}`) : lagText(lagTxns, t, language);
   };
