@@ -127,6 +127,23 @@ test('the Kafka page explains missing data, and reads them from a given path', a
   await expect(page.getByRole('row', { name: /^leaving/ })).toContainText(/being deleted.*unknown/);
   await page.getByRole('link', { name: 't', exact: true }).click();
   await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('broker 8 out of sync');
+
+  // There are more topics than one page of children holds.
+  const names = Array.from({ length: 600 }, (_, at) => `u-${1_000 + at}`);
+  const moving = '{"version":2,"partitions":{"0":[9,7]},"adding_replicas":{"0":[9]}}';
+  await Promise.all(names.map((name) => other.create(`/old/brokers/topics/${name}`, moving)));
+  await other.create('/old/controller', '{"version":2,"brokerid":3000,"kraftControllerEpoch":5}');
+  await other.create('/old/controller_epoch', '4');
+  await vivarium.open(page, '/c/local/kafka?root=/old&topic=t&page=6');
+  await expect(page.getByText('Node 3000 is the KRaft controller')).toBeVisible();
+  await expect(page.getByText('raise controller_epoch (4) above the KRaft epoch (5)')).toBeVisible();
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await expect(page.getByText('601–602 of 602')).toBeVisible();
+  await page.getByLabel('Filter topics').fill('U-155');
+  await expect(page.getByText('1–10 of 10')).toBeVisible();
+  await expect(page).toHaveURL(/q=U-155/);
+  await expect(page.getByRole('row', { name: /^u-1559/ })).toContainText('1 partition being reassigned');
+  await expect(page.getByRole('region', { name: 'Partitions of t' })).toContainText('broker 8 out of sync');
 });
 
 test('the demo is hidden if there is none', async ({ page, vivarium }) => {

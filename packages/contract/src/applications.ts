@@ -25,6 +25,10 @@ const declaredFacts = Type.Object(
     kind: Type.String(),
     /** Whether some znodes were not read, so that the counts may be too low. */
     isPartial: Type.Optional(Type.Boolean()),
+    /** Whether Kafka's `controller` is a KRaft controller. `brokers` then counts only those in ZooKeeper mode. */
+    isKraft: Type.Optional(Type.Boolean()),
+    /** Whether a rollback from KRaft has left Kafka's znode `migration` behind. */
+    isMigrationLeft: Type.Optional(Type.Boolean()),
     /** For Pulsar, also null if BookKeeper keeps its znodes elsewhere. */
     bookies: count,
     brokers: count,

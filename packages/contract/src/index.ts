@@ -244,6 +244,7 @@ export {
   type WriteGuard,
   writeGuard,
 } from './guard.ts';
+export { type KraftMigration, kraftMigrationOf } from './kraft.ts';
 export { hostOf } from './host-of.ts';
 export {
   type ApproveBody,

@@ -23,7 +23,7 @@ export interface TreeSample {
   /** Whether a read was refused because the read budget was used up. */
   readonly isSpent?: boolean;
   node(path: string): Promise<SampledNode | Unread>;
-  /** Returns the names of the children, sorted; `unknown` if there are more than `max`, by default 1,000. */
+  /** Returns the names of the children, sorted; may be `unknown` if there are more than `max`, by default 1,000. */
   names(path: string, max?: number): Promise<readonly string[] | Unread>;
 }
 
@@ -34,6 +34,8 @@ export class LimitedSample implements TreeSample {
   readonly #tree: TreeReader;
   readonly #nodes = new Map<string, Promise<SampledNode | Unread>>();
   readonly #names = new Map<string, Promise<readonly string[] | Unread>>();
+  /** Number of children of the znodes that had too many for a caller. A caller with a higher limit reads again. */
+  readonly #tooMany = new Map<string, number>();
   #left: number;
 
   constructor(tree: TreeReader, readsMax: number) {
@@ -58,10 +60,17 @@ export class LimitedSample implements TreeSample {
   }
 
   names(path: string, max = NAMES_MAX): Promise<readonly string[] | Unread> {
-    return this.#once(this.#names, `${max}${path}`, async () => {
+    if (max >= (this.#tooMany.get(path) ?? Number.POSITIVE_INFINITY)) {
+      this.#tooMany.delete(path);
+      this.#names.delete(path);
+    }
+    return this.#once(this.#names, path, async () => {
       const stat = await this.#tree.stat(path);
       if (typeof stat === 'string') return UNREAD[stat];
-      if (stat.numChildren > max) return 'unknown';
+      if (stat.numChildren > max) {
+        this.#tooMany.set(path, stat.numChildren);
+        return 'unknown';
+      }
       const read = stat.numChildren === 0 ? { children: [] } : await this.#tree.children(path);
       return typeof read === 'string' ? UNREAD[read] : read.children.sort();
     });

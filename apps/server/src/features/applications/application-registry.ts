@@ -25,6 +25,8 @@ const READS_MAX = 600;
 const DEPTH_MAX = 3;
 /** Maximum number of children of each znode that are searched. */
 const WIDTH_MAX = 100;
+/** Maximum number of children of an application's root. Dubbo and service discovery have one for each service. */
+const ROOT_NAMES_MAX = 10_000;
 const IN_FLIGHT = 8;
 const CLIENTS_MAX = 200;
 /** Maximum number of sessions whose role (such as Kafka broker) is remembered, including sessions that have ended. */
@@ -217,7 +219,7 @@ async function examine(
   tree: TreeSample,
   aliasOf: (session: bigint) => string,
 ): Promise<{ readonly found: Found; readonly next: readonly string[] }> {
-  const names = await tree.names(root);
+  const names = await tree.names(root, ROOT_NAMES_MAX);
   if (typeof names === 'string')
     return { found: { applications: [], owned: [], isPartial: names === 'unknown' }, next: [] };
   const all = new Set(names);

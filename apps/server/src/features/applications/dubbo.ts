@@ -2,13 +2,12 @@ import { joinPath } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
-import { servicesAt } from './service-discovery.ts';
+import { servicesAt, triedOf } from './service-discovery.ts';
 
 type Role = 'provider' | 'consumer';
 
 /** Maximum number of service interfaces whose providers and consumers are read. */
 const INTERFACES_MAX = 50;
-const TRIED_MAX = 3;
 const READS_IN_FLIGHT = 8;
 
 /** Children of Dubbo's root znode that are not service interfaces. */
@@ -41,18 +40,18 @@ export const dubbo: Recogniser<'dubbo', Role> = {
       facts: {
         kind: 'dubbo',
         services: interfaces.length,
-        providers: providers.length,
-        consumers: consumers.length,
-        isPartial: interfaces.length > read.length,
+        providers: providers.found.length,
+        consumers: consumers.found.length,
+        isPartial: interfaces.length > read.length || providers.isPartial || consumers.isPartial,
       },
-      clients: await ownersOf(tree, [...providers, ...consumers]),
+      clients: await ownersOf(tree, [...providers.found, ...consumers.found]),
     };
   },
 };
 
 /**
  * Filters out the `names` that turn out not to be service interfaces, such as Dubbo 3 applications. Returns an empty
- * list if none of the first `TRIED_MAX` names is an interface.
+ * list if none of the first few names is an interface.
  */
 async function interfacesIn(tree: TreeSample, root: string, names: readonly string[]): Promise<string[]> {
   const isInterface = async (name: string): Promise<boolean> => {
@@ -60,7 +59,7 @@ async function interfacesIn(tree: TreeSample, root: string, names: readonly stri
     // A child named `consumers` is not enough to identify Dubbo, because Kafka has one too.
     return typeof parts !== 'string' && parts.includes('configurators') && parts.includes('providers');
   };
-  const tried = await Promise.all(names.slice(0, TRIED_MAX).map(isInterface));
+  const tried = await Promise.all(triedOf(root, names).map(isInterface));
   if (!tried.includes(true)) return [];
   const read = await inParallel(names.slice(0, INTERFACES_MAX), READS_IN_FLIGHT, isInterface);
   return names.filter((_, at) => read[at] !== false);
@@ -75,11 +74,13 @@ async function clientsIn(
   root: string,
   interfaces: readonly string[],
   role: Role,
-): Promise<Omit<NamedClient<Role>, 'session'>[]> {
+): Promise<{ readonly found: Omit<NamedClient<Role>, 'session'>[]; readonly isPartial: boolean }> {
+  let isPartial = false;
   const clients = new Map<string, Omit<NamedClient<Role>, 'session'>>();
   await inParallel(interfaces, READS_IN_FLIGHT, async (name) => {
     const path = joinPath(joinPath(root, name), `${role}s`);
     const urls = await tree.names(path);
+    isPartial ||= urls === 'unknown';
     for (const encoded of typeof urls === 'string' ? [] : urls) {
       const url = urlIn(encoded);
       if (url === null) continue;
@@ -90,7 +91,7 @@ async function clientsIn(
         clients.set(key, { path: joinPath(path, encoded), role, name: application || url.host });
     }
   });
-  return [...clients.values()];
+  return { found: [...clients.values()], isPartial };
 }
 
 function urlIn(encoded: string): URL | null {

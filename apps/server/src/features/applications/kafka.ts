@@ -1,4 +1,6 @@
+import { kraftMigrationOf } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
+import type { TreeSample } from '../../tree/tree-sample.ts';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
 /**
@@ -31,16 +33,33 @@ export const kafka: Recogniser<'kafka', 'broker'> = {
     const parts = await tree.names(brokersPath);
     if (typeof parts === 'string' || !parts.includes('ids')) return null;
     const idsPath = joinPath(brokersPath, 'ids');
-    const [brokers, controller, topics, clients] = await Promise.all([
+    const [brokers, controller, topics, clients, controllerText, migrationText] = await Promise.all([
       countBelow(tree, idsPath),
       holderAt(tree, joinPath(root, 'controller'), (data) => jsonField(data, 'brokerid')),
       countBelow(tree, joinPath(brokersPath, 'topics')),
       clientsBelow(tree, idsPath, 'broker'),
+      textAt(tree, joinPath(root, 'controller')),
+      names.has('migration') ? textAt(tree, joinPath(root, 'migration')) : null,
     ]);
+    const stage = kraftMigrationOf(controllerText, migrationText)?.stage;
     return {
       certainty: names.has('controller_epoch') && parts.includes('topics') ? 'certain' : 'probable',
-      facts: { kind: 'kafka', brokers, controller, topics },
+      facts: {
+        kind: 'kafka',
+        brokers,
+        controller,
+        topics,
+        isKraft: stage === 'kraft',
+        isMigrationLeft: stage === 'leftover',
+      },
       clients,
     };
   },
 };
+
+/** Returns a znode's data as text: null if the znode is missing, empty if it cannot be read. */
+async function textAt(tree: TreeSample, path: string): Promise<string | null> {
+  const node = await tree.node(path);
+  if (node === 'absent') return null;
+  return node === 'unknown' ? '' : Buffer.from(node.data ?? []).toString('utf8');
+}

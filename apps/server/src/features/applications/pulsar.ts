@@ -1,4 +1,6 @@
+import type { RoleHolder } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
+import type { TreeSample } from '../../tree/tree-sample.ts';
 import { bookiesAt } from './bookkeeper.ts';
 import { clientsBelow, countBelow, holderAt, jsonField, type Recogniser } from './recogniser.ts';
 
@@ -26,7 +28,7 @@ export const pulsar: Recogniser<'pulsar', 'broker' | 'bookie'> = {
     const brokersPath = joinPath(root, 'loadbalance/brokers');
     const [brokers, leader, clients, bookies] = await Promise.all([
       countBelow(tree, brokersPath),
-      holderAt(tree, joinPath(root, 'loadbalance/leader'), leaderIn),
+      leaderAt(tree, root),
       clientsBelow(tree, brokersPath, 'broker'),
       // `ledgers` may be missing, because BookKeeper can use another ensemble or root path.
       names.has('ledgers') ? bookiesAt(tree, joinPath(root, 'ledgers')) : null,
@@ -38,6 +40,13 @@ export const pulsar: Recogniser<'pulsar', 'broker' | 'bookie'> = {
     };
   },
 };
+
+/** The extensible load manager elects at another path (ExtensibleLoadManagerImpl.java). */
+async function leaderAt(tree: TreeSample, root: string): Promise<RoleHolder> {
+  const leader = await holderAt(tree, joinPath(root, 'loadbalance/leader'), leaderIn);
+  if (leader.is !== 'vacant') return leader;
+  return holderAt(tree, joinPath(root, 'loadbalance/extension/leader'), leaderIn);
+}
 
 function leaderIn(data: Uint8Array): string | null {
   return jsonField(data, 'brokerId') ?? jsonField(data, 'serviceUrl')?.replace(/^https?:\/\//, '') ?? null;

@@ -1,4 +1,4 @@
-import { joinPath } from '@vivarium/jute';
+import { joinPath, nameOf } from '@vivarium/jute';
 import { inParallel } from '../../base/in-parallel.ts';
 import type { TreeSample } from '../../tree/tree-sample.ts';
 import { jsonField, type NamedClient, ownersOf, type Recogniser } from './recogniser.ts';
@@ -41,7 +41,7 @@ export async function servicesAt(
   root: string,
   names: readonly string[],
 ): Promise<Services | null> {
-  const tried = await Promise.all(names.slice(0, TRIED_MAX).map((name) => serviceAt(tree, root, name)));
+  const tried = await Promise.all(triedOf(root, names).map((name) => serviceAt(tree, root, name)));
   const first = tried.find((each) => each !== null);
   if (first === undefined || first === null) return null;
   const lists = await inParallel(names.slice(0, SERVICES_MAX), READS_IN_FLIGHT, async (service) => {
@@ -64,6 +64,14 @@ export async function servicesAt(
     isDubbo: first.isDubbo,
     clients,
   };
+}
+
+/**
+ * Returns the children that decide whether a znode is a registry. Retired services leave empty znodes behind, so more
+ * are tried at the default paths of Dubbo and Spring Cloud.
+ */
+export function triedOf(root: string, names: readonly string[]): readonly string[] {
+  return names.slice(0, ['dubbo', 'services'].includes(nameOf(root)) ? SERVICES_MAX : TRIED_MAX);
 }
 
 /** Checks whether the child `name` is a service, by reading its first instance. Returns null if it is not a service. */

@@ -47,7 +47,7 @@ export function kafkaIsrCheck({ applications, sample, isFree }: ApplicationReads
     everyMs: 60_000,
     needsPage: () => !isFree(),
     async run(nowMs) {
-      const roots = (await applications()).flatMap(({ root, facts }) => (facts.kind === 'kafka' ? root : []));
+      const roots = (await applications()).flatMap(({ root, facts }) => (isInZooKeeper(facts) ? root : []));
       const shrunk = await scan.run(
         roots,
         sample(),
@@ -126,6 +126,11 @@ class IsrScan {
     if (isShrunk) this.#shrunk.set(path, { ...each, sinceMs, seenMs: nowMs });
     return isShrunk;
   }
+}
+
+/** Whether the application is a Kafka with current znodes. After a migration to KRaft, nobody updates them. */
+function isInZooKeeper({ kind, isKraft, brokers }: RecognisedApplication['facts']): boolean {
+  return kind === 'kafka' && !(isKraft === true && brokers === 0);
 }
 
 function pathOf({ root, topic }: Topic): string {

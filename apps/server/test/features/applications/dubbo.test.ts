@@ -26,3 +26,16 @@ it('recognizes the applications that Dubbo 3 registers without interfaces', asyn
     },
   ]);
 });
+
+it('recognizes Dubbo with 2,000 interfaces, of which the first are retired', async () => {
+  const tree = new RecordedTree({ '/dubbo/a1': {}, '/dubbo/a2': {}, '/dubbo/a3': {} });
+  for (let at = 0; at < 2_000; at += 1)
+    tree
+      .add(`/dubbo/com.acme.S${at}/configurators`)
+      .add(`/dubbo/com.acme.S${at}/providers/${encodeURIComponent('dubbo://10.0.0.1:20880/S')}`, {
+        session: '1',
+      });
+  expect(await applicationsIn(tree.limited(600))).toMatchObject([
+    { root: '/dubbo', facts: { services: 2_000, providers: 1, isPartial: true } },
+  ]);
+});

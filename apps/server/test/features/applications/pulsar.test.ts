@@ -29,3 +29,10 @@ it('recognizes BookKeeper without Pulsar', async () => {
     },
   ]);
 });
+
+it('finds the leader that the extensible load manager of Pulsar elects', async () => {
+  const tree = RecordedTree.read('pulsar').move('/loadbalance/leader', '/loadbalance/extension/leader');
+  expect(await applicationsIn(tree)).toMatchObject([
+    { facts: { leader: { is: 'held', by: '127.0.0.1:6141' } } },
+  ]);
+});

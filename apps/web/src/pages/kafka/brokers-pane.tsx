@@ -25,11 +25,13 @@ export interface BrokersPaneProps {
 
 /** Shows the controller and its changes, and a card for each broker, including those that left. */
 export function BrokersPane({ registry, group, epochs, nowMs, kt }: BrokersPaneProps) {
-  const { brokers, controller } = registry;
-  const controllerId = controller?.broker.is === 'known' ? String(controller.broker.value) : null;
+  const { brokers, controller, migration } = registry;
+  // A broker that restarts in KRaft mode leaves ZooKeeper without going offline.
+  const isKraft = migration?.stage === 'kraft';
+  const controllerId = !isKraft && controller?.broker.is === 'known' ? String(controller.broker.value) : null;
   const cards = [
     ...brokers.map((broker) => ({ id: broker.id, broker, leftAtMs: 0 })),
-    ...(group === null ? [] : leftBrokers(group))
+    ...(group === null || isKraft ? [] : leftBrokers(group))
       .filter(({ id }) => brokers.every((broker) => broker.id !== id))
       .map(({ id, atMs }) => ({ id, broker: null, leftAtMs: atMs })),
   ].sort((a, b) => Number(a.id) - Number(b.id));
@@ -38,7 +40,8 @@ export function BrokersPane({ registry, group, epochs, nowMs, kt }: BrokersPaneP
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <div className={css.scroll} tabIndex={0}>
         <Controller registry={registry} epochs={epochs} kt={kt} />
-        {cards.length === 0 ? <p className={css.note}>{kt('broker.none')}</p> : null}
+        <Migration registry={registry} kt={kt} />
+        {cards.length === 0 && !isKraft ? <p className={css.note}>{kt('broker.none')}</p> : null}
         <ul className={css.cards}>
           {cards.map(({ id, broker, leftAtMs }) =>
             broker === null ? (
@@ -62,7 +65,7 @@ export function BrokersPane({ registry, group, epochs, nowMs, kt }: BrokersPaneP
 
 type ControllerProps = Pick<BrokersPaneProps, 'registry' | 'epochs' | 'kt'>;
 
-function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: ControllerProps) {
+function Controller({ registry: { controller, controllerEpoch, migration }, epochs, kt }: ControllerProps) {
   const isPast = usePastMoment() !== null;
   const language = useLanguage();
   return (
@@ -78,7 +81,11 @@ function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: C
       ) : (
         <p>
           <NodeLink path={controller.path}>
-            <strong>{kt('controller.is', { id: controller.broker.value })}</strong>
+            <strong>
+              {kt(migration?.stage === 'kraft' ? 'controller.kraft' : 'controller.is', {
+                id: controller.broker.value,
+              })}
+            </strong>
           </NodeLink>
           <span className={`mono ${css.epoch}`}>
             {controllerEpoch === null ? '' : kt('controller.epoch', { epoch: controllerEpoch })}{' '}
@@ -103,6 +110,26 @@ function Controller({ registry: { controller, controllerEpoch }, epochs, kt }: C
         </>
       )}
     </div>
+  );
+}
+
+/** Explains the stage of a migration to KRaft, and warns of two causes of a failed rollback or second attempt. */
+function Migration({ registry: { migration, controllerEpoch }, kt }: Omit<ControllerProps, 'epochs'>) {
+  if (migration === null) return null;
+  // After a rollback, brokers ignore a controller whose epoch is not above the last one they saw (KAFKA-20488).
+  const isEpochLow =
+    migration.stage === 'kraft' && controllerEpoch !== null && controllerEpoch <= migration.epoch;
+  return (
+    <>
+      <p className={`${css.note} ${migration.stage === 'leftover' ? css.shrunk : ''}`}>
+        {kt(`migration.${migration.stage}`)}
+      </p>
+      {isEpochLow ? (
+        <p className={`${css.note} ${css.shrunk}`}>
+          {kt('migration.epoch', { epoch: controllerEpoch, kraft: migration.epoch })}
+        </p>
+      ) : null}
+    </>
   );
 }
 

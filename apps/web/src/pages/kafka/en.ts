@@ -31,6 +31,18 @@ export const en = {
   heading: ({ n }) => `${many(n, 'broker is', 'brokers are')} online.`,
   'heading.controller': ({ id }) => ` Broker ${id} is the controller.`,
   'controller.is': ({ id }) => `Broker ${id} is the controller`,
+  'heading.kraft': ({ n }) =>
+    n === 0
+      ? 'Kafka is migrating or has migrated to KRaft.'
+      : `Kafka is migrating to KRaft: ${many(n, 'broker is', 'brokers are')} still in ZooKeeper mode.`,
+  'controller.kraft': ({ id }) => `Node ${id} is the KRaft controller`,
+  'migration.prepared': 'A migration to KRaft is prepared. Its controllers have not copied the metadata yet.',
+  'migration.kraft':
+    'Brokers in KRaft mode do not register in ZooKeeper and are not listed. Once the migration is finished, nothing on this page is updated.',
+  'migration.leftover':
+    'A rollback from KRaft left the znode “migration” behind. Delete it before you migrate again, or Kafka skips copying the metadata.',
+  'migration.epoch': ({ epoch, kraft }) =>
+    `Before a rollback, raise controller_epoch (${epoch}) above the KRaft epoch (${kraft}), or partitions may go offline (KAFKA-20488).`,
   'controller.masked': 'There is a controller. Its broker id is masked.',
   'controller.none': 'There is no controller.',
   'controller.epoch': ({ epoch }) => `epoch ${epoch}`,
@@ -54,7 +66,14 @@ export const en = {
   'topic.noPartitions': 'no partitions',
   'topic.deleted': 'being deleted',
   'topic.none': 'No topics.',
-  'topic.more': ({ n }) => `${count(n)} more topics were not loaded.`,
+  'topic.reassigned': ({ n }) => `${many(n, 'partition', 'partitions')} being reassigned`,
+  'topic.filter': 'Filter topics',
+  'topic.noMatch': 'No topic has this text in its name.',
+  'topic.range': ({ first, last, n }) => `${count(first)}–${count(last)} of ${count(n)}`,
+  'topic.previous': 'Previous',
+  'topic.next': 'Next',
+  'partition.adding': ({ ids }) => `reassignment adds ${ids}`,
+  'partition.removing': ({ ids }) => `reassignment removes ${ids}`,
   'partition.of': ({ topic }) => `Partitions of ${topic}`,
   'partition.number': 'Partition',
   'partition.leader': 'Leader',

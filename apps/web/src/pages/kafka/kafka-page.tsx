@@ -45,7 +45,7 @@ export function KafkaPage() {
     .map(({ at }) => at);
   // Fall back to the default root path only after the search for Kafka in the tree has finished.
   const root = search.root ?? candidates[0] ?? (applications === undefined ? null : '/');
-  const { data: registry, error, group, versions } = useRegistry(root);
+  const { data: registry, error, group, versions } = useRegistry(root, search);
   const isSimulated = demo?.actors.some(
     ({ isSimulated: is, roots }) => is && root !== null && roots.includes(root),
   );
@@ -136,7 +136,9 @@ function Heading({
   readonly kt: KafkaTranslate;
 }) {
   if (registry === undefined || registry === null) return <Verdict />;
-  const { brokers, controller } = registry;
+  const { brokers, controller, migration } = registry;
+  if (migration?.stage === 'kraft')
+    return <Verdict answer={<strong>{kt('heading.kraft', { n: brokers.length })}</strong>} />;
   return (
     <Verdict
       answer={

@@ -15,6 +15,9 @@ export interface Broker {
 export interface Assignment {
   /** Broker ids of each partition's replicas. The preferred leader comes first. */
   readonly replicas: ReadonlyMap<number, readonly number[]>;
+  /** Replicas that a reassignment adds and removes, by partition. Both are among `replicas` until it ends. */
+  readonly adding?: ReadonlyMap<number, readonly number[]>;
+  readonly removing?: ReadonlyMap<number, readonly number[]>;
 }
 
 export interface PartitionState {
@@ -44,15 +47,22 @@ export function readController(text: ZnodeText): Read<number> {
 
 /** Parses the JSON in `/brokers/topics/<topic>`, format versions 1 to 3. */
 export function readAssignment(text: ZnodeText): Read<Assignment> {
-  return read(text, 3, ({ partitions }) => {
-    if (!isJson(partitions)) return null;
-    const replicas = new Map<number, readonly number[]>();
-    for (const [partition, ids] of Object.entries(partitions)) {
-      if (!/^\d+$/.test(partition) || !areIds(ids)) return null;
-      replicas.set(Number(partition), ids);
-    }
-    return { replicas: new Map([...replicas].sort(([a], [b]) => a - b)) };
+  return read(text, 3, ({ partitions, adding_replicas, removing_replicas }) => {
+    const replicas = byPartition(partitions);
+    if (replicas === null) return null;
+    const [adding, removing] = [byPartition(adding_replicas), byPartition(removing_replicas)];
+    return { replicas, ...(adding?.size ? { adding } : {}), ...(removing?.size ? { removing } : {}) };
   });
+}
+
+function byPartition(json: unknown): ReadonlyMap<number, readonly number[]> | null {
+  if (!isJson(json)) return null;
+  const replicas = new Map<number, readonly number[]>();
+  for (const [partition, ids] of Object.entries(json)) {
+    if (!/^\d+$/.test(partition) || !areIds(ids)) return null;
+    replicas.set(Number(partition), ids);
+  }
+  return new Map([...replicas].sort(([a], [b]) => a - b));
 }
 
 /** Parses the JSON in `/brokers/topics/<topic>/partitions/<n>/state`, format version 1. */

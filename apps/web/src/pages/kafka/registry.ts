@@ -1,4 +1,10 @@
-import { DATA_PATHS_MAX, type NodeView } from '@vivarium/contract';
+import {
+  type ChildrenPage,
+  DATA_PATHS_MAX,
+  type KraftMigration,
+  kraftMigrationOf,
+  type NodeView,
+} from '@vivarium/contract';
 import { fetchChildren, fetchData, fetchNode } from '../../shared/api/tree.ts';
 import { joinPath } from '../../shared/path.ts';
 import { bytesOfBase64 } from '../../shared/wire/bytes.ts';
@@ -15,9 +21,8 @@ import {
   readState,
   type ZnodeText,
 } from './registry-json.ts';
+import { allNames, type TopicFilter, type TopicPage, topicPage } from './topic-names.ts';
 
-/** Maximum number of topics that are read; others are only counted. */
-export const TOPICS_MAX = 100;
 /** Maximum number of parallel reads. */
 const AT_ONCE = 8;
 
@@ -32,6 +37,9 @@ export interface PartitionNode {
   readonly partition: number;
   readonly path: string;
   readonly replicas: readonly number[];
+  /** Replicas that a running reassignment adds and removes. */
+  readonly adding?: readonly number[] | undefined;
+  readonly removing?: readonly number[] | undefined;
   /** Null if the partition's `state` znode does not exist yet. */
   readonly state: Read<PartitionState> | null;
 }
@@ -61,7 +69,10 @@ export interface Registry {
   } | null;
   /** Value of the `controller_epoch` znode; null if it is missing or not a number. */
   readonly controllerEpoch: number | null;
+  readonly migration: KraftMigration | null;
+  /** The topics on the page that was asked for. */
   readonly topics: readonly TopicNode[];
+  readonly topicPage: TopicPage;
   readonly topicsTotal: number;
   readonly pending: readonly PendingNode[];
   readonly readAtMs: number;
@@ -73,21 +84,26 @@ export interface Registry {
  *
  * @throws ApiFault
  */
-export async function readRegistry(root: string, at: string | null = null): Promise<Registry | null> {
+export async function readRegistry(
+  root: string,
+  at: string | null,
+  filter: TopicFilter,
+): Promise<Registry | null> {
   const brokersPath = joinPath(root, 'brokers');
   const seat = await nodeAt(brokersPath, at);
   if (seat === null) return null;
   const controllerPath = joinPath(root, 'controller');
-  const [ids, topics, controller, epoch, pending] = await Promise.all([
-    namesAt(joinPath(brokersPath, 'ids'), at),
-    namesAt(joinPath(brokersPath, 'topics'), at),
+  const [ids, topics, controller, epoch, migration, pending] = await Promise.all([
+    allNamesAt(joinPath(brokersPath, 'ids'), at),
+    childrenAt(joinPath(brokersPath, 'topics'), at),
     nodeAt(controllerPath, at),
     nodeAt(joinPath(root, 'controller_epoch'), at),
+    textsAt([joinPath(root, 'migration')], at).then(([text]) => text ?? null),
     readPending(joinPath(root, 'admin'), at),
   ]);
-  const byNumber = ids.names.toSorted((a, b) => Number(a) - Number(b));
+  const byNumber = ids.toSorted((a, b) => Number(a) - Number(b));
   const brokers = await each(byNumber, (id) => readBrokerAt(joinPath(brokersPath, 'ids'), id, at));
-  const shown = topics.names.slice(0, TOPICS_MAX);
+  const shown = await topicPage(topics, at, filter);
   const epochText = epoch === null ? null : textOf(epoch);
   return {
     root,
@@ -101,11 +117,17 @@ export async function readRegistry(root: string, at: string | null = null): Prom
             sinceMs: controller.stat.ctimeMs,
           },
     controllerEpoch: typeof epochText === 'string' && /^\d+$/.test(epochText) ? Number(epochText) : null,
-    topics: await readTopics(joinPath(brokersPath, 'topics'), shown, at),
-    topicsTotal: topics.total,
+    migration: kraftMigrationOf(readable(controller && textOf(controller)), readable(migration)),
+    topics: await readTopics(root, shown.names, at),
+    topicPage: shown,
+    topicsTotal: topics?.total ?? 0,
     pending,
     readAtMs: seat.readAtMs,
   };
+}
+
+function readable(text: ZnodeText | null): string | null {
+  return text === MASKED ? '' : text;
 }
 
 async function readBrokerAt(above: string, id: string, at: string | null): Promise<BrokerNode | null> {
@@ -116,11 +138,12 @@ async function readBrokerAt(above: string, id: string, at: string | null): Promi
 }
 
 /** Reads the topics and then the states of their partitions. Reads are batched, because there may be thousands. */
-async function readTopics(
-  above: string,
+export async function readTopics(
+  root: string,
   names: readonly string[],
   moment: string | null,
 ): Promise<TopicNode[]> {
+  const above = joinPath(root, 'brokers/topics');
   const texts = await textsAt(
     names.map((name) => joinPath(above, name)),
     moment,
@@ -130,9 +153,13 @@ async function readTopics(
     if (text === null) return [];
     const path = joinPath(above, name);
     const assignment = readAssignment(text);
-    const assigned = assignment.is === 'known' ? [...assignment.value.replicas] : [];
-    const partitions = assigned.map(([partition, replicas]) => {
-      return { partition, path: `${path}/partitions/${partition}/state`, replicas };
+    const assigned = assignment.is === 'known' ? assignment.value : null;
+    const partitions = [...(assigned?.replicas ?? [])].map(([partition, replicas]) => {
+      const moved = {
+        adding: assigned?.adding?.get(partition),
+        removing: assigned?.removing?.get(partition),
+      };
+      return { partition, path: `${path}/partitions/${partition}/state`, replicas, ...moved };
     });
     return [{ name, path, assignment, partitions }];
   });
@@ -166,7 +193,7 @@ async function textsAt(paths: readonly string[], at: string | null): Promise<(Zn
  * elect.
  */
 async function readPending(admin: string, at: string | null): Promise<PendingNode[]> {
-  const { names } = await namesAt(admin, at);
+  const names = await allNamesAt(admin, at);
   const found = await each(names, async (what): Promise<PendingNode | null> => {
     const path = joinPath(admin, what);
     const [node, below] = await Promise.all([nodeAt(path, at), allNamesAt(path, at)]);
@@ -187,25 +214,18 @@ async function nodeAt(path: string, at: string | null): Promise<NodeView | null>
   }
 }
 
-async function namesAt(path: string, at: string | null): Promise<{ names: string[]; total: number }> {
+/** Returns the first page of a znode's children; null if the znode does not exist. */
+async function childrenAt(path: string, at: string | null): Promise<ChildrenPage | null> {
   try {
-    const page = await fetchChildren({ path, at });
-    return { names: page.rows.map(({ name }) => name), total: page.total };
+    return await fetchChildren({ path, at });
   } catch (error) {
-    if (error instanceof ApiFault && error.fault.code === 'NONODE') return { names: [], total: 0 };
+    if (error instanceof ApiFault && error.fault.code === 'NONODE') return null;
     throw error;
   }
 }
 
-/** Returns the names of all children of a znode, fetched page by page. */
 async function allNamesAt(path: string, at: string | null): Promise<string[]> {
-  const { names, total } = await namesAt(path, at);
-  while (names.length < total) {
-    const { rows } = await fetchChildren({ path, after: names.at(-1), at });
-    if (rows.length === 0) break;
-    names.push(...rows.map(({ name }) => name));
-  }
-  return names;
+  return allNames(await childrenAt(path, at), at);
 }
 
 /** Returns the topics that are waiting for deletion. */
@@ -230,9 +250,13 @@ async function each<T, R>(items: readonly T[], work: (item: T) => Promise<R>): P
   return results;
 }
 
-/** Returns assigned replicas that are not in sync; none if the state is unknown. */
-export function lagging({ replicas, state }: PartitionNode): number[] {
+/** Returns assigned replicas that are not in sync, except those being added; none if the state is unknown. */
+export function lagging({ replicas, adding = [], state }: PartitionNode): number[] {
   if (state?.is !== 'known') return [];
   const { isr } = state.value;
-  return replicas.filter((id) => !isr.includes(id));
+  return replicas.filter((id) => !isr.includes(id) && !adding.includes(id));
+}
+
+export function isReassigned({ adding = [], removing = [] }: PartitionNode): boolean {
+  return adding.length + removing.length > 0;
 }

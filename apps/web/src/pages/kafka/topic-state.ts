@@ -1,6 +1,6 @@
 import type { Translate } from '../../shared/i18n/language.ts';
 import type { KafkaTranslate } from './en.ts';
-import { lagging, type TopicNode } from './registry.ts';
+import { isReassigned, lagging, type TopicNode } from './registry.ts';
 import { MASKED } from './registry-json.ts';
 
 /** Overall state of a topic. */
@@ -26,9 +26,11 @@ export function topicState(
   const leaderless = known.filter(({ state }) => state?.is === 'known' && state.value.leader < 0).length;
   const short = known.filter((partition) => lagging(partition).length > 0).length;
   const unknown = partitions.length - known.length;
+  const moving = partitions.filter(isReassigned).length;
   const told = [
     ...(leaderless > 0 ? [kt('topic.leaderless', { n: leaderless })] : []),
     ...(short > 0 ? [kt('topic.lagging', { n: short })] : []),
+    ...(moving > 0 ? [kt('topic.reassigned', { n: moving })] : []),
     ...(unknown === partitions.length ? [kt('topic.notKnown')] : []),
     ...(unknown > 0 && known.length > 0 ? [kt('topic.someNotKnown', { n: unknown })] : []),
   ];

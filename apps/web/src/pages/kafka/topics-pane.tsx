@@ -8,8 +8,17 @@ import type { KafkaTranslate } from './en.ts';
 import css from './kafka.module.css';
 import { NodeLink } from './node-link.tsx';
 import { Raw } from './raw.tsx';
-import { deletedTopics, lagging, type PartitionNode, type Registry, type TopicNode } from './registry.ts';
+import {
+  deletedTopics,
+  isReassigned,
+  lagging,
+  type PartitionNode,
+  type Registry,
+  type TopicNode,
+} from './registry.ts';
+import { TopicBar } from './topic-bar.tsx';
 import { topicState } from './topic-state.ts';
+import { useTopic } from './use-registry.ts';
 
 export interface TopicsProps {
   readonly registry: Registry;
@@ -17,18 +26,20 @@ export interface TopicsProps {
   readonly kt: KafkaTranslate;
 }
 
-/** Lists all topics with their problems, and the partitions of the selected one. */
+/** Lists a page of topics with their problems, and the partitions of the selected one. */
 export function Topics({ registry, search, kt }: TopicsProps) {
   const { topics, topicsTotal } = registry;
-  // Select the first topic by default.
-  const name = search.topic ?? topics[0]?.name;
   const deleted = deletedTopics(registry);
-  const chosen = topics.find((topic) => topic.name === name) ?? null;
+  const chosen = useTopic(registry, search.topic);
   return (
     <>
-      {topics.length === 0 ? <p className={css.note}>{kt('topic.none')}</p> : null}
+      {topicsTotal === 0 ? (
+        <p className={css.note}>{kt('topic.none')}</p>
+      ) : (
+        <TopicBar shown={registry.topicPage} search={search} kt={kt} />
+      )}
       {topics.length === 0 ? null : (
-        <div className={css.topicList}>
+        <div key={registry.topicPage.page} className={css.topicList}>
           <table className={`${plain.table} ${css.table}`}>
             <thead>
               <tr className="label">
@@ -53,13 +64,8 @@ export function Topics({ registry, search, kt }: TopicsProps) {
           </table>
         </div>
       )}
-      {topicsTotal > topics.length ? (
-        <p className={css.note}>{kt('topic.more', { n: topicsTotal - topics.length })}</p>
-      ) : null}
-      {chosen === null && search.topic !== undefined ? (
-        <p className={css.note}>{kt('partition.gone')}</p>
-      ) : null}
-      {chosen === null ? null : <Partitions topic={chosen} kt={kt} />}
+      {chosen === null ? <p className={css.note}>{kt('partition.gone')}</p> : null}
+      {chosen ? <Partitions topic={chosen} kt={kt} /> : null}
     </>
   );
 }
@@ -77,7 +83,9 @@ function TopicRow({ topic, isChosen, isDeleted, search, kt }: TopicRowProps) {
   const { name, assignment, partitions } = topic;
   const t = useTranslate();
   const { isBad, text } = topicState(topic, kt, t);
-  const factors = [...new Set(partitions.map(({ replicas }) => replicas.length))];
+  const factors = [
+    ...new Set(partitions.map(({ replicas, adding = [] }) => replicas.length - adding.length)),
+  ];
   return (
     <tr data-chosen={isChosen}>
       <th scope="row" className="mono">
@@ -130,9 +138,16 @@ function Partitions({ topic, kt }: { readonly topic: TopicNode; readonly kt: Kaf
 }
 
 function PartitionRow({ partition, kt }: { readonly partition: PartitionNode; readonly kt: KafkaTranslate }) {
-  const { state, path, replicas } = partition;
+  const { state, path, replicas, adding = [], removing = [] } = partition;
+  const t = useTranslate();
   const out = lagging(partition);
   const known = state?.is === 'known' ? state.value : null;
+  const told = [
+    ...(out.length > 0 ? [kt('partition.shrunk', { ids: out.join(', ') })] : []),
+    ...(adding.length > 0 ? [kt('partition.adding', { ids: adding.join(', ') })] : []),
+    ...(removing.length > 0 ? [kt('partition.removing', { ids: removing.join(', ') })] : []),
+    ...(out.length > 0 || isReassigned(partition) ? [] : [kt('partition.whole')]),
+  ];
   return (
     <tr>
       <th scope="row" className="mono">
@@ -147,7 +162,7 @@ function PartitionRow({ partition, kt }: { readonly partition: PartitionNode; re
             <span
               key={id}
               className={`mono ${css.replica}`}
-              data-in={known === null ? 'unknown' : !out.includes(id)}
+              data-in={known === null ? 'unknown' : adding.includes(id) ? 'adding' : !out.includes(id)}
               data-leads={known?.leader === id}
             >
               {id}
@@ -163,7 +178,7 @@ function PartitionRow({ partition, kt }: { readonly partition: PartitionNode; re
         ) : (
           <>
             <span className={`mono ${css.isr}`}>{`[${state.value.isr.join(', ')}]`}</span>
-            {out.length > 0 ? kt('partition.shrunk', { ids: out.join(', ') }) : kt('partition.whole')}
+            {told.join(t('between.clauses'))}
           </>
         )}
       </td>

@@ -6,7 +6,8 @@ import { joinPath } from '../../shared/path.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { isMotionPaused } from '../../shared/stores/motion.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { type Registry, readRegistry } from './registry.ts';
+import { type Registry, readRegistry, readTopics, type TopicNode } from './registry.ts';
+import type { TopicFilter } from './topic-names.ts';
 
 /** Polling interval for Kafka's metadata, ms. `paused` applies while the user has paused the page's animations. */
 const AGAIN_MS = { moving: 5_000, paused: 15_000 };
@@ -19,13 +20,16 @@ const SETTLED_MS = 800;
  * Returns Kafka's metadata in ZooKeeper, live or at the past time that the page shows. Live data is polled, and
  * refetched when brokers join or leave or the controller changes.
  */
-export function useRegistry(root: string | null) {
+export function useRegistry(root: string | null, { q, page }: TopicFilter) {
   const queries = useQueryClient();
   const at = usePastMoment()?.zxid ?? null;
   const ids = useRecipe(root === null ? null : joinPath(root, 'brokers/ids'), 'group');
   const epochs = useRecipe(root === null ? null : joinPath(root, 'controller_epoch'), 'configuration');
   const query = useQuery({
-    ...kafkaQuery(root, at, readRegistry),
+    ...kafkaQuery(root, at, { q, page }, (top) => readRegistry(top, at, { q, page })),
+    // Keep the list, and the focus in its filter, while other topics of the same cluster load.
+    placeholderData: (before, earlier) =>
+      before?.root === root && earlier?.queryKey.includes(at) ? before : undefined,
     // Poll large clusters less often: each poll costs ZooKeeper one request per partition.
     refetchInterval: ({ state }) =>
       at === null &&
@@ -42,6 +46,20 @@ export function useRegistry(root: string | null) {
     return () => clearTimeout(timer);
   }, [queries, root, at, moves, epoch]);
   return { ...query, group, versions };
+}
+
+/** Returns a topic, also one that is not on the listed page: null if it does not exist, undefined until that is known. */
+export function useTopic({ root, topics }: Registry, name: string | undefined): TopicNode | null | undefined {
+  const at = usePastMoment()?.zxid ?? null;
+  const listed = name === undefined ? topics[0] : topics.find((topic) => topic.name === name);
+  // Kafka allows only these characters, and another name might not be a valid path.
+  const names = name !== undefined && /^(?!\.\.?$)[\w.-]+$/.test(name) ? [name] : [];
+  const { data } = useQuery({
+    ...kafkaQuery(root, at, names, () => readTopics(root, names, at)),
+    enabled: name !== undefined && listed === undefined,
+    refetchInterval: at === null && AGAIN_MS.paused,
+  });
+  return listed ?? (name === undefined || data === undefined ? undefined : (data[0] ?? null));
 }
 
 function partitionsIn(registry: Registry | null | undefined): number {

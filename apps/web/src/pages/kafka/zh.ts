@@ -31,6 +31,18 @@ export const zh: Record<keyof typeof en, Message> = {
   heading: ({ n }) => `${count(n)} 个 broker 在线。`,
   'heading.controller': ({ id }) => `controller 是 broker ${id}。`,
   'controller.is': ({ id }) => `Broker ${id} 是 controller`,
+  'heading.kraft': ({ n }) =>
+    n === 0
+      ? 'Kafka 正在或已经迁移到 KRaft。'
+      : `Kafka 正在迁移到 KRaft：还有 ${count(n)} 个 broker 处于 ZooKeeper 模式。`,
+  'controller.kraft': ({ id }) => `节点 ${id} 是 KRaft controller`,
+  'migration.prepared': '已准备迁移到 KRaft，其 controller 尚未复制元数据。',
+  'migration.kraft':
+    'KRaft 模式的 broker 不在 ZooKeeper 中注册，因此不会列出。迁移完成后，本页的内容不再更新。',
+  'migration.leftover':
+    '从 KRaft 回滚后遗留了 migration 节点。再次迁移前请删除它，否则 Kafka 会跳过元数据的复制。',
+  'migration.epoch': ({ epoch, kraft }) =>
+    `回滚前，请把 controller_epoch（${epoch}）调到大于 KRaft 的 epoch（${kraft}），否则分区可能离线（KAFKA-20488）。`,
   'controller.masked': '存在 controller，但其 broker id 已隐藏。',
   'controller.none': '没有 controller。',
   'controller.epoch': ({ epoch }) => `epoch ${epoch}`,
@@ -54,7 +66,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'topic.noPartitions': '没有分区',
   'topic.deleted': '正在删除',
   'topic.none': '没有 topic。',
-  'topic.more': ({ n }) => `还有 ${count(n)} 个 topic 未读取。`,
+  'topic.reassigned': ({ n }) => `${count(n)} 个分区正在重分配`,
+  'topic.filter': '筛选 topic',
+  'topic.noMatch': '没有名称包含该文本的 topic。',
+  'topic.range': ({ first, last, n }) => `第 ${count(first)}–${count(last)} 个，共 ${count(n)} 个`,
+  'topic.previous': '上一页',
+  'topic.next': '下一页',
+  'partition.adding': ({ ids }) => `重分配将加入 ${ids}`,
+  'partition.removing': ({ ids }) => `重分配将移除 ${ids}`,
   'partition.of': ({ topic }) => `${topic} 的分区`,
   'partition.number': '分区',
   'partition.leader': 'Leader',

@@ -2,14 +2,18 @@ import { type QueryClient, queryOptions } from '@tanstack/react-query';
 
 const keyOf = (root: string | null) => ['kafka', root] as const;
 
-/** Kafka's metadata below `root`. The server has no route for it: `read` assembles it from znodes. */
+/**
+ * Kafka's metadata below `root`. The server has no route for it: `read` assembles it from znodes.
+ * `part` names the topics that `read` returns.
+ */
 export const kafkaQuery = <Registry>(
   root: string | null,
   at: string | null,
+  part: object,
   read: (root: string, at: string | null) => Promise<Registry>,
 ) =>
   queryOptions({
-    queryKey: [...keyOf(root), at],
+    queryKey: [...keyOf(root), at, part],
     queryFn: () => read(root ?? '/', at),
     enabled: root !== null,
   });

@@ -34,11 +34,18 @@ export const en = {
   probableImpact: ({ text }) => `Probably: ${text}`,
 
   'kind.kafka': 'Kafka',
-  'state.kafka': ({ brokers, controller }) =>
-    clauses(
-      online(brokers, 'broker'),
-      holder(controller, 'controller', `broker ${controller} is the controller`),
-    ),
+  'state.kafka': ({ brokers, controller, isKraft, isMigrationLeft }) =>
+    isKraft
+      ? clauses(
+          brokers ? 'migrating to KRaft' : 'migrating or migrated to KRaft',
+          holder(controller, 'KRaft controller', `node ${controller} is the KRaft controller`),
+          brokers === undefined ? null : `${counted(brokers, 'broker')} in ZooKeeper mode`,
+        )
+      : clauses(
+          online(brokers, 'broker'),
+          holder(controller, 'controller', `broker ${controller} is the controller`),
+          isMigrationLeft ? 'a rollback from KRaft left the znode “migration” behind' : null,
+        ),
   'role.broker': ({ name }) => `broker ${name}`,
   'impact.broker': ({ who, name, kind, controller }) => {
     if (kind === 'pulsar') return `${capital(who)} leaves the cluster. Its topics move to other brokers.`;

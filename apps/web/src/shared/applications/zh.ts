@@ -31,8 +31,18 @@ export const zh: Record<keyof typeof en, Message> = {
   probableImpact: ({ text }) => `可能的影响：${text}`,
 
   'kind.kafka': 'Kafka',
-  'state.kafka': ({ brokers, controller }) =>
-    clauses(online(brokers, 'broker'), holder(controller, 'controller', `broker ${controller}`)),
+  'state.kafka': ({ brokers, controller, isKraft, isMigrationLeft }) =>
+    isKraft
+      ? clauses(
+          brokers ? '正在迁移到 KRaft' : '正在或已经迁移到 KRaft',
+          holder(controller, 'KRaft controller', `节点 ${controller}`),
+          brokers === undefined ? null : `${counted(brokers, 'broker')} 处于 ZooKeeper 模式`,
+        )
+      : clauses(
+          online(brokers, 'broker'),
+          holder(controller, 'controller', `broker ${controller}`),
+          isMigrationLeft ? '从 KRaft 回滚后遗留了 migration 节点' : null,
+        ),
   'role.broker': ({ name }) => `broker ${name}`,
   'impact.broker': ({ who, name, kind, controller }) => {
     if (kind === 'pulsar') return `${who} 会离开集群，其 topic 会转移到其他 broker。`;

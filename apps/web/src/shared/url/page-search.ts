@@ -179,11 +179,18 @@ export interface KafkaSearch extends MomentSearch {
   root?: string;
   view?: 'brokers' | 'topics' | 'admin';
   topic?: string;
+  /** Shows only topics whose name contains this text. */
+  q?: string | undefined;
+  /** Page of the topic list, from 2; absent for the first page. */
+  page?: number | undefined;
 }
 
 export function validateKafkaSearch(search: Record<string, unknown>): KafkaSearch {
   const { view, topic } = search;
+  const page = Number(search.page);
   return {
+    ...texts(search, 'q'),
+    ...(Number.isSafeInteger(page) && page > 1 ? { page } : {}),
     ...(isPath(search.root) ? { root: search.root } : {}),
     ...(view === 'brokers' || view === 'topics' || view === 'admin' ? { view } : {}),
     ...(typeof topic === 'string' && topic !== '' ? { topic } : {}),

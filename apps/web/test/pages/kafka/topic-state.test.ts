@@ -35,6 +35,12 @@ describe('state of a Kafka topic', () => {
     expect(state([], '{"version":1,"partitions":{}}').text).toBe('topic.noPartitions');
   });
 
+  it('is no fault during a reassignment, unless an established replica is out of sync', () => {
+    const moving = (isr: number[]) => [{ ...partition(1, isr), replicas: [4, 1, 3], adding: [4] }];
+    expect(state(moving([1, 3]))).toEqual({ isBad: false, text: 'topic.reassigned 1' });
+    expect(state(moving([1]))).toEqual({ isBad: true, text: 'topic.lagging 1，topic.reassigned 1' });
+  });
+
   it('lists the worst problem first', () => {
     expect(state([partition(-1, [1]), partition(null)])).toEqual({
       isBad: true,
