@@ -27,6 +27,7 @@ import {
   ZERO_ZXID,
 } from '@vivarium/jute';
 import type { CallShape } from './call.ts';
+import { OPEN_ACL } from './multi.ts';
 
 // This file defines one constant per operation of the client protocol. Each holds the op code, the codecs for request
 // and reply, and how the result is built.
@@ -169,7 +170,8 @@ export const GET_ACL: CallShape<AclRead> = {
   op: OpCode.getACL,
   bodyCodec: pathRecord,
   replyCodec: getAclResponse,
-  finish: (reply: AclRead) => reply,
+  // An empty ACL permits everything. ClickHouse Keeper reports every open znode that way.
+  finish: (reply: AclRead) => (reply.acl.length === 0 ? { ...reply, acl: [...OPEN_ACL] } : reply),
 };
 
 export const SET_ACL: CallShape<Stat> = {

@@ -212,7 +212,7 @@ export class SessionDriver {
     if (server === null || connection === null) return;
     const address = connection.remoteAddress;
     const route = address === null ? this.route : { ...this.route, lookup: fixedLookup(address) };
-    await memory.learnVersion(abilities, () => askServer(server, 'srvr', this.options.tls, route));
+    await memory.learnVersion(abilities, (word) => askServer(server, word, this.options.tls, route));
     if (this.connection === connection) this.step({ type: 'versionAsked' });
   }
 

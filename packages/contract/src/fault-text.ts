@@ -272,6 +272,19 @@ export const FAULT_TEXTS = {
     meaning: 'This ACL locks the dashboard out: it could neither change the ACL again nor undo this.',
     next: 'Add an entry for the dashboard, authenticate as a user in the ACL first, or confirm anyway.',
   },
+  KEEPER_DROPS_ACL: {
+    meaning:
+      'ClickHouse Keeper would drop entries of this ACL without an error, which changes who has access.',
+    next: 'Use only digest and auth entries, or world:anyone:cdrwa alone. From 25.7, Keeper also keeps world entries with fewer permissions.',
+  },
+  KEEPER_SYSTEM_TREE: {
+    meaning: 'ClickHouse Keeper keeps its own nodes in /keeper and accepts no writes there.',
+    next: 'Choose another path.',
+  },
+  KEEPER_NO_QUOTAS: {
+    meaning: 'ClickHouse Keeper has no quotas.',
+    next: 'To limit the size of the whole tree, set max_memory_usage_soft_limit in its configuration.',
+  },
   WRONG_NAME: {
     meaning: 'The name you typed does not match.',
     next: 'Type it exactly as it is shown.',

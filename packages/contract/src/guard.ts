@@ -24,7 +24,8 @@ export const writeGuard = Type.Object(
     confirm: Type.Optional(znodePath),
     /**
      * Confirms setting an ACL that nobody could change again (LOCKS_EVERYBODY), or that the dashboard could not change
-     * again (LOCKS_DASHBOARD). Without this confirmation, the write fails with that error code.
+     * again (LOCKS_DASHBOARD), or of which ClickHouse Keeper drops entries (KEEPER_DROPS_ACL). Without this
+     * confirmation, the write fails with that error code.
      */
     lockOut: Type.Optional(Type.Boolean()),
   },

@@ -244,6 +244,7 @@ export {
   type WriteGuard,
   writeGuard,
 } from './guard.ts';
+export { isOpenEntry, KEEPER_SYSTEM_PATH, keeperReleaseOf, storedAcl } from './keeper.ts';
 export { type KraftMigration, kraftMigrationOf } from './kraft.ts';
 export { hostOf } from './host-of.ts';
 export {

@@ -94,6 +94,7 @@ const STATUS = new Map<string, number>([
   ['PROTECTED', 428],
   ['LOCKS_EVERYBODY', 428],
   ['LOCKS_DASHBOARD', 428],
+  ['KEEPER_DROPS_ACL', 428],
   ['WRONG_NAME', 428],
   ['EPHEMERALS_INSIDE', 428],
   ['NO_SUCH_SESSION', 404],

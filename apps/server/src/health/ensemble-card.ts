@@ -1,4 +1,11 @@
-import type { AlertView, EnsembleCard, EnsembleView, MemberView, TxnBucket } from '@vivarium/contract';
+import {
+  type AlertView,
+  type EnsembleCard,
+  type EnsembleView,
+  keeperReleaseOf,
+  type MemberView,
+  type TxnBucket,
+} from '@vivarium/contract';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -49,7 +56,8 @@ export function cardState({ nowMs, ensemble, txnBuckets, alerts }: CardFacts): C
     })),
     leader: isLed ? verdict.leaderName : null,
     lag: isLed && last !== null ? { member: last.name, txns: last.lagTxns ?? 0 } : null,
-    writesPerSecond: rateOf(txnBuckets),
+    // ClickHouse Keeper also gives pings a zxid, so its zxids do not count writes.
+    writesPerSecond: keeperReleaseOf(members) === null ? rateOf(txnBuckets) : null,
     connections: members.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
     alerts: sorted,
   };

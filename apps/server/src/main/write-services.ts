@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { GuardView } from '@vivarium/contract';
+import { type GuardView, keeperReleaseOf } from '@vivarium/contract';
 import { hiddenFrom } from '../auth/access/masks.ts';
 import { GUARDED_TAG } from '../auth/access/rules.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
@@ -56,7 +56,10 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions)
     wallMs,
     onChange: (guard) => hub.publish({ kind: 'guard', guard }),
   });
-  const writes = new GuardedWrites(stack.use(safeMode), audit, connection, may);
+  const writes = new GuardedWrites(stack.use(safeMode), audit, connection, may, {
+    release: () => keeperReleaseOf(status.viewModel.current.members),
+    hasChroot: clients.chroot !== '',
+  });
   const undo = await UndoStore.open(join(state.recordsDir, 'undo'), wallMs, (id) =>
     missing('undo', id, 'NOT_UNDOABLE'),
   );

@@ -14,6 +14,7 @@ import { joinPath } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { inParallel } from '../base/in-parallel.ts';
+import { isKeeperTop } from './client-tree.ts';
 import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
 import type { AgedReplica, ChildrenAsked, LastKnownSource, Replica, ReplicaSource } from './replica.ts';
@@ -200,7 +201,7 @@ export class ZnodeReader {
     // Before ZooKeeper 3.6, list through `TreeObserver`, which sets the one-shot watches.
     const rows =
       observer?.watching === 'one-shot'
-        ? (await observer.list(path, { offset: from, limit: PAGE_ROWS })).children.map(rowOf)
+        ? await this.#observedRows(observer, path, from)
         : await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
     return {
       path,
@@ -216,6 +217,22 @@ export class ZnodeReader {
   async stat(path: string): Promise<StatView | null> {
     const stat = unlessMissing(await this.#deps.tree.stat(path));
     return stat === null ? null : statViewOf(stat);
+  }
+
+  async #observedRows(
+    observer: Pick<TreeObserver, 'list'>,
+    path: string,
+    offset: number,
+  ): Promise<ChildRow[]> {
+    const { children } = await observer.list(path, { offset, limit: PAGE_ROWS });
+    // Only the tree reader counts the children of ClickHouse Keeper's system tree.
+    return Promise.all(
+      children.map((child) =>
+        child.stat !== null && isKeeperTop(joinPath(path, child.name), child.stat)
+          ? this.#row(path, child.name)
+          : rowOf(child),
+      ),
+    );
   }
 
   async #row(parent: string, name: string): Promise<ChildRow> {
@@ -262,7 +279,8 @@ function rowOf({ name, stat }: { readonly name: string; readonly stat: Stat | nu
 }
 
 function isSame(stat: Stat, kept: NameList): boolean {
-  return stat.czxid === kept.czxid && stat.pzxid === kept.pzxid;
+  // ClickHouse Keeper does not change `pzxid` when a child is deleted.
+  return stat.czxid === kept.czxid && stat.pzxid === kept.pzxid && stat.numChildren === kept.names.length;
 }
 
 /** Returns the index of the first name that sorts after `after`. `after` itself need not be in `names`. */

@@ -22,11 +22,30 @@ const FIRST_RELEASE = new Map<number, ServerVersion>([
   [OpCode.whoAmI, [3, 7, 0]],
 ]);
 
+/**
+ * Feature flag of ClickHouse Keeper that enables each operation, as its four-letter command `ftfl` names it. Source:
+ * its KeeperFeatureFlags.h. `multi_read` is left out: it is not known to answer as ZooKeeper's `multiRead` does.
+ */
+const KEEPER_FLAGS = new Map<number, string>([
+  [OpCode.create2, 'create_with_stats'],
+  [OpCode.createContainer, 'create_container'],
+  [OpCode.createTTL, 'create_ttl'],
+  [OpCode.addWatch, 'persistent_watches'],
+  [OpCode.checkWatches, 'persistent_watches'],
+  [OpCode.removeWatches, 'persistent_watches'],
+  [OpCode.setWatches2, 'persistent_watches'],
+]);
+
 const OP_NAMES = new Map<number, string>(Object.entries(OpCode).map(([name, op]) => [op, name]));
 
 /** Returns true for operations that some servers do not support. */
 export function isRecent(op: number): boolean {
   return op > OpCode.multi && FIRST_RELEASE.has(op);
+}
+
+/** Whether a response to `srvr` comes from ClickHouse Keeper. */
+export function isKeeperAnswer(answer: string | null): boolean {
+  return /^ClickHouse Keeper version/i.test(answer ?? '');
 }
 
 /** Known facts about one server: the release that it reports and the operations that it refused. */
@@ -38,13 +57,18 @@ export class ServerAbilities {
   /** True once the client has asked the server for its version, whether or not it got an answer. */
   wasAsked = false;
   private readonly refused = new Set<number>();
+  private keeperFlags: readonly string[] = [];
 
-  /** Stores the server's version from its `srvr` response; `answer` is null if it did not respond. */
-  learn(answer: string | null): void {
+  /**
+   * Stores the server's version from its `srvr` response; `answer` is null if it did not respond.
+   * `flags` is ClickHouse Keeper's response to `ftfl`.
+   */
+  learn(answer: string | null, flags: string | null = null): void {
     this.wasAsked = true;
     const found = /^Zookeeper version: (\d+)\.(\d+)\.(\d+)/i.exec(answer ?? '');
     this.version = found === null ? null : [Number(found[1]), Number(found[2]), Number(found[3])];
-    this.isKeeper = /^ClickHouse Keeper version/i.test(answer ?? '');
+    this.isKeeper = isKeeperAnswer(answer);
+    this.keeperFlags = flags?.match(/^\w+(?=\s+1\s*$)/gm) ?? [];
   }
 
   get hasRefused(): boolean {
@@ -60,8 +84,9 @@ export class ServerAbilities {
   knows(op: number): boolean | null {
     const first = FIRST_RELEASE.get(op);
     if (first === undefined) return true;
-    // ClickHouse Keeper closes the connection and the session on an unknown operation, so never send it one.
-    if (this.refused.has(op) || this.isKeeper) return false;
+    if (this.refused.has(op)) return false;
+    // ClickHouse Keeper closes the connection and the session on an unknown operation, so never try one.
+    if (this.isKeeper) return this.keeperFlags.includes(KEEPER_FLAGS.get(op) ?? '');
     return this.version === null ? null : !isBefore(this.version, first);
   }
 
@@ -70,8 +95,12 @@ export class ServerAbilities {
     const first = FIRST_RELEASE.get(op)?.slice(0, 2).join('.') ?? '3.4';
     const name = OP_NAMES.get(op) ?? `operation ${op}`;
     const release = this.version === null ? '' : `, and it runs ${this.version.join('.')}`;
-    const kind = this.isKeeper ? 'is a ClickHouse Keeper, which does not know' : 'does not know';
-    return `${server} ${kind} ${name}. That needs ZooKeeper ${first} or later${release}.`;
+    if (!this.isKeeper)
+      return `${server} does not know ${name}. That needs ZooKeeper ${first} or later${release}.`;
+    const flag = KEEPER_FLAGS.get(op);
+    return flag === undefined
+      ? `${server} is a ClickHouse Keeper, to which this client does not send ${name}. That needs ZooKeeper ${first} or later.`
+      : `${server} is a ClickHouse Keeper that does not report the feature flag ${flag}, which ${name} needs. Enable it in keeper_server.feature_flags, and allow the four-letter command ftfl.`;
   }
 }
 

@@ -38,7 +38,7 @@ const listquota: Command = {
   syntax: { options: [] },
   leastWords: 2,
   async run(call) {
-    refuseChroot(call);
+    await checkQuotasExist(call);
     const path = call.words[1]!;
     const { err, out } = call.world;
     err(`absolute path is ${limitsPath(path)}`);
@@ -64,7 +64,7 @@ const setquota: Command = {
   syntax: { options: LETTERS.map(([letter, , words]) => valued(letter, words)), choice: 'required' },
   leastWords: 2,
   async run(call): Promise<Json> {
-    refuseChroot(call);
+    await checkQuotasExist(call);
     const path = call.words[1]!;
     const { err } = call.world;
     if (path.startsWith(QUOTA_ROOT)) {
@@ -144,10 +144,18 @@ async function writeLimit(call: CommandCall, path: string, field: QuotaField, li
   return quotaText(limits);
 }
 
-/** Throws if the client has a chroot, because it then cannot reach /zookeeper, where quotas are stored. */
-function refuseChroot({ world }: CommandCall): void {
+/**
+ * Throws if the client has a chroot, because it then cannot reach /zookeeper, where quotas are stored, or if
+ * the server has no /zookeeper.
+ */
+async function checkQuotasExist({ world, zk, request }: CommandCall): Promise<void> {
   if (world.hasChroot)
     throw new ShellError('Quotas are set without a chroot: connect to the root of the tree');
+  // With a restrictive ACL on it, /zookeeper exists although `exists` fails.
+  if ((await zk.exists('/zookeeper', request).catch(() => undefined)) === null)
+    throw new ShellError(
+      'This server has no /zookeeper and so no quotas: ClickHouse Keeper does not support them',
+    );
 }
 
 /** Creates a znode unless it exists. Calls `exists` first, because even a failed create uses up a zxid. */
@@ -181,7 +189,7 @@ const delquota: Command = {
   syntax: { options: LETTERS.map(([letter, , words]) => flag(letter, words)), choice: 'optional' },
   leastWords: 2,
   async run(call): Promise<Json> {
-    refuseChroot(call);
+    await checkQuotasExist(call);
     const path = call.words[1]!;
     const { zk } = call;
     checkPath(limitsPath(path));

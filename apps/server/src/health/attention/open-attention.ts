@@ -1,4 +1,4 @@
-import { LARGE_ZNODE_SHARE, type RecipeView, type SessionList } from '@vivarium/contract';
+import { keeperReleaseOf, LARGE_ZNODE_SHARE, type RecipeView, type SessionList } from '@vivarium/contract';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { DemoRunner } from '../../features/demo/demo-runner.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
@@ -59,6 +59,9 @@ export function openAttention(deps: AttentionDeps): Attention {
   });
   const found = () => surveying.findings(hub.nowMs);
   const surveyedSizes = { ready: async () => undefined, large: () => found().large };
+  const sizes = () => (isFree() ? transactions.counts : surveyedSizes);
+  // ClickHouse Keeper has no `jute.maxbuffer`.
+  const hasSizeLimit = (): boolean => keeperReleaseOf(viewModel.current.members) === null;
   // Skip lock and queue checks while the demo is paused, because its clients then keep their locks on purpose.
   const running = <T extends { readonly path: string }>(surveyed: readonly T[]): (RecipeView | T)[] => {
     if (demo.view().isPaused) return [];
@@ -78,7 +81,7 @@ export function openAttention(deps: AttentionDeps): Attention {
     longLockCheck(() => running(found().locks)),
     growingQueueCheck(() => running(found().queues)),
     hostConnectionCheck({ sessions, nameOf: viewModel.nameOf }),
-    largeZnodeCheck(() => (isFree() ? transactions.counts : surveyedSizes), maxBufferBytes),
+    largeZnodeCheck(() => (hasSizeLimit() ? sizes() : null), maxBufferBytes),
   ]);
 }
 

@@ -1,3 +1,4 @@
+import { keeperReleaseOf } from '@vivarium/contract';
 import type { MemberView, MonitorFigures, TimedCount } from '@vivarium/timeline';
 import { txnsBetween } from '../../source/ensemble/txns-between.ts';
 import type { SampleValues, SeriesName } from './member-sample.ts';
@@ -57,7 +58,8 @@ export class MemberMeter {
       watches: figures?.watches,
       ephemerals: figures?.ephemerals,
       sessions: member.sessions,
-      writesPerSecond: this.#writes(member.zxid, nowMs),
+      // ClickHouse Keeper also gives pings a zxid, so its zxids do not count writes.
+      writesPerSecond: keeperReleaseOf([member]) === null ? this.#writes(member.zxid, nowMs) : null,
       followersInSync: mode === 'leader' ? figures?.followersInSync : null,
       leads: member.isShared === true ? null : Number(mode === 'leader'),
       uptimeMs: member.uptimeMs,

@@ -1,18 +1,21 @@
-import type { AclView, WriteGuard } from '@vivarium/contract';
+import { type AclView, storedAcl, type WriteGuard } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import type { LockOut } from '../../writes/guard/lock-out.ts';
+import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
+import { checkKept, type LockOut } from '../../writes/guard/lock-out.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
 
 /**
- * Checks whether an ACL would lock out everybody or the dashboard. Returns the lock-out's error code if the request has
- * confirmed it, or null if there is no lock-out.
- * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD if the request has not confirmed the lock-out
+ * Checks whether an ACL, as the servers will store it, would lock out everybody or the dashboard. Returns the
+ * lock-out's error code if the request has confirmed it, or null if there is no lock-out.
+ * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD, KEEPER_DROPS_ACL if the request has not confirmed the ACL
  */
 export async function confirmedLockOut(
-  { identity }: { readonly identity: Identity },
+  { identity, writes }: { readonly identity: Identity; readonly writes: GuardedWrites },
   { acl, guard }: { readonly acl: readonly AclView[]; readonly guard?: WriteGuard | undefined },
 ): Promise<LockOut | null> {
-  const lockOut = await identity.lockOutOf(acl);
-  if (lockOut !== null && guard?.lockOut !== true) throw refuse(lockOut);
-  return lockOut;
+  const lockOut = await identity.lockOutOf(storedAcl(acl, writes.keeperRelease).acl);
+  if (guard?.lockOut === true) return lockOut;
+  if (lockOut !== null) throw refuse(lockOut);
+  checkKept(acl, writes.keeperRelease);
+  return null;
 }

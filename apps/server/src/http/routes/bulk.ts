@@ -2,6 +2,7 @@ import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { isWithin, nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
+import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import { withHashes } from '../../writes/guard/lock-out.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
@@ -15,6 +16,7 @@ interface BulkRouteDeps {
   readonly jobs: JobRunner;
   readonly reader: ZnodeReader;
   readonly identity: Identity;
+  readonly writes: GuardedWrites;
 }
 
 export const bulkRoutes = (deps: BulkRouteDeps): Routes =>

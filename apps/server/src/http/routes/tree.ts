@@ -2,7 +2,7 @@ import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
-import { withHashes } from '../../writes/guard/lock-out.ts';
+import { checkKept, withHashes } from '../../writes/guard/lock-out.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
 import { checkCreate, checkSet } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
@@ -39,6 +39,7 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       const { acl, ...rest } = request.body;
       const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };
       checkCreate(body.path, Buffer.byteLength(body.data, 'base64'), acl && withHashes(acl));
+      if (guardOf(request, body.guard)?.lockOut !== true) checkKept(acl ?? [], deps.writes.keeperRelease);
       const { value: path, ...offer } = await deps.writer.create(body, authorOf(request, body.guard));
       return { path, ...offer };
     },

@@ -1,5 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
-import type { Right } from '@vivarium/contract';
+import { KEEPER_SYSTEM_PATH, type Right } from '@vivarium/contract';
+import { isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
@@ -28,6 +29,13 @@ export interface PlannedWrite<T> {
   readonly madePath?: (value: T) => string | undefined;
 }
 
+/** What the writes must know about servers that are ClickHouse Keepers. */
+export interface KeeperFacts {
+  /** Returns Keeper's release; null if the servers are ZooKeepers. */
+  readonly release: () => string | null;
+  readonly hasChroot: boolean;
+}
+
 /** Result of a write, and the sequence number of its audit record. */
 export type Written<T> = { readonly seq: number } & (
   | { readonly ok: true; readonly value: T }
@@ -48,17 +56,35 @@ export class GuardedWrites {
   readonly #audit: AuditLog;
   readonly #connection: string;
   readonly #may: MayHere;
+  readonly #keeper: KeeperFacts | undefined;
 
-  constructor(safeMode: SafeMode, audit: AuditLog, connection: string, may: MayHere) {
+  constructor(safeMode: SafeMode, audit: AuditLog, connection: string, may: MayHere, keeper?: KeeperFacts) {
     this.safeMode = safeMode;
     this.#audit = audit;
     this.#connection = connection;
     this.#may = may;
+    this.#keeper = keeper;
   }
 
-  /** Checks whether the author may write at and below a path. @throws NO_RIGHT, and the errors of `SafeMode.permit` */
+  /** Release of ClickHouse Keeper; null if the servers are ZooKeepers. */
+  get keeperRelease(): string | null {
+    return this.#keeper?.release() ?? null;
+  }
+
+  /** Whether a path is in ClickHouse Keeper's system tree. */
+  isKeeperSystem(path: string): boolean {
+    return (
+      this.#keeper?.hasChroot === false && isWithin(path, KEEPER_SYSTEM_PATH) && this.keeperRelease !== null
+    );
+  }
+
+  /**
+   * Checks whether the author may write at and below a path.
+   * @throws NO_RIGHT, KEEPER_SYSTEM_TREE, and the errors of `SafeMode.permit`
+   */
   permit(path: string, author: Author, right: WriteRight = 'edit'): void {
     if (!this.#may(author, right, path)) throw refuse('NO_RIGHT', { about: right });
+    if (this.isKeeperSystem(path)) throw refuse('KEEPER_SYSTEM_TREE');
     this.safeMode.permit(path, author.guard, author);
   }
 

@@ -1,6 +1,7 @@
 import { BlockList, isIP } from 'node:net';
-import { type AclView, type FaultCode, isHashedDigest, isPlainDigest } from '@vivarium/contract';
+import { type AclView, type FaultCode, isHashedDigest, isPlainDigest, storedAcl } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
 
 /** The identities that a ZooKeeper session has authenticated with. */
 export interface Standing {
@@ -29,6 +30,14 @@ export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null
   const admins = acl.filter((entry) => (entry.perms & Perms.admin) !== 0 && canBeMatched(entry));
   if (admins.length === 0) return 'LOCKS_EVERYBODY';
   return admins.some((entry) => isOurs(entry, us)) ? null : 'LOCKS_DASHBOARD';
+}
+
+/**
+ * Checks that the servers store every entry of an ACL.
+ * @throws KEEPER_DROPS_ACL
+ */
+export function checkKept(acl: readonly AclView[], keeperRelease: string | null): void {
+  if (storedAcl(acl, keeperRelease).dropped.length > 0) throw refuse('KEEPER_DROPS_ACL');
 }
 
 function canBeMatched({ scheme, id }: AclView): boolean {

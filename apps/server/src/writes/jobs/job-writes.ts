@@ -84,14 +84,15 @@ async function lookFor<T>(
 
 /**
  * Checks whether the job may write to `path`, and returns null if it may. For a protected path it returns PROTECTED,
- * because only this one write has to fail. Any other refusal is thrown.
+ * and for Keeper's own nodes KEEPER_SYSTEM_TREE, because only this one write has to fail. Any other refusal is thrown.
  */
 function refusal(writes: GuardedWrites, job: Job, path: string): string | null {
   try {
     writes.permit(path, job.author);
     return null;
   } catch (error) {
-    if (error instanceof FaultError && error.fault.code === 'PROTECTED') return error.fault.code;
+    if (error instanceof FaultError && ['PROTECTED', 'KEEPER_SYSTEM_TREE'].includes(error.fault.code))
+      return error.fault.code;
     throw error;
   }
 }

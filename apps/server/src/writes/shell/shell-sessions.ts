@@ -6,6 +6,7 @@ import {
   type ShellCompletions,
   type ShellLine,
   type ShellResult,
+  storedAcl,
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { commonStart, type Plan, parseAcl } from '@vivarium/shell';
@@ -19,6 +20,7 @@ import { type AuditLog, sha256, UNKNOWN_COUNTER, type WriteEntry } from '../../s
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { hideIdInLine } from '../../tree/hide-ids.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
+import { checkKept } from '../guard/lock-out.ts';
 import { checkCreate, checkSet } from '../znodes/write-limits.ts';
 import { type Answer, type ShellLimits, ShellSession } from './shell-session.ts';
 import { createdPath, failureOf } from './write-outcome.ts';
@@ -109,11 +111,15 @@ export class ShellSessions {
       : undefined;
     if (below !== undefined) writes.permit(below, author, right);
     if (reachesBelow(plan) && this.#options.rules().needsApproval) throw refuse('SUBTREE_BY_JOB');
-    if (plan.command === 'setAcl' && author.guard?.lockOut !== true) {
+    const aclText =
+      plan.command === 'setAcl' ? plan.words[2] : plan.command === 'create' ? plan.words[3] : undefined;
+    if (aclText !== undefined && author.guard?.lockOut !== true) {
       writes.permit(intent.path, author, right);
-      const acl = parseAcl(plan.words[2] ?? '', () => undefined);
-      const lockOut = acl.length === 0 ? null : await shell.lockOutOf(acl);
+      const acl = parseAcl(aclText, () => undefined);
+      const stored = storedAcl(acl, writes.keeperRelease).acl;
+      const lockOut = plan.command === 'create' || acl.length === 0 ? null : await shell.lockOutOf(stored);
       if (lockOut !== null) throw refuse(lockOut);
+      checkKept(acl, writes.keeperRelease);
     }
     let answer: Answer | null = null;
     const write = async (): Promise<Answer> => {

@@ -1,3 +1,4 @@
+import { OPEN_ACL } from '@vivarium/client';
 import { refuse } from '../../base/faults.ts';
 import { sequenceCounterOf } from '../../tree/line-name.ts';
 import type { Findings, FormatReader, FoundNode } from './found-node.ts';
@@ -81,8 +82,9 @@ function nodeOf(fields: Fields, line: number, into: Findings): FoundNode | null 
   const decoded = encoded === null ? null : bytesOf(encoded);
   if (encoded !== null && decoded === null) return refused('BASE64');
   if (!Array.isArray(acl)) return refused('FIELD', 'acl');
-  const entries = acl.map(entryOf);
-  if (entries.length === 0 || entries.includes(null)) return refused('ACL');
+  // Earlier exports from ClickHouse Keeper have an empty ACL for an open znode.
+  const entries = acl.length === 0 ? [...OPEN_ACL] : acl.map(entryOf);
+  if (entries.includes(null)) return refused('ACL');
   for (const name of Object.keys(fields)) if (!KNOWN.has(name)) into.found('UNKNOWN_FIELD', line, name);
   return {
     path,

@@ -39,9 +39,10 @@ export class Quotas {
 
   /**
    * Returns the quota that applies to a path: its own quota, or else that of its nearest ancestor that has one.
-   * @throws BELOW_CHROOT
+   * @throws KEEPER_NO_QUOTAS, BELOW_CHROOT
    */
   async read(path: string): Promise<QuotaView> {
+    if (this.#writes.keeperRelease !== null) throw refuse('KEEPER_NO_QUOTAS');
     if (this.#hasChroot) throw refuse('BELOW_CHROOT');
     for (let at: string | null = path; at !== null && at !== '/'; at = parentOrNull(at)) {
       const limits = await textOf(this.#tree, `${ROOT}${at}/${LIMITS}`);

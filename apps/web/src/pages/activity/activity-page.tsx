@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
+import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -37,6 +38,7 @@ export function ActivityPage() {
   const isLive = search.from === undefined;
   const entries = isLive ? (page?.entries.toReversed() ?? []) : (page?.entries ?? []);
   // Members that report their own events are tapped without any setup, if they have a quorum port.
+  const isKeeper = useIsKeeper();
   const hasMemberEvents = useCan('memberEvents');
   const isFiltered = [search.path, search.session, search.client, search.who].some(
     (each) => each !== undefined,
@@ -87,8 +89,8 @@ export function ActivityPage() {
           <Filters search={search} counts={page?.counts} onGo={go} />
           {page?.writesBy === 'count' ? (
             <p className={css.note}>
-              {at('noTap')}{' '}
-              {hasMemberEvents ? null : (
+              {at(isKeeper ? 'noTap.keeper' : 'noTap')}{' '}
+              {hasMemberEvents || isKeeper ? null : (
                 <Link to="/c/$conn/connections" params={{ conn: here }}>
                   {at('setUp')}
                 </Link>

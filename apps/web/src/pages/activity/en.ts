@@ -13,6 +13,8 @@ export const en = {
   last: 'last 15 min',
   'range.caption': ({ day }) => `${day}, earliest first`,
   reading: 'Reading the history…',
+  'noTap.keeper':
+    'ClickHouse Keeper does not report single writes. The counts are too high: they come from its zxid, which also counts the pings of idle clients.',
   noTap:
     'Writes by other clients are counted but not listed. To list them, Vivarium must connect as a ZooKeeper observer (--tap). Elections, member and session events, and actions taken in Vivarium are still listed.',
   setUp: 'How to list all writes',

@@ -12,6 +12,8 @@ export const zh: Record<keyof typeof en, Message> = {
   last: '最近 15 分钟',
   'range.caption': ({ day }) => `${day}，按时间顺序`,
   reading: '正在读取历史记录…',
+  'noTap.keeper':
+    'ClickHouse Keeper 不提供逐条的写入记录。这里的次数偏高：它们由 zxid 算出，而空闲客户端的心跳也会占用 zxid。',
   noTap:
     '其他客户端的写入只统计次数，不逐条列出。要逐条列出，Vivarium 须以 ZooKeeper observer 的身份连接（--tap）。选举、成员和会话事件，以及在 Vivarium 中执行的操作仍会列出。',
   setUp: '如何列出所有写入',

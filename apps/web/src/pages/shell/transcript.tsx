@@ -211,7 +211,7 @@ interface PermitProps {
 function Permit({ line, fault, given }: PermitProps) {
   const t = useShellTexts();
   const [typed, setTyped] = useState('');
-  const isLockOut = fault.code.startsWith('LOCKS_');
+  const isLockOut = fault.code.startsWith('LOCKS_') || fault.code === 'KEEPER_DROPS_ACL';
   if (isLockOut || fault.code === 'REVIEW_NEEDED') {
     const guard = { ...given, reviewed: true, ...(isLockOut ? { lockOut: true } : {}) };
     return (

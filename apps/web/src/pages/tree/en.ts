@@ -33,7 +33,7 @@ export const en = {
   'tree.refresh': 'Refresh',
   'tree.loading': 'Reading…',
   'tree.more': ({ n }) => `Show ${many(n, 'more child', 'more children')}`,
-  'tree.empty': 'The tree holds nothing but /zookeeper.',
+  'tree.empty': ({ path }) => `The tree holds nothing but ${path}.`,
   'tree.emptyHint': 'Create the first node.',
   'tree.sort': 'Order of children',
   'tree.sort.name': 'By name',
@@ -108,7 +108,6 @@ export const en = {
   'acl.scheme': 'Scheme',
   'acl.id': 'Id',
   'acl.perms': 'Permissions',
-  'acl.none': 'Nobody has any permission.',
   'acl.hidden': ({ code }) => `${code}: you need read or admin permission to see this ACL.`,
   'acl.note': 'ACLs are not inherited: each node has its own.',
   'perm.read': 'read',
@@ -213,6 +212,8 @@ export const en = {
   'acl.ip':
     '“ip” checks the address of the connection. Proxies hide it and it can be spoofed, so do not rely on it alone.',
   'acl.hashed': 'The password is hashed before it is sent to ZooKeeper.',
+  'acl.keeper': ({ dropped, stored }) =>
+    `Expect ClickHouse Keeper to drop ${dropped}. The ACL will then be ${stored}.`,
   'acl.lockOut': 'Set this ACL anyway',
   'acl.auth': 'ZooKeeper replaces the scheme “auth” with the identities of Vivarium’s ZooKeeper session.',
   'acl.masked':

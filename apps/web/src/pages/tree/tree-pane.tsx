@@ -1,6 +1,8 @@
+import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { RotateCw } from 'lucide-react';
 import { useEffect, useMemo, useRef, useSyncExternalStore } from 'react';
 import { useStore } from '../../shared/store.ts';
+import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
@@ -52,7 +54,8 @@ export function TreePane({ onAct }: TreePaneProps) {
     onAct(next);
   };
   const count = useMemo(() => rows.reduce((n, row) => (row.kind === 'node' ? n + 1 : n), 0), [rows]);
-  const isBare = rows.length === 2 && rows[1]?.path === '/zookeeper' && q === '';
+  const systemPath = useIsKeeper() ? KEEPER_SYSTEM_PATH : '/zookeeper';
+  const isBare = rows.length === 2 && rows[1]?.path === systemPath && q === '';
   return (
     <Pane
       title={nt('pane.tree')}
@@ -103,7 +106,7 @@ export function TreePane({ onAct }: TreePaneProps) {
       {q !== '' && count <= 1 ? <p className={css.hint}>{nt('tree.noMatch')}</p> : null}
       {isBare ? (
         <div className={css.hint}>
-          <p>{nt('tree.empty')}</p>
+          <p>{nt('tree.empty', { path: systemPath })}</p>
           <Button onClick={() => onAct({ act: 'create', path: '/' })}>{nt('tree.emptyHint')}</Button>
         </div>
       ) : null}

@@ -183,6 +183,18 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '设置后仪表盘将无法再修改此 ACL，也无法撤销这次更改。',
     next: '为仪表盘添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
   },
+  KEEPER_DROPS_ACL: {
+    meaning: 'ClickHouse Keeper 会丢弃此 ACL 中的部分条目且不报错，实际的访问权限会因此改变。',
+    next: '请只使用 digest 和 auth 条目，或单独使用 world:anyone:cdrwa。从 25.7 起，Keeper 也会保留权限不全的 world 条目。',
+  },
+  KEEPER_SYSTEM_TREE: {
+    meaning: '/keeper 是 ClickHouse Keeper 的系统节点，不接受写入。',
+    next: '请选择其他路径。',
+  },
+  KEEPER_NO_QUOTAS: {
+    meaning: 'ClickHouse Keeper 不支持配额。',
+    next: '如需限制整棵树的大小，请在其配置中设置 max_memory_usage_soft_limit。',
+  },
   WRONG_NAME: { meaning: '输入的名称与要求的不一致。', next: '请按所示名称准确输入。' },
   EPHEMERALS_INSIDE: {
     meaning: '子树中有临时节点，它们所属的会话仍然存活。',

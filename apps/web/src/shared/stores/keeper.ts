@@ -1,4 +1,4 @@
-import type { MemberView } from '@vivarium/contract';
+import { keeperReleaseOf, type MemberView } from '@vivarium/contract';
 import { useStore } from '../store.ts';
 import { live } from './live.ts';
 
@@ -12,7 +12,10 @@ export function keeperRelease({ version }: MemberView): string | null {
 
 /** Returns whether the members are ClickHouse Keepers, whose zxids have no epochs. */
 export function useIsKeeper(): boolean {
-  return useStore(live, ({ ensemble }) =>
-    Boolean(ensemble?.members.some((member) => keeperRelease(member) !== null)),
-  );
+  return useKeeperRelease() !== null;
+}
+
+/** Returns the release number of the members, such as `25.8.10.7`, if they are ClickHouse Keepers; otherwise null. */
+export function useKeeperRelease(): string | null {
+  return useStore(live, ({ ensemble }) => keeperReleaseOf(ensemble?.members ?? []));
 }

@@ -45,6 +45,8 @@ export const en = {
   'finding.LIST': ({ line, about, times }) =>
     `Line ${line}: the list at ${about} will be imported as JSON text${Number(times) > 1 ? ` (${times} lists in total)` : ''}.`,
   'finding.DELETES': ({ line }) => `Lines that delete nodes are ignored (first at line ${line}).`,
+  'item.KEEPER_DROPS_ACL': 'ClickHouse Keeper would drop entries of its ACL. Use digest entries in the file.',
+  'item.KEEPER_SYSTEM_TREE': 'system node of ClickHouse Keeper',
   'finding.SYSTEM_NODES': ({ times }) =>
     `${many(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
   'finding.NOT_EXPORTED': ({ times }) =>

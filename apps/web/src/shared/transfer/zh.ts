@@ -38,6 +38,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'finding.LIST': ({ line, about, times }) =>
     `第 ${line} 行：${about} 处的列表将作为 JSON 文本导入${Number(times) > 1 ? `（共 ${times} 个列表）` : ''}。`,
   'finding.DELETES': ({ line }) => `忽略用于删除节点的行（首次出现在第 ${line} 行）。`,
+  'item.KEEPER_DROPS_ACL': 'ClickHouse Keeper 会丢弃其 ACL 中的部分条目。请在文件中改用 digest 条目。',
+  'item.KEEPER_SYSTEM_TREE': 'ClickHouse Keeper 的系统节点',
   'finding.SYSTEM_NODES': ({ times }) => `/zookeeper 下的 ${times} 个系统节点不会导入。`,
   'finding.NOT_EXPORTED': ({ times }) => `文件中缺少 ${times} 个导出时无法读取的节点。`,
   'file.SYNTAX': ({ line }) => `格式无法识别，或文件在第 ${line} 行损坏。`,

@@ -1,5 +1,6 @@
-import type { Change, PlantNode } from '@vivarium/contract';
+import { type Change, KEEPER_SYSTEM_PATH, type PlantNode } from '@vivarium/contract';
 import { hex64, NO_SESSION, nameOf, parentOf, parentOrNull, type Stat } from '@vivarium/jute';
+import { isKeeperTop } from '../../../tree/client-tree.ts';
 import { type KindSource, type NodeKind, nodeKind } from '../../../tree/node-kind.ts';
 import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
 import { holders } from './choose.ts';
@@ -47,9 +48,19 @@ export class KnownNodes {
     const isListed = stat.numChildren > 0 && stat.numChildren <= LISTED_CHILDREN_MAX;
     const names = isListed ? orNull(await this.#tree.children(path))?.children : [];
     const made = await this.#kindOf(path, stat);
-    const known = { stat, made, names: names === undefined ? null : new Set(names) };
+    const listed = { stat, made, names: names === undefined ? null : new Set(names) };
+    const known = path === '/' ? await this.#withoutKeeper(listed) : listed;
     this.#nodes.set(path, known);
     return known;
+  }
+
+  /** Removes ClickHouse Keeper's system tree from the root's children. On ZooKeeper, `/keeper` is an ordinary znode. */
+  async #withoutKeeper(root: Known): Promise<Known> {
+    const names = new Set(root.names);
+    if (!names.delete(nameOf(KEEPER_SYSTEM_PATH))) return root;
+    const stat = await this.#tree.stat(KEEPER_SYSTEM_PATH);
+    if (typeof stat === 'string' || !isKeeperTop(KEEPER_SYSTEM_PATH, stat)) return root;
+    return { ...root, names, stat: { ...root.stat, numChildren: names.size } };
   }
 
   /** Converts a znode to the form that pages draw. Its siblings are looked up in the cache. */

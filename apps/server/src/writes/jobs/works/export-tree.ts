@@ -2,13 +2,14 @@ import { createReadStream } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type {
-  ExportBody,
-  ExportedNode,
-  ExportHead,
-  ExportTail,
-  TextExportedNode,
-  TextExportHead,
+import {
+  type ExportBody,
+  type ExportedNode,
+  type ExportHead,
+  type ExportTail,
+  KEEPER_SYSTEM_PATH,
+  type TextExportedNode,
+  type TextExportHead,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import type { Hides } from '../../../tree/masked-tree.ts';
@@ -51,8 +52,9 @@ export async function exportTree(job: Job, tools: Tools): Promise<void> {
   try {
     const { connection } = tools;
     await write([{ format: 'vivarium-znodes', version, root, connection, atMs: tools.wallMs() }]);
-    // When exporting `/`, skip `/zookeeper`: ZooKeeper's own nodes are of no use in another ensemble.
-    const except = root === '/' ? [ALWAYS_PROTECTED] : [];
+    // When exporting `/`, skip the servers' own nodes, which are of no use in another ensemble.
+    const system = tools.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? KEEPER_SYSTEM_PATH : ALWAYS_PROTECTED;
+    const except = root === '/' ? [system] : [];
     for (const path of except) miss(path, 'PROTECTED');
     for await (const chunk of readSubtree(job, tools, root, { data: true, acl: true, except })) {
       const nodes: ExportLine[] = [];

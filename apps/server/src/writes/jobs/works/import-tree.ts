@@ -1,4 +1,11 @@
-import { type ImportBody, type ImportPlanBody, importPlanBody } from '@vivarium/contract';
+import { OPEN_ACL } from '@vivarium/client';
+import {
+  type ImportBody,
+  type ImportPlanBody,
+  importPlanBody,
+  isOpenEntry,
+  storedAcl,
+} from '@vivarium/contract';
 import { movedPath, parentOrNull } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
 import { fits } from '../../../base/fits.ts';
@@ -84,7 +91,9 @@ async function* compareAll(
     const nodes: UploadNode[] = [];
     for (const line of lines) {
       if ('node' in line) {
-        if (acceptsPath(job, movedPath(line.node.path, root, target))) nodes.push(line.node);
+        const path = movedPath(line.node.path, root, target);
+        const node = acceptsPath(job, path) ? storable(job, tools, line.node, path) : null;
+        if (node !== null) nodes.push(node);
       } else {
         const { code, line: number, about } = line.failure;
         job.add('failed');
@@ -99,6 +108,24 @@ async function* compareAll(
     yield compared;
     job.advance(lines.length);
   }
+}
+
+/**
+ * Returns a node as the servers can store it. Returns null, and reports why, if it is one of ClickHouse Keeper's own
+ * nodes or Keeper would give it other permissions than the file does.
+ */
+function storable(job: Job, { writes }: Tools, node: UploadNode, path: string): UploadNode | null {
+  if (writes.isKeeperSystem(path)) {
+    job.add('skipped');
+    job.item('skipped', path, { detail: 'KEEPER_SYSTEM_TREE' });
+    return null;
+  }
+  if (node.acl === null || storedAcl(node.acl, writes.keeperRelease).dropped.length === 0) return node;
+  // Beside the open entry, other entries grant nothing more.
+  if (node.acl.some(isOpenEntry)) return { ...node, acl: [...OPEN_ACL] };
+  job.add('failed');
+  job.item('failed', path, { detail: 'KEEPER_DROPS_ACL' });
+  return null;
 }
 
 /** Returns the ancestors of `target`, top-level node first. The root is not included. */

@@ -22,7 +22,7 @@ import { AuthButton } from './auth-button.tsx';
 import css from './node.module.css';
 
 /** Error codes for an ACL that would lock someone out. The user may override them. */
-const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD'];
+const LOCK_OUTS: readonly string[] = ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD', 'KEEPER_DROPS_ACL'];
 
 /** Shows a znode's ACL and the dashboard's permissions under it. The user can edit the ACL, optionally recursively. */
 export function AclPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {

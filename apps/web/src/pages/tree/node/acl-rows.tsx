@@ -1,6 +1,7 @@
-import type { AclView } from '@vivarium/contract';
+import { type AclView, storedAcl } from '@vivarium/contract';
 import { Plus, X } from 'lucide-react';
-import { ALL_PERMS, hasPassword, PERMS } from '../../../shared/perms.ts';
+import { ALL_PERMS, aclText, hasPassword, PERMS } from '../../../shared/perms.ts';
+import { useKeeperRelease } from '../../../shared/stores/keeper.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
@@ -25,6 +26,7 @@ export interface AclRowsProps {
 /** Edits an ACL in rows: scheme, id, and a checkbox for each permission. */
 export function AclRows({ acl, onChange }: AclRowsProps) {
   const nt = useNodeTexts();
+  const stored = storedAcl(acl, useKeeperRelease());
   const change = (at: number, next: Partial<AclView>) =>
     onChange(acl.map((entry, index) => (index === at ? { ...entry, ...next } : entry)));
   return (
@@ -84,6 +86,11 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
           {nt('acl.add')}
         </Button>
       </div>
+      {stored.dropped.length === 0 ? null : (
+        <p className={css.warn}>
+          {nt('acl.keeper', { dropped: aclText(stored.dropped), stored: aclText(stored.acl) })}
+        </p>
+      )}
       {acl.some(({ scheme }) => scheme === 'ip') ? <p className={css.warn}>{nt('acl.ip')}</p> : null}
       {acl.some(hasPassword) ? <p className={css.soft}>{nt('acl.hashed')}</p> : null}
       {acl.some(({ scheme }) => scheme === 'auth') ? <p className={css.soft}>{nt('acl.auth')}</p> : null}

@@ -48,7 +48,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
           ))}
         </tbody>
       </table>
-      <p className={css.notice}>{node.acl.length === 0 ? nt('acl.none') : nt('acl.note')}</p>
+      <p className={css.notice}>{nt('acl.note')}</p>
     </section>
   );
 }

@@ -1,0 +1,179 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import {
+  type AclResult,
+  type AclView,
+  type ChildrenPage,
+  type Fault,
+  KEY_HEADER,
+  type NodeView,
+  type UploadResult,
+} from '@vivarium/contract';
+import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
+import { digestIdOf } from '@vivarium/jute';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { Keeper } from '../../../../e2e/harness/keeper.ts';
+import { stateOf } from '../../src/storage/state/ensemble-state.ts';
+import { Asker, countOf } from '../asker.ts';
+import { enter, sessionStands } from '../dashboard.ts';
+import { type Serving, serve } from '../serve.ts';
+
+const OPEN = { scheme: 'world', id: 'anyone', perms: 31 };
+const OPS = { scheme: 'digest', id: digestIdOf('ops:secret'), perms: 31 };
+const ME = { scheme: 'digest', id: digestIdOf('me:secret'), perms: 31 };
+const guard = { reviewed: true };
+
+let dataDir: string;
+let backend: RunningServer;
+let keeper: Keeper;
+let serving: Serving;
+let asker: Asker;
+let other: ZooKeeper;
+
+beforeAll(async () => {
+  dataDir = await mkdtemp(join(tmpdir(), 'vivarium-keeper-'));
+  const config = { clientPortAddress: '127.0.0.1', clientPort: '0', '4lw.commands.whitelist': '*' };
+  backend = await startServer(zooConfigFrom({ dataDir: join(dataDir, 'member'), ...config }), {
+    logger: lineLogger(() => undefined),
+  });
+  keeper = await Keeper.start({ backend: backend.clientPort as number, release: '25.8.10.7' });
+  const members = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'keeper-1' }];
+  serving = await serve({
+    port: 0,
+    dataDir,
+    state: stateOf(dataDir, 'test'),
+    watched: { members, label: 'test', embedded: false, canary: false, pollIntervalMs: 50 },
+    log: (text) => process.stderr.write(`${text}\n`),
+  });
+  const base = `http://127.0.0.1:${serving.port}`;
+  const cookie = await enter({ serving, base });
+  await sessionStands(base, cookie);
+  asker = Asker.of(base, { cookie, origin: base, [KEY_HEADER]: 'of a page' });
+  // The dashboard learns from its first poll that the member is a Keeper.
+  await vi.waitUntil(
+    async () => /^vivarium_member_up.* 1$/m.test((await asker.get('/metrics')).text),
+    60_000,
+  );
+  other = new ZooKeeper(`127.0.0.1:${keeper.port}`);
+  await other.connect();
+  for (const path of ['/ch', '/ch/t', '/acl']) await other.create(path, 'x');
+});
+afterAll(async () => {
+  await other.close();
+  await serving.close();
+  await keeper.close();
+  await backend.stop();
+  await rm(dataDir, { recursive: true, force: true });
+});
+
+const nodeAt = async (path: string) => (await asker.get(`/api/tree/node?path=${path}`)).json<NodeView>();
+const codeOf = async (route: string, body: object) =>
+  (await asker.post(route, { guard, ...body })).json<Fault>().code;
+
+async function setAcl(path: string, acl: readonly AclView[], lockOut = false) {
+  const { aversion, czxid } = (await nodeAt(path)).stat;
+  const body = { path, acl, aversion, czxid, guard: { ...guard, lockOut } };
+  return (await asker.post('/api/tree/acl', body)).json<AclResult & Fault>();
+}
+
+async function exported(path: string): Promise<string> {
+  const job = await asker.run('/api/transfer/export', { path });
+  return (await asker.get(`/api/jobs/file?id=${job.id}`)).text;
+}
+
+async function imported(text: string, target?: string) {
+  const { upload } = (await asker.upload(text)).json<UploadResult>();
+  const plan = await asker.run('/api/transfer/import-plan', { upload, target });
+  const job = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true, guard });
+  return { job, items: (await asker.items(job.id)).map(({ what, path, detail }) => [what, path, detail]) };
+}
+
+const fileOf = (root: string, acls: Readonly<Record<string, readonly AclView[]>>): string =>
+  [
+    { format: 'vivarium-znodes', version: 2, root },
+    ...Object.entries(acls).map(([path, acl]) => ({ path, text: 'x', acl })),
+    { end: true, nodes: Object.keys(acls).length, missed: [] },
+  ]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
+
+it('shows, exports, compares and copies an open znode of ClickHouse Keeper as open', async () => {
+  expect((await nodeAt('/ch')).acl).toEqual([OPEN]);
+  const text = await exported('/ch');
+  expect(JSON.parse(text.split('\n')[1] as string).acl).toEqual(['world:anyone:cdrwa']);
+  expect(countOf((await imported(text)).job, 'same')).toBe(2);
+  expect(countOf((await imported(text, '/again')).job, 'created')).toBe(2);
+  await asker.run('/api/bulk/copy', { kind: 'copy', path: '/ch', target: '/copy', guard });
+  expect((await nodeAt('/copy/t')).acl).toEqual([OPEN]);
+});
+
+it('imports an earlier export from ClickHouse Keeper, with empty ACLs and its system nodes', async () => {
+  const { items } = await imported(fileOf('/', { '/old': [], '/keeper': [], '/keeper/config': [] }));
+  expect((await nodeAt('/old')).acl).toEqual([OPEN]);
+  expect(items).toEqual(['/keeper', '/keeper/config'].map((path) => ['skipped', path, 'KEEPER_SYSTEM_TREE']));
+});
+
+it('imports no znode with other permissions on ClickHouse Keeper than the file gives it', async () => {
+  const kafka = [
+    { ...OPEN, perms: 1 },
+    { scheme: 'sasl', id: 'kafka', perms: 31 },
+  ];
+  const { items } = await imported(fileOf('/zk', { '/zk': [OPEN, OPS], '/zk/kafka': kafka }));
+  expect((await nodeAt('/zk')).acl).toEqual([OPEN]);
+  expect(items).toEqual([['failed', '/zk/kafka', 'KEEPER_DROPS_ACL']]);
+});
+
+it('asks before an ACL locks the dashboard out as ClickHouse Keeper will store it', async () => {
+  const acl = [OPEN, OPS];
+  const text = `world:anyone:cdrwa,digest:${OPS.id}:cdrwa`;
+  expect((await setAcl('/acl', acl)).code).toBe('LOCKS_DASHBOARD');
+  expect(await codeOf('/api/bulk/acl', { path: '/acl', acl })).toBe('LOCKS_DASHBOARD');
+  expect(await codeOf('/api/shell', { session: null, line: `setAcl /acl ${text}` })).toBe('LOCKS_DASHBOARD');
+  expect(await codeOf('/api/shell', { session: null, line: `create /new x ${text}` })).toBe(
+    'KEEPER_DROPS_ACL',
+  );
+  expect(await codeOf('/api/tree/create', { path: '/new', data: '', kind: 'persistent', acl })).toBe(
+    'KEEPER_DROPS_ACL',
+  );
+  expect((await setAcl('/acl', acl, true)).undo).toBeNull();
+  await expect(other.getData('/acl')).rejects.toMatchObject({ codeName: 'NOAUTH' });
+});
+
+it('asks before ClickHouse Keeper locks other clients out, and undoes that', async () => {
+  await asker.post('/api/identity', { scheme: 'digest', auth: 'me:secret' });
+  expect((await setAcl('/ch/t', [OPEN, ME])).code).toBe('KEEPER_DROPS_ACL');
+  const { undo } = await setAcl('/ch/t', [OPEN, ME], true);
+  expect((await nodeAt('/ch/t')).acl).toEqual([ME]);
+  expect((await asker.post('/api/undo', { id: undo?.id, guard })).status).toBe(200);
+  expect((await other.getACL('/ch/t')).acl).toEqual([OPEN]);
+});
+
+it('treats /keeper as the system tree of ClickHouse Keeper, which has no quotas', async () => {
+  const { rows } = (await asker.get('/api/tree/children?path=/')).json<ChildrenPage>();
+  expect(rows.find(({ name }) => name === 'keeper')).toMatchObject({ stat: { numChildren: 3 } });
+  expect(await exported('/')).not.toContain('"path":"/keeper');
+  expect(await codeOf('/api/tree/create', { path: '/keeper/a', data: '', kind: 'persistent' })).toBe(
+    'KEEPER_SYSTEM_TREE',
+  );
+  expect((await asker.get('/api/quota?path=/ch')).json<Fault>().code).toBe('KEEPER_NO_QUOTAS');
+  const line = await asker.post('/api/shell', { session: null, line: 'listquota /ch' });
+  expect(line.text).toContain('ClickHouse Keeper does not support them');
+});
+
+it('sends ClickHouse Keeper only the operations that its feature flags enable', async () => {
+  await expect(other.addWatch('/ch', 'persistent')).rejects.toThrow(/feature flag persistent_watches/);
+  const current = await Keeper.start({
+    backend: backend.clientPort as number,
+    features: ['persistent_watches'],
+  });
+  const client = new ZooKeeper(`127.0.0.1:${current.port}`);
+  await client.connect();
+  const events = (await client.addWatch('/ch', 'persistent'))[Symbol.asyncIterator]();
+  await client.setData('/ch', 'y');
+  expect((await events.next()).value).toMatchObject({ path: '/ch' });
+  expect([...keeper.refused, ...current.refused]).toEqual([]);
+  await client.close();
+  await current.close();
+});
