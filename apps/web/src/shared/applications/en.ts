@@ -56,7 +56,7 @@ export const en = {
   'kind.clickhouse': 'ClickHouse',
   'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial, tablesEstimate }) =>
     clauses(
-      atLeast(isPartial && servers !== undefined, online(servers, 'server')),
+      atLeast(servers === undefined ? 0 : isPartial, online(servers, 'server')),
       replicaState(replicas, inactive, (isPartial ? 'the first ' : '') + counted(tables, 'replicated table')),
       tablesEstimate === undefined ? null : `an estimated ${many(tablesEstimate, 'table', 'tables')} in all`,
     ),

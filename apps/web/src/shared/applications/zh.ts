@@ -53,7 +53,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'kind.clickhouse': 'ClickHouse',
   'state.clickhouse': ({ servers, tables, replicas, inactive, isPartial, tablesEstimate }) =>
     clauses(
-      atLeast(isPartial && servers !== undefined, online(servers, '服务器', '台')),
+      atLeast(servers === undefined ? 0 : isPartial, online(servers, '服务器', '台')),
       replicaState(replicas, inactive, (isPartial ? '前 ' : '') + counted(tables, '复制表', '张')),
       tablesEstimate === undefined ? null : `估计共有 ${count(tablesEstimate)} 张表`,
     ),
