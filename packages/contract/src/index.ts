@@ -244,8 +244,6 @@ export {
   type WriteGuard,
   writeGuard,
 } from './guard.ts';
-export { isOpenEntry, KEEPER_SYSTEM_PATH, keeperReleaseOf, storedAcl } from './keeper.ts';
-export { type KraftMigration, kraftMigrationOf } from './kraft.ts';
 export { hostOf } from './host-of.ts';
 export {
   type ApproveBody,
@@ -273,6 +271,8 @@ export {
   type ResumeBody,
   resumeBody,
 } from './job.ts';
+export { isOpenEntry, KEEPER_SYSTEM_PATH, keeperReleaseOf, storedAcl } from './keeper.ts';
+export { type KraftMigration, kraftMigrationOf } from './kraft.ts';
 export { LIMIT_TEXTS, type Limit, limitText } from './limit-text.ts';
 export {
   APPROVAL_MS,

@@ -35,7 +35,7 @@ it('lists what uses a real ensemble, with sessions as aliases', async () => {
       {
         root: '/kafka',
         certainty: 'certain',
-        facts: { kind: 'kafka', isKraft: false, isMigrationLeft: false, brokers: 1, controller: { is: 'held', by: '7' }, topics: 0 },
+        facts: { kind: 'kafka', brokers: 1, controller: { is: 'held', by: '7' }, topics: 0 },
         clients: [{ session: expect.stringMatching(/^s-[0-9a-f]{8}$/), role: 'broker', name: '7' }],
       },
     ],

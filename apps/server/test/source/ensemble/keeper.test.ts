@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { ChildrenPage, SessionList, WordView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Keeper } from '../../../../../e2e/harness/keeper.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { Asker } from '../../asker.ts';
@@ -130,4 +130,35 @@ it('reconnects to ClickHouse Keeper with one new session after a lost connection
   await new Promise((resolve) => setTimeout(resolve, 3_000));
   expect((await asker.get('/api/tree/children?path=/')).status).toBe(200);
   expect(leader.greeted + follower.greeted - before).toBeLessThan(10);
+});
+
+it.each([
+  ['one follower', ['follower']],
+  ['a leader, a follower and an observer that says standalone', ['leader', 'follower', 'observer']],
+] as const)('finds a Keeper cluster healthy when it is given %s', async (label, roles) => {
+  const members = [1, 2, 3].map((id) => ({ id, endpoint: `127.0.0.1:${9_233 + id}`, isLearner: id === 3 }));
+  const keepers = await Promise.all(
+    roles.map((role, at) =>
+      Keeper.start({ backend: backend.clientPort as number, id: at + 1, role, members }),
+    ),
+  );
+  const own = await mkdtemp(join(dataDir, 'view-'));
+  const named = keepers.map(({ id, port }) => ({ id, host: '127.0.0.1', port, name: `keeper-${id}` }));
+  const view = await serve({
+    port: 0,
+    dataDir: own,
+    state: stateOf(own, 'view'),
+    watched: { members: named, label, embedded: false, canary: false, pollIntervalMs: 50 },
+    log: (text) => process.stderr.write(`${text}\n`),
+  });
+  onTestFinished(async () => {
+    await view.close();
+    await Promise.all(keepers.map((keeper) => keeper.close()));
+  });
+  const base = `http://127.0.0.1:${view.port}`;
+  const viewer = Asker.of(base, { cookie: await enter({ serving: view, base }), origin: base });
+  const metrics = async () => (await viewer.get('/metrics')).text;
+  const upCount = async () => (await metrics()).match(/^vivarium_member_up.* 1$/gm)?.length;
+  await expect.poll(upCount, { timeout: 20_000 }).toBe(roles.length);
+  await expect.poll(metrics, { timeout: 20_000 }).toMatch(/^vivarium_quorum 1$/m);
 });
