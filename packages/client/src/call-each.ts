@@ -12,3 +12,10 @@ export function callEach<T>(
     }
   }
 }
+
+/** Rethrows a listener's exception as an uncaught one, outside the client's own call stack. */
+export function surface(error: unknown): void {
+  queueMicrotask(() => {
+    throw error;
+  });
+}

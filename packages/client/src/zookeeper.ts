@@ -1,7 +1,7 @@
 import { type Acl, AddWatchMode, ErrorCode, isWithin, OpCode, type Stat, WatcherType } from '@vivarium/jute';
 import { badArguments, pathFault, rootFault, versionFault } from './arguments.ts';
 import { AbortableCall, Call, type CallOptions, type CallShape } from './call.ts';
-import { callEach } from './call-each.ts';
+import { callEach, surface } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import { parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
 import { loginPlan } from './login/credentials.ts';
@@ -443,10 +443,4 @@ export class ZooKeeper {
   }
 
   private readonly strip = (path: string): string => withoutChroot(this.chroot, path);
-}
-
-function surface(error: unknown): void {
-  queueMicrotask(() => {
-    throw error;
-  });
 }

@@ -36,8 +36,8 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
   const [held, setHeld] = useState<readonly EventView[] | null>(null);
   const all = held ?? newest;
   const events = useMemo(
-    // An event without a path, such as missed changes or a lost member, concerns every folder.
-    () => all.filter(({ path }) => path === null || isWithin(path, folder)),
+    // Missed changes concern every folder; other events without a path are listed at the root.
+    () => all.filter(({ path, what }) => what === 'changesMissed' || isWithin(path ?? '/', folder)),
     [all, folder],
   );
   const latest = events.find(({ path }) => path !== null);
