@@ -1,8 +1,16 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
 import type { NodeView, ProblemKind } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import { freePort, freshDirectory, type RunningServer, run, vivariumCommand } from '../../harness/index.ts';
+import {
+  freePort,
+  freshDirectory,
+  type RunningServer,
+  run,
+  spawnGroup,
+  vivariumCommand,
+} from '../../harness/index.ts';
 import { startServe, terminate, Vivarium } from '../../harness/vivarium-up.ts';
 import type { Kdc } from '../kdc.ts';
 import type { SuiteReport } from '../report.ts';
@@ -43,6 +51,10 @@ export async function dashboardsOf(
     const team = await serve(setting, ends);
     await report.check('vivarium up logs in with a keytab', () => reads(byKeytab));
     await report.check('the page names a clock that is off', () => names(ahead, 'kerberosClock'));
+    await report.check('the terminal names a wrong principal', async () => {
+      const flags = ['--connect', server.address, '--keytab', kdc.keytab('hbase'), '--principal', 'hbsae'];
+      assert.match(await firstWarningOf(flags, kdc), /no valid key.*hbsae@/);
+    });
     await report.check('the page names a wrong principal', () => names(team.at('wrong'), 'kerberosKeytab'));
     await report.check('the page names a missing ticket, and logs in after kinit', async () => {
       await names(team.at('cache'), 'kerberosNoTicket');
@@ -51,7 +63,7 @@ export async function dashboardsOf(
     });
     await report.check('vivarium serve has one identity for each ensemble', async () => {
       await reads(team.at('hbase'));
-      assert.ok(!(await dataOf(team.at('kafka'))).includes(SECRET));
+      await assert.rejects(reads(team.at('kafka')), /NOAUTH/);
     });
     let before = Number.POSITIVE_INFINITY;
     await meanwhile(async () => {
@@ -66,6 +78,23 @@ export async function dashboardsOf(
     });
   } finally {
     await Promise.all(ends.map((end) => end()));
+  }
+}
+
+/** Starts `vivarium up`, and returns the first warning that it prints within a minute. */
+async function firstWarningOf(flags: readonly string[], kdc: Kdc): Promise<string> {
+  const own = ['--port', '0', '--admin-port', '0', '--data', freshDirectory('kerberos-up')];
+  const child = spawnGroup(vivariumCommand.file, [...vivariumCommand.args, 'up', ...own, ...flags], {
+    env: { ...process.env, ...kdc.env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    timeout: 60_000,
+  });
+  try {
+    for await (const line of createInterface({ input: child.stdout! }))
+      if (line.startsWith('Warning')) return line;
+    return 'no warning';
+  } finally {
+    await terminate(child);
   }
 }
 
@@ -106,15 +135,10 @@ async function serve({ kdc, server }: Setting, ends: (() => Promise<void>)[]): P
   return DashboardClient.withToken(`http://${listen}`, token);
 }
 
-/** Returns the data of the znode as the page gets it; "" if it may not be read. */
-async function dataOf(dashboard: DashboardClient): Promise<string> {
+async function reads(dashboard: DashboardClient): Promise<void> {
   await dashboard.until('a session', ({ client }) => client.state === 'connected');
   const { data } = await dashboard.get<NodeView>('/api/tree/node', { path: PATH });
-  return Buffer.from(data ?? '', 'base64').toString();
-}
-
-async function reads(dashboard: DashboardClient): Promise<void> {
-  assert.equal(await dataOf(dashboard), SECRET);
+  assert.equal(Buffer.from(data, 'base64').toString(), SECRET);
 }
 
 async function names(dashboard: DashboardClient, kind: ProblemKind): Promise<void> {

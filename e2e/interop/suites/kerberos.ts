@@ -147,6 +147,7 @@ async function faults({ report, kdc }: Setting, open: Open): Promise<void> {
       'no-ticket',
     ],
     ['an unknown service', { keytab, serviceName: 'zk' }, 'unknown-service'],
+    ['an unknown service without a host', { keytab, servicePrincipal: 'zk' }, 'unknown-service'],
     ['an address as the host of the service', { keytab, canonicalizeHostname: false }, 'unknown-service'],
     [
       'the principal of another server',

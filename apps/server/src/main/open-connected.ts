@@ -24,6 +24,7 @@ export async function openConnected(
   { dataDir, adminPort = external.adminPort, alerts, print, log }: PageOptions,
 ): Promise<ServedEnsemble> {
   const { clients, safeMode, protectedPrefixes, tag, title } = external;
+  clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   const opened = await openConnectedState({ dataDir, log: print }, clients, external.name);
   const { name } = opened.state;
   const pageOf = ({ state, known, check }: OpenedState): EnsembleOptions => ({

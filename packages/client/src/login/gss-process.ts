@@ -13,7 +13,7 @@ function answer(gss: GssLibrary, request: GssRequest): { token: Uint8Array; isLa
   if (request.type === 'begin') {
     const { principal, service } = request;
     const host = service.split('/')[1];
-    const realm = service.includes('@') ? '' : `@${host === undefined ? '' : gss.realmOf(host)}`;
+    const realm = service.includes('@') || host === undefined ? '' : `@${gss.realmOf(host)}`;
     const handles = gss.open(principal, service + realm);
     logins.set(request.login, { handles, isEstablished: false });
     return { token: gss.step(handles, null).token, isLast: false };

@@ -6,7 +6,7 @@ import { KerberosFailed } from './kerberos-fault.ts';
 import { servicePrincipalOf } from './service-principal.ts';
 
 /** A principal that no KDC has, so that no cache has a ticket for it either. */
-const CLOCK_CHECK = 'vivarium-clock-check';
+const CLOCK_CHECK = 'vivarium/clock-check';
 
 let logins = 0;
 

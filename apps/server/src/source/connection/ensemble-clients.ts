@@ -1,5 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import {
+  type ClientState,
   type ConnectString,
   type Endpoint,
   formatConnectString,
@@ -18,6 +19,7 @@ import { digestIdsIn, ShellClient } from './shell-client.ts';
  * sessions that it opens within one session timeout.
  */
 const OPENED_MAX = 1_000;
+const REPORT_AGAIN_MS = 3_600_000;
 
 /**
  * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/config`
@@ -47,6 +49,9 @@ export class EnsembleClients {
    * members list those sessions until they expire.
    */
   readonly #opened = new Set<bigint>();
+  readonly #quietUntilMs = new Map<string, number>();
+  /** Receives the cause of a failed Kerberos login, for the terminal or the log. */
+  onKerberosFault: (cause: string) => void = () => {};
 
   /** @throws TypeError for an invalid connect string */
   constructor({ connectString, options }: EnsembleConnection) {
@@ -130,8 +135,17 @@ export class EnsembleClients {
     return new ShellClient(this.connectString, this.login, mayWrite);
   }
 
+  /** Reports each cause at most once an hour, because the clients keep trying. */
+  #reportKerberos(state: ClientState): void {
+    if (!('kerberos' in state) || state.kerberos === undefined) return;
+    if (Date.now() < (this.#quietUntilMs.get(state.kerberos.code) ?? 0)) return;
+    this.#quietUntilMs.set(state.kerberos.code, Date.now() + REPORT_AGAIN_MS);
+    this.onKerberosFault(state.cause ?? '');
+  }
+
   #remember(client: ZooKeeper): ZooKeeper {
     client.subscribe((state) => {
+      this.#reportKerberos(state);
       if (!('sessionId' in state)) return;
       this.#opened.add(BigInt(state.sessionId));
       const [oldest] = this.#opened;
