@@ -22,6 +22,8 @@ export interface EnsembleOptions {
   readonly configOf?: (sid: number) => Readonly<Record<string, string>>;
   /** Connects the members through proxies (`links`), so that links can be cut, stalled and delayed. */
   readonly proxied?: boolean;
+  /** Gives each member a second pair of ports. Apache needs `-Dzookeeper.multiAddress.enabled=true` for that. */
+  readonly hasTwoAddresses?: boolean;
   /** Prefix of the members' directory names, to make them recognizable. */
   readonly label?: string;
 }
@@ -78,7 +80,10 @@ export async function startEnsemble(options: EnsembleOptions): Promise<Ensemble>
 export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensemble> {
   const kinds = [...options.members, ...(options.observers ?? [])];
   const ports = new Map<number, PeerPorts>();
+  const seconds = new Map<number, string>();
   for (const index of kinds.keys()) {
+    if (options.hasTwoAddresses === true)
+      seconds.set(index + 1, `|127.0.0.1:${await freePort()}:${await freePort()}`);
     ports.set(index + 1, { quorum: await freePort(), election: await freePort() });
   }
   const { jvmFlags = '' } = options;
@@ -101,7 +106,7 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
     for (const [other, real] of ports) {
       const { quorum, election } = links === undefined || other === sid ? real : links.portsFor(sid, other);
       const role = other > options.members.length ? ':observer' : '';
-      config[`server.${other}`] = `127.0.0.1:${quorum}:${election}${role}`;
+      config[`server.${other}`] = `127.0.0.1:${quorum}:${election}${seconds.get(other) ?? ''}${role}`;
     }
     const server = await prepareServer({ kind, dir, config, env });
     writeFileSync(join(server.dataDir, 'myid'), `${sid}\n`);

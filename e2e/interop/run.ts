@@ -45,6 +45,7 @@ import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
 import { serverVersionsSuite } from './suites/server-versions.ts';
 import { tlsSuite } from './suites/tls.ts';
+import { viewsSuite } from './suites/views.ts';
 import { zkCliSuite } from './suites/zkcli.ts';
 import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 
@@ -91,7 +92,14 @@ const lanes: readonly (readonly Suite[])[] = [
     auditAddressesSuite,
     leaderKillsSuite,
   ],
-  [adminServerSuite, serverVersionsSuite, securedEnsemblesSuite, membersWithTlsSuite, behindProxySuite],
+  [
+    adminServerSuite,
+    serverVersionsSuite,
+    securedEnsemblesSuite,
+    membersWithTlsSuite,
+    behindProxySuite,
+    viewsSuite,
+  ],
 ];
 
 /** Suites that only run when named, because they need more time or memory than CI has. */

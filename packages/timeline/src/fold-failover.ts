@@ -194,11 +194,17 @@ function advance(
   next = withFacts(next, after, event, tMs);
   next = withGap(next, before, after, event, tMs);
   if (!isOver(next, after, tMs)) return next;
+  next = { ...next, toEpoch: epochReached(next, after) };
   return {
     ...(wasOnlyHidden(next, after) ? withoutOutage(next) : next),
     state: 'ended',
     endedMs: event.wallMs,
   };
+}
+
+/** Returns the epoch that the election led to. A poll may show it only after the new leader, or without one. */
+function epochReached({ fromEpoch, toEpoch }: FailoverRecord, { epoch }: EnsembleView): number | null {
+  return toEpoch ?? (fromEpoch !== null && epoch !== null && epoch > fromEpoch ? epoch : null);
 }
 
 /** Whether the followers served throughout, so that the leader is still there and only stopped answering us. */
@@ -295,7 +301,6 @@ function withFacts(
       // A status poll reveals only who the new leader is and, from a zxid, the new epoch.
       const isLater = after.epoch !== null && after.epoch > (record.fromEpoch ?? -1);
       const toEpoch = isLater ? after.epoch : record.toEpoch;
-      if (verdict.kind === 'leaderUnseen' && toEpoch !== record.toEpoch) return { ...record, toEpoch };
       if (verdict.kind !== 'led' || record.toLeader === verdict.leader) return record;
       return { ...record, toLeader: verdict.leader, toEpoch };
     }
@@ -371,5 +376,5 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? 0) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
   const servedTMs = record.marks.filter((mark) => mark.kind === 'gapClosed').at(-1)?.tMs ?? 0;
-  return (settled && record.toEpoch !== null) || tMs - servedTMs >= STRAGGLERS_MS;
+  return (settled && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }

@@ -149,6 +149,13 @@ describe('a leader that is named but not seen to lead', () => {
     expect([marginOf(watched.view.verdict), watched.stops]).toEqual([0, ['quorumLost', 'quorumLost', null]]);
   });
 
+  it('records the epoch of a new leader whose mode was reported before its zxid', () => {
+    const watched = led().fails(3, 'refused').fails(1, 'not-serving').fails(2, 'not-serving');
+    watched.fold(2, { type: 'modeChanged', mode: 'leader', ...because({ code: 'statusPoll' }) });
+    const { view } = watched.says(2, 'leader', zxidIn(2)).says(1, 'follower');
+    expect(view.failovers).toMatchObject([{ state: 'ended', fromLeader: 3, toLeader: 2, toEpoch: 2 }]);
+  });
+
   it('does not believe followers that have not yet noticed the loss of their leader', () => {
     const { view } = led().fails(3, 'timeout').wait(9_000).says(1, 'follower');
     expect([view.verdict.kind, view.failovers.length]).toEqual(['electing', 1]);

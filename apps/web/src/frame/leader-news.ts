@@ -2,6 +2,7 @@ import type { VerdictView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
+import { showsNoQuorum } from '../shared/stores/live.ts';
 import { notify } from './notifications.ts';
 
 /** How long the tab title keeps announcing a new leader once the tab is visible, ms. */
@@ -18,7 +19,7 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
   const [news, setNews] = useState<string | null>(null);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
-    const isLost = verdict.kind === 'noQuorum' || verdict.kind === 'unreachable';
+    const isLost = showsNoQuorum(verdict);
     if (isLost && !wasLost.current && leader.current !== null)
       notify(t('title.noQuorum'), verdictSentence(verdict, t));
     wasLost.current = isLost;

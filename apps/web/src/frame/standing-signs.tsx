@@ -6,7 +6,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.tsx';
 import { useStore } from '../shared/store.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
-import { live } from '../shared/stores/live.ts';
+import { live, showsNoQuorum } from '../shared/stores/live.ts';
 import css from '../shared/ui/banner.module.css';
 import { base, here } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
@@ -22,7 +22,7 @@ const TOLD_MS = 12_000;
 export function useStandingSigns(): string {
   const t = useTranslate();
   const verdict = useStore(live, (now) => now.ensemble?.standing.verdict);
-  const isLost = verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable';
+  const isLost = showsNoQuorum(verdict);
   useIcon(isLost);
   useLeaderNews(verdict);
   return verdict === undefined ? '' : verdictSentence(verdict, t);

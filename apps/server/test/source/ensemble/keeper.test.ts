@@ -6,7 +6,9 @@ import type { ChildrenPage, SessionList, WordView } from '@vivarium/contract';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { Keeper } from '../../../../../e2e/harness/keeper.ts';
+import { watchEnsemble } from '../../../src/source/ensemble/watch-ensemble.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
+import { Hub } from '../../../src/stream/hub.ts';
 import { Asker } from '../../asker.ts';
 import { enter, sessionStands } from '../../dashboard.ts';
 import { type Serving, serve } from '../../serve.ts';
@@ -162,3 +164,29 @@ it.each([
   await expect.poll(upCount, { timeout: 20_000 }).toBe(roles.length);
   await expect.poll(metrics, { timeout: 20_000 }).toMatch(/^vivarium_quorum 1$/m);
 });
+
+it.each([
+  { id: 2, role: 'follower', unobserved: 2 },
+  { id: 4, role: 'observer', unobserved: 3 },
+] as const)(
+  'concludes a leader from one Keeper $role, and lists the rest from /keeper/config',
+  async ({ id, role, unobserved }) => {
+    const members = MEMBERS.map(({ server_id, endpoint }) => ({
+      id: server_id,
+      endpoint,
+      isLearner: server_id === 4,
+    }));
+    const keeper = await Keeper.start({ backend: backend.clientPort as number, id, role, members });
+    const polled = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'named' }];
+    const watched = { members: polled, label: 'test', embedded: false, canary: false, pollIntervalMs: 50 };
+    const hub = new Hub(Date.now);
+    const watch = await watchEnsemble(watched, hub, Date.now);
+    const { viewModel, subscribe } = watch.status;
+    await new Promise<void>((resolve) => subscribe(({ type }) => type === 'membersConfigured' && resolve()));
+    const view = viewModel.view();
+    await watch.close();
+    await keeper.close();
+    expect(view.standing.verdict).toMatchObject({ kind: 'leaderUnseen', voters: 3, unobserved });
+    expect(view.members.map(({ mode }) => mode)).toEqual([role, null, null, null]);
+  },
+);

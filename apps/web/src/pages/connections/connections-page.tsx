@@ -4,6 +4,7 @@ import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
+import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { visible } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
@@ -62,9 +63,11 @@ function WhatPane() {
           <dt>{ct('addresses')}</dt>
           <dd className="mono">
             <ul className={css.addresses}>
-              {members.map(({ id, name, address }) => (
-                <li key={id}>{name === address ? name : `${name} ${address}`}</li>
-              ))}
+              {members
+                .filter(({ isPolled }) => isPolled !== false)
+                .map(({ id, name, address }) => (
+                  <li key={id}>{name === address ? name : `${name} ${address}`}</li>
+                ))}
             </ul>
           </dd>
           <dt>{ct('session')}</dt>
@@ -73,6 +76,7 @@ function WhatPane() {
           <dd>{ct(`tree.${treeMeans}`)}</dd>
         </dl>
       </div>
+      <UnobservedNote />
     </Pane>
   );
 }

@@ -78,7 +78,7 @@ export function ReachPane({ isWide }: { readonly isWide: boolean }) {
 /** Returns the comma-separated addresses of the current ensemble's members; empty if the members are embedded. */
 function ownServers({ ensemble }: Live): string {
   if (ensemble === null || ensemble.embedded) return '';
-  return ensemble.members.map(({ address }) => address).join(',');
+  return ensemble.members.flatMap(({ address, isPolled }) => (isPolled === false ? [] : [address])).join(',');
 }
 
 /** Whether the tested server is a member of the current ensemble. Only tests of members have a login step. */

@@ -15,6 +15,18 @@ export const en = {
   seen: ({ command, ms }) =>
     `polled with ${command} every ${ms}; Vivarium cannot see traffic between members`,
   well: 'Configuration OK',
+  'configured.voter': 'A voter by the configuration',
+  'configured.observer': 'An observer by the configuration',
+  vote: ({ group, weight }) => `group ${group}, weight ${weight}`,
+  'reason.weighted':
+    'The voters that are reachable have no quorum by the groups and weights of the configuration.',
+  'reason.uncertain': 'The members that are not observed may have a leader and a quorum of their own.',
+  'reason.mayLead': ({ name }) =>
+    `${name} answers but serves no clients. It is the leader with leaderServes=no, or it is still joining.`,
+  'reason.stray': ({ name }) =>
+    `${name} could not be matched to a server line of its own, so it is not counted as a voter.`,
+  'margin.unknown': 'How many voters may fail is not known, because not all are observed.',
+  'margin.weighted': 'The loss of a single voter can end the quorum; see the members marked “Do not stop”.',
   'margin.none': 'Cannot lose another voter.',
   'margin.some': ({ n }) => `Can lose ${many(n, 'more voter', 'more voters')}.`,
   'reason.silent': ({ name, cause }) => `${name} does not answer: ${cause}`,
@@ -51,6 +63,9 @@ export const en = {
       : `Stopping this member starts an election; the ensemble can then still lose ${voters(n)}`,
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
+  'stop.safe.bare': 'Safe to stop',
+  'stop.newElection.bare': 'Stopping this member starts an election',
+  'stop.quorumLost.bare': 'Do not stop: the other voters would have no quorum',
   'stop.unknown': 'Not known whether it is safe to stop: that depends on members that are not observed',
   'stop.noQuorum': 'Do not stop: there is no quorum',
   changeMembers: 'Add, replace or remove members',

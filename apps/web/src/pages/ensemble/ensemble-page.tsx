@@ -42,7 +42,7 @@ export function EnsemblePage() {
       </>
     );
   }
-  const member = ensemble.members.find(({ id }) => id === selected);
+  const member = ensemble.members.find(({ id, isPolled }) => id === selected && isPolled !== false);
   return (
     <>
       <Verdict />

@@ -63,7 +63,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
 
 /** Whether another voter is in sync, so that it can take over. */
 function hasSuccessor({ members, standing }: EnsembleView): boolean {
-  return members.some((each) => isInStep(each, standing) && !leads(each, standing));
+  return members.some((each) => each.weight !== 0 && isInStep(each, standing) && !leads(each, standing));
 }
 
 /** Whether the member is a Vivarium server, judging by its version. Only those can hand over leadership. */

@@ -7,12 +7,14 @@ import { useExplain, useLanguage, useTranslate } from '../../shared/i18n/languag
 import {
   glyphOf,
   isSilent,
+  isUnobserved,
   lagShare,
   lagText,
   leads,
   modeLine,
   statusText,
 } from '../../shared/member/appearance.ts';
+import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useStore } from '../../shared/store.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -70,6 +72,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
           />
         ))}
       </ul>
+      <UnobservedNote />
       {can(ensemble, 'reconfig') ? (
         <p className={css.change}>
           <Link to="/c/$conn/members" params={{ conn: here }} className={css.open}>
@@ -97,6 +100,7 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
   const explain = useExplain();
   const kind = glyphOf(member, ensemble.standing);
   const keeper = keeperRelease(member);
+  if (isUnobserved(member)) return <UnobservedCard member={member} />;
   return (
     <li
       className={css.card}
@@ -128,6 +132,7 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
         <StopNote ensemble={ensemble} member={member} />
 
         {member.address === member.name ? <span /> : <span className="mono">{member.address}</span>}
+        <Vote member={member} />
         {keeper === null ? null : <span data-testid="keeper">{keeper}</span>}
         {member.cause === null ? null : (
           <span className={css.cause} data-testid="cause">
@@ -135,7 +140,7 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
           </span>
         )}
       </p>
-      {isOpen ? (
+      {isOpen && member.isPolled !== false ? (
         <div className={css.opened}>
           <p className={`label ${css.age}`}>
             <Age member={member} />
@@ -153,18 +158,55 @@ function MemberCard({ ensemble, member, isOpen, panel, onPanel, onToggle }: Memb
   );
 }
 
+function UnobservedCard({ member }: { readonly member: MemberView }) {
+  const t = useTranslate();
+  const et = useEnsembleTexts();
+  return (
+    <li className={css.card} data-testid={`member-card-${member.name}`} data-kind="unknown">
+      <div className={css.head}>
+        <Glyph kind="unknown" size={22} />
+        <span className={css.name}>{member.name}</span>
+        <span className={css.mode} data-testid="mode">
+          {modeLine(member, t)}
+        </span>
+      </div>
+      <p className={`label ${css.foot}`}>
+        <span>{et(member.role === 'observer' ? 'configured.observer' : 'configured.voter')}</span>
+        <Vote member={member} />
+      </p>
+    </li>
+  );
+}
+
+/** Shows the member's group and weight, if the configuration has any. */
+function Vote({ member: { group, weight = 1 } }: { readonly member: MemberView }) {
+  const et = useEnsembleTexts();
+  return group === undefined ? null : <span>{et('vote', { group, weight })}</span>;
+}
+
 /** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */
 function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
   const et = useEnsembleTexts();
   const { members, standing } = ensemble;
   const { cuts, verdict } = standing;
   const leader = verdict.kind === 'led' ? verdict.leader : null;
-  const safety = stopSafetyOf({ members, cuts, leader }, member.id);
+  const safety = stopSafetyOf(
+    { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' },
+    member.id,
+  );
   if (safety === null) return <Age member={member} />;
-  const { outcome, after, needed } = safety;
+  const { outcome, after, needed, margin = after - needed } = safety;
+  // Head counts explain the outcome only if all voters are observed and weigh the same.
+  const isCounted = safety.margin === undefined;
+  const isBare =
+    outcome === 'quorumLost' ? !isCounted : margin === null || (margin === 0 && member.group !== undefined);
+  const key =
+    isBare && (outcome === 'safe' || outcome === 'newElection' || outcome === 'quorumLost')
+      ? (`${outcome}.bare` as const)
+      : outcome;
   return (
     <span data-testid="stop" data-outcome={outcome} className={css.stop}>
-      {et(`stop.${outcome}`, { n: after - needed, after, needed })}
+      {et(`stop.${key}`, { n: margin ?? 0, after, needed })}
     </span>
   );
 }

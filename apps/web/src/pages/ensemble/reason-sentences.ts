@@ -13,10 +13,13 @@ export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, e
 
 function ofVerdict(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
   const { verdict } = ensemble.standing;
+  if ('isUncertain' in verdict) return [et('reason.uncertain')];
   if (verdict.kind === 'electing') {
+    if (verdict.isWeighted || verdict.unobserved !== undefined) return [];
     return [et('reason.noLeader', { n: verdict.answering, needed: verdict.needed })];
   }
   if (verdict.kind === 'noQuorum') {
+    if (verdict.isWeighted) return [et('reason.weighted')];
     // If enough members answer but there is no quorum, they cannot reach each other. Add nothing here, because the
     // sentence about cut links (`reason.cuts`) explains that case.
     if (verdict.answering >= verdict.needed) return [];
@@ -40,6 +43,9 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate, explain: Expla
     if (thread === 'paused') return [et('reason.paused', { name })];
     if (member.isolated) return [et('reason.isolated', { name })];
     if (state === 'down') return [et('reason.silent', { name, cause: explain(member) })];
+    if (member.server === null && !member.isShared) return [et('reason.stray', { name })];
+    if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
+      return [et('reason.mayLead', { name })];
     if (standing.verdict.kind !== 'led') return [];
     if (phase === 'discovery' || phase === 'synchronization') return [et('reason.syncing', { name })];
     if (role === 'observer' || lagTxns === null || lagTxns <= FAR_TXNS) return [];

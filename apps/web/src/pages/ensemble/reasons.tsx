@@ -1,5 +1,5 @@
 import type { EnsembleView } from '@vivarium/contract';
-import { failureMarginOf } from '@vivarium/timeline';
+import { failureMarginOf, marginOf } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { useExplain } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
@@ -13,12 +13,15 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { members, standing } = ensemble;
   const { verdict, cuts, leader } = standing;
   const sentences = reasonSentences(ensemble, et, useExplain());
-  const margin = verdict.kind === 'led' ? failureMarginOf({ members, cuts, leader }) : null;
+  const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
+  const margin =
+    isLed && verdict.margin === undefined ? failureMarginOf({ members, cuts, leader }) : marginOf(verdict);
+  const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   return (
     <div className={css.reasons} data-testid="reasons">
-      {margin === null ? null : (
+      {!isLed ? null : (
         <span data-testid="margin" data-margin={margin}>
-          {margin > 0 ? et('margin.some', { n: margin }) : et('margin.none')}
+          {margin === null ? et('margin.unknown') : et(margin > 0 ? 'margin.some' : none, { n: margin })}
         </span>
       )}
       {sentences.length === 0 ? (

@@ -32,8 +32,14 @@ export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
   const isWell = state === 'well';
   const isUnknown = state === 'unknown';
   const address = pageAddress(`/c/${encodeURIComponent(name)}`);
+  const isUnseen = verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict;
   const leads =
-    leader ?? (verdict.kind === 'standalone' ? lt('standalone') : isUnknown ? '–' : lt('noLeader'));
+    leader ??
+    (verdict.kind === 'standalone'
+      ? lt('standalone')
+      : isUnknown
+        ? '–'
+        : lt(isUnseen ? 'unseen' : 'noLeader'));
   const rate = isUnknown || writesPerSecond === null ? '–' : count(Math.round(writesPerSecond));
   return (
     <li
@@ -99,7 +105,7 @@ export function EnsembleRow({ card, nowMs, hour, hourToMs }: EnsembleRowProps) {
             ? lt('leads', { name: leader })
             : verdict.kind === 'standalone'
               ? leads
-              : lt('isLeaderless')}
+              : lt(isUnseen ? 'isUnseen' : 'isLeaderless')}
         </span>
         <span className={css.sum}>
           {alerts.length === 0 ? null : `${lt('alertCount', { n: alerts.length })}, `}

@@ -23,7 +23,12 @@ function kindOf({ mode, isDown, isBehind }: Member): GlyphKind {
   return isBehind ? 'syncing' : (mode ?? 'unknown');
 }
 
-function nameOf({ name, mode, isDown, isBehind }: Member, isUnknown: boolean, lt: ListTranslate): string {
+function nameOf(
+  { name, mode, isDown, isBehind, isUnobserved }: Member,
+  isUnknown: boolean,
+  lt: ListTranslate,
+): string {
+  if (isUnobserved) return lt('is.unobserved', { name });
   if (isDown === true && !isUnknown) return lt('is.silent', { name });
   if (isUnknown || mode === null) return lt('is.unknown', { name });
   return lt(isBehind ? 'is.behind' : 'is.mode', { name, mode });

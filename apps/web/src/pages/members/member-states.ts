@@ -1,6 +1,7 @@
 import type { EnsembleView, MembersView, MemberView } from '@vivarium/contract';
+import { marginOf as marginOfVerdict } from '@vivarium/timeline';
 import { isInStep, isSilent } from '../../shared/member/appearance.ts';
-import { type Configuration, readConfiguration, votersOf } from './plan.ts';
+import { type Configuration, marginOf, readConfiguration, votersOf } from './plan.ts';
 
 /** The configured members with their observed state, by server id. */
 export interface MemberStates {
@@ -13,22 +14,33 @@ export interface MemberStates {
   readonly inSync: ReadonlySet<number>;
   /** Server id of the leader; null if there is no leader. */
   readonly leader: number | null;
+  readonly isLeaderUnseen: boolean;
+  /** Voters that may fail now, negative without a quorum; null if unknown. */
+  readonly margin: number | null;
 }
 
 export function memberStates({ members, standing }: EnsembleView, view: MembersView): MemberStates {
   const found = view.observed.flatMap(({ server, member }) => {
     const seen = members.find(({ id }) => id === member);
-    return seen === undefined ? [] : [[server, seen] as const];
+    return seen === undefined || seen.isShared ? [] : [[server, seen] as const];
   });
   const isServing = (each: MemberView): boolean =>
     isInStep(each, standing) || (each.mode === 'observer' && !isSilent(each));
   const configuration = readConfiguration(view);
   const views = new Map(found);
+  const { verdict } = standing;
+  const voters = votersOf(configuration.servers);
+  const isLeaderUnseen = verdict.kind === 'leaderUnseen';
+  const seesAllVoters = !isLeaderUnseen && voters.every((id) => views.has(id));
+  const inSync = new Set(found.flatMap(([server, seen]) => (isServing(seen) ? [server] : [])));
+  const isCounted = seesAllVoters && !configuration.isWeighted;
   return {
     configuration,
     views,
-    seesAllVoters: votersOf(configuration.servers).every((id) => views.has(id)),
-    inSync: new Set(found.flatMap(([server, seen]) => (isServing(seen) ? [server] : []))),
+    seesAllVoters,
+    inSync,
+    isLeaderUnseen,
+    margin: isCounted ? marginOf(voters, inSync) : 'margin' in verdict ? marginOfVerdict(verdict) : null,
     leader:
       found.find(([, { id }]) => standing.verdict.kind === 'led' && standing.leader === id)?.[0] ?? null,
   };

@@ -1,30 +1,32 @@
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Scroller } from '../../shared/ui/scroller.tsx';
 import table from '../../shared/ui/table.module.css';
 import { useMembersTexts } from './en.ts';
 import type { MemberStates } from './member-states.ts';
 import css from './members.module.css';
-import { marginOf, votersOf } from './plan.ts';
+import { votersOf } from './plan.ts';
 
 const COLUMNS = ['id', 'state', 'role', 'server', 'version'] as const;
 
 /** Table of the configured members with their role, version and state. Also says how many voters may fail now. */
-export function MembersTable({ configuration, views, seesAllVoters, inSync, leader }: MemberStates) {
+export function MembersTable({ configuration, views, inSync, leader, isLeaderUnseen, margin }: MemberStates) {
   const t = useTranslate();
   const mt = useMembersTexts();
-  const { servers, isWeighted } = configuration;
+  const { servers } = configuration;
   const voters = votersOf(servers);
   const stateOf = (id: number) => {
     if (!views.has(id)) return 'unseen';
     if (id === leader) return 'leads';
+    if (isLeaderUnseen && views.get(id)?.state === 'up' && !inSync.has(id)) return 'mayLead';
     return inSync.has(id) ? 'inSync' : 'notInSync';
   };
   return (
     <Pane title={t('nav.members')} caption={mt('many', { n: servers.length })}>
-      {isWeighted || !seesAllVoters ? null : (
+      {margin === null ? null : (
         <p className={css.margin} data-testid="members-margin">
-          {mt('now', { n: marginOf(voters, inSync), voters: voters.length })}
+          {mt('now', { n: margin, voters: voters.length })}
         </p>
       )}
       <Scroller className={table.scroll} aria-label={mt('many', { n: servers.length })}>
@@ -58,6 +60,7 @@ export function MembersTable({ configuration, views, seesAllVoters, inSync, lead
           </tbody>
         </table>
       </Scroller>
+      <UnobservedNote />
     </Pane>
   );
 }

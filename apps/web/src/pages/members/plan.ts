@@ -1,4 +1,5 @@
 import type { MembersView } from '@vivarium/contract';
+import { Quorum } from '@vivarium/timeline';
 
 /** A server line of the configuration. */
 export interface Server {
@@ -132,5 +133,6 @@ export function planOf(
  * Returns how many of these voters may fail without losing the quorum. The result is negative if there is no quorum.
  */
 export function marginOf(voters: readonly number[], inSync: ReadonlySet<number>): number {
-  return voters.filter((id) => inSync.has(id)).length - (Math.floor(voters.length / 2) + 1);
+  const seats = voters.map((id) => ({ id, role: 'voter' as const }));
+  return new Quorum(seats).margin(seats.filter(({ id }) => inSync.has(id)));
 }

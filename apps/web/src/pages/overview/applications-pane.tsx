@@ -53,7 +53,8 @@ export function ApplicationsPane({ ensemble, outline, troubles, search, onGo }: 
   const { isMoving } = useMotion();
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';
-  const isFrozen = ensemble !== null && !['led', 'standalone'].includes(ensemble.standing.verdict.kind);
+  const isFrozen =
+    ensemble !== null && !['led', 'leaderUnseen', 'standalone'].includes(ensemble.standing.verdict.kind);
   const says = (application: OutlineApplication) => {
     const isSimulated = demo?.actors.some(
       ({ isSimulated: is, roots }) => is && roots.includes(application.path),

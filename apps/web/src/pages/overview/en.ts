@@ -82,6 +82,7 @@ export const en = {
   'app.simulated': ({ name }) => `${name}, simulated`,
   'ensemble.losable': ({ n }) =>
     Number(n) === 0 ? 'no voter to spare' : `can lose ${many(n, 'more voter', 'more voters')}`,
+  'ensemble.partly': 'partly observed',
   'ensemble.noLeader': 'no leader',
   'members.member': 'Member',
   'members.role': 'Role',

@@ -1,7 +1,8 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { marginOf } from '@vivarium/timeline';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
-import { glyphOf, isSilent, lagText, leads } from '../../shared/member/appearance.ts';
+import { glyphOf, isSilent, isUnobserved, lagText, leads } from '../../shared/member/appearance.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -85,7 +86,9 @@ function Row({ member, kind, ensemble }: RowProps) {
       </th>
       <td className={css.role}>
         {isSilent(member)
-          ? ct('members.silent')
+          ? isUnobserved(member)
+            ? t('member.unobserved')
+            : ct('members.silent')
           : t(member.isShared && kind === 'follower' ? 'member.shared' : `glyph.${kind}`)}
       </td>
       <td className="mono">{lag()}</td>
@@ -95,7 +98,9 @@ function Row({ member, kind, ensemble }: RowProps) {
 
 /** States how many voters may fail before writes stop. */
 function captionOf({ standing: { verdict } }: EnsembleView, ct: OverviewTranslate): string | null {
-  if (verdict.kind === 'led')
-    return ct('ensemble.losable', { n: Math.max(0, verdict.inStep - verdict.needed) });
+  const n = marginOf(verdict);
+  if (n !== null) return ct('ensemble.losable', { n });
+  if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || 'isUncertain' in verdict)
+    return ct('ensemble.partly');
   return verdict.kind === 'standalone' ? null : ct('ensemble.noLeader');
 }

@@ -1,5 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { isUnobserved } from '../../shared/member/appearance.ts';
 import { EventsPane } from '../../shared/member/events-pane.tsx';
 import { Verdict } from '../../shared/member/verdict.tsx';
 import { PastMembers } from '../../shared/past/past-members.tsx';
@@ -60,7 +61,11 @@ function LiveOverview() {
   const kind = ensemble?.standing.verdict.kind;
   // Without a session on the expected tree, the page cannot say that all is well.
   const isOurs = ensemble?.client.state === 'connected' && ensemble.standing.otherTree === undefined;
-  const isServing = (kind === 'led' || kind === 'standalone') && (isOurs || items.length > 0);
+  // Nor can it say so of members that it does not observe.
+  const isAllSeen = kind !== 'leaderUnseen' && ensemble?.members.some(isUnobserved) !== true;
+  const isServing =
+    (kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone') &&
+    ((isOurs && isAllSeen) || items.length > 0);
   const { search, go } = useOverviewPlace();
   return (
     <>

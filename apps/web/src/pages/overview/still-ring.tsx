@@ -13,9 +13,9 @@ const OBSERVER_RADIUS = 60;
 export function StillRing({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const { members, standing } = ensemble;
-  const voters = members.filter(({ role }) => role !== 'observer');
-  const observers = members.filter(({ role }) => role === 'observer');
-  const isHeld = standing.verdict.kind === 'led';
+  const voters = members.filter(({ role, server }) => role !== 'observer' && server !== null);
+  const observers = members.filter((each) => !voters.includes(each));
+  const isHeld = standing.verdict.kind === 'led' || standing.verdict.kind === 'leaderUnseen';
   const places = [
     ...voters.map((member, at) => ({ member, ...onCircle(RADIUS, at / voters.length) })),
     // Place observers outside the ring of voters, clockwise from the top, at angles between those of the voters.

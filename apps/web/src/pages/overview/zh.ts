@@ -79,6 +79,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'app.sentence': ({ text }) => `${text}。`,
   'app.simulated': ({ name }) => `${name}（模拟）`,
   'ensemble.losable': ({ n }) => (Number(n) === 0 ? '无法再容忍故障' : `还能容忍 ${count(n)} 个故障`),
+  'ensemble.partly': '仅观测部分成员',
   'ensemble.noLeader': '没有 leader',
   'members.member': '成员',
   'members.role': '角色',

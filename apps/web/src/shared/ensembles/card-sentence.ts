@@ -1,4 +1,5 @@
 import type { EnsembleCard } from '@vivarium/contract';
+import { marginOf } from '@vivarium/timeline';
 import { alertSentence } from '../alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../alerts/en.ts';
 import type { EnsemblesTranslate } from './en.ts';
@@ -44,6 +45,7 @@ export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertT
       return et('state.unknown');
     case 'noQuorum':
     case 'electing':
+      if (verdict.isUncertain) return et('state.uncertain');
       return et(`state.${verdict.kind}`, { n: verdict.answering, all: verdict.voters });
     case 'split':
       return et('state.split');
@@ -57,6 +59,9 @@ export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertT
         return et('state.certificate', { about: alert.about ?? '', value: alert.value ?? 0 });
       if (alert !== undefined) return alertSentence(alert, at);
       if (verdict.kind === 'standalone') return et('state.standalone');
+      const { unobserved = 0, voters: all } = verdict;
+      if (unobserved > 0) return et('state.partly', { n: unobserved, all });
+      if (verdict.kind === 'leaderUnseen') return et('state.leaderUnseen');
       const observers = members.filter(({ mode }) => mode === 'observer').length;
       const text = et('state.led', { n: verdict.inStep, all: verdict.voters });
       return observers === 0 ? text : et('state.observers', { text, n: observers });
@@ -75,7 +80,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
     if (electing.length > 0)
       parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));
-    if (connections > 0) parts.push(et('why.clients', { n: connections }));
+    if (connections > 0 && !verdict.isUncertain) parts.push(et('why.clients', { n: connections }));
     return joined(parts, et);
   }
   if (verdict.kind === 'split') return et('why.split');
@@ -87,9 +92,10 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
     parts.push(et(`why.${first.rule}`));
   }
   for (const alert of others) parts.push(et('why.sentence', { text: alertSentence(alert, at) }));
-  if (verdict.kind === 'led' && state === 'attention') {
-    parts.push(et('why.quorum', { n: verdict.inStep, all: verdict.voters }));
-    if (verdict.inStep === verdict.needed) parts.push(et('why.fragile'));
+  if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
+    if (verdict.kind === 'led' && verdict.unobserved === undefined)
+      parts.push(et('why.quorum', { n: verdict.inStep, all: verdict.voters }));
+    if (marginOf(verdict) === 0) parts.push(et('why.fragile'));
   }
   return joined(parts, et);
 }

@@ -11,7 +11,8 @@ import { formatMs, type NameOf } from './mark-sentence.ts';
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   const name = summary.cause.member === null ? '' : nameOf(summary.cause.member);
   const took = formatTook(summary.suspendedMs ?? 0, t);
-  const cause = t(`cause.${summary.cause.kind}`, { name, took });
+  const isUnseen = summary.cause.kind === 'leaderLost' && summary.cause.member === null;
+  const cause = t(`cause.${isUnseen ? 'unseen' : summary.cause.kind}`, { name, took });
   const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
   const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;
   if (summary.toLeader === null) return began;

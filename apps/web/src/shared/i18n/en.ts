@@ -78,8 +78,13 @@ export const en = {
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
   'verdict.short': ({ n, voters }) => `leads, ${n} of ${many(voters, 'voter', 'voters')}`,
   'verdict.leads': ({ name }) => `${name} leads.`,
-  'verdict.leaderUnseen': '. Leader not seen.',
+  'verdict.stop': '. ',
+  'verdict.leaderUnseen': 'Leader not seen.',
   'verdict.unobserved': ({ n, voters }) => ` ${n} of ${voters} voters not observed.`,
+  'verdict.electing.uncertain': 'No observed member has a leader.',
+  'verdict.down.uncertain': 'No observed member answers.',
+  'verdict.noQuorum.weighted': ({ n, voters }) =>
+    `No quorum: ${n} of ${voters} voters can be reached, too few by groups and weights.`,
   'verdict.electing': ({ n, voters }) =>
     `No leader: ${n} of ${many(voters, 'voter', 'voters')} are electing one.`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
@@ -101,6 +106,7 @@ export const en = {
   'kind.ttl': 'Persistent with TTL',
   'kind.ttl-sequential': 'Persistent sequential with TTL',
 
+  'member.unobserved': 'not observed',
   'member.noMode': 'Mode: unknown',
   'member.age': ({ s }) => `answered ${s} s ago`,
   'member.ageNow': 'answered just now',
@@ -158,6 +164,7 @@ export const en = {
   'write.otherTree':
     'Writing is off: a different ensemble now answers at the servers’ addresses. See the notice at the top of the page.',
   'write.noServer': 'Writing is off: no connection to the Vivarium server.',
+  'write.readOnly': 'Writing is off: the session is on a member in read-only mode.',
   'write.noSession': 'Writing is off: no ZooKeeper session.',
   'write.electing': 'Writing is off: a leader is being elected.',
   'write.noQuorum': 'Writing is off: there is no quorum.',
@@ -258,6 +265,7 @@ export const en = {
   'cause.isolated': ({ name }) => `${name} was isolated`,
   'cause.linkCut': ({ name }) => `a link to ${name} was cut`,
   'cause.restarted': ({ name }) => `${name} was restarted`,
+  'cause.unseen': 'A leader that was not seen was lost',
   'cause.leaderLost': ({ name }) => `${name} stopped answering`,
   'cause.again': ({ began }) => `${began}, and was elected again`,
   'cause.handedOver': ({ name }) => `${name} handed over leadership`,

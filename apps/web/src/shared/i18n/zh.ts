@@ -76,8 +76,13 @@ export const zh = {
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0个投票成员已同步，`,
   'verdict.short': ({ n, voters }) => `是 leader，投票成员 ${n}/${voters}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
-  'verdict.leaderUnseen': '，但看不到 leader。',
+  'verdict.stop': '，',
+  'verdict.leaderUnseen': '但看不到 leader。',
   'verdict.unobserved': ({ n, voters }) => `${voters} 个投票成员中有 ${n} 个未观测。`,
+  'verdict.electing.uncertain': '已观测的成员都没有 leader。',
+  'verdict.down.uncertain': '已观测的成员均无应答。',
+  'verdict.noQuorum.weighted': ({ n, voters }) =>
+    `失去多数派：${voters} 个投票成员中 ${n} 个可达，按分组和权重计算不足。`,
   'verdict.electing': ({ n, voters }) => `没有 leader：${n} / ${voters} 个投票成员正在选举。`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
     `失去多数派：${n} / ${voters} 个投票成员可达，需要 ${needed} 个。`,
@@ -96,6 +101,7 @@ export const zh = {
   'kind.ttl': '带 TTL 的持久节点',
   'kind.ttl-sequential': '带 TTL 的持久顺序节点',
 
+  'member.unobserved': '未观测',
   'member.noMode': 'Mode: 未知',
   'member.age': ({ s }) => `${s} 秒前应答`,
   'member.ageNow': '刚刚应答',
@@ -151,6 +157,7 @@ export const zh = {
   'write.nowhere': '没有权限：你的访问规则未指定此集群中可写入的路径。',
   'write.otherTree': '无法写入：这些服务器地址上现在应答的是另一个集群，见页面顶部的提示。',
   'write.noServer': '无法写入：与 Vivarium 服务的连接已断开。',
+  'write.readOnly': '无法写入：会话所在的成员处于只读模式。',
   'write.noSession': '无法写入：没有 ZooKeeper 会话。',
   'write.electing': '无法写入：没有 leader，正在选举。',
   'write.noQuorum': '无法写入：失去多数派。',
@@ -249,6 +256,7 @@ export const zh = {
   'cause.isolated': ({ name }) => `${name} 被隔离`,
   'cause.linkCut': ({ name }) => `${name} 的一条链路被切断`,
   'cause.restarted': ({ name }) => `${name} 被重启`,
+  'cause.unseen': '未观测到的 leader 已失效',
   'cause.leaderLost': ({ name }) => `${name} 失去响应`,
   'cause.again': ({ began }) => `${began}，随后再次当选 leader`,
   'cause.handedOver': ({ name }) => `${name} 移交了 leader 角色`,

@@ -16,6 +16,11 @@ export function isSilent(member: MemberView): boolean {
   return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
 }
 
+/** Returns whether the member is known only from the configuration. */
+export function isUnobserved({ isPolled, state }: MemberView): boolean {
+  return isPolled === false && state === 'unknown';
+}
+
 /** Returns a member's icon. If the member is killed, paused or isolated, the icon shows that instead of its mode. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'killed') return 'down';
@@ -25,6 +30,9 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (member.thread === 'starting') return 'looking';
   if (member.phase === 'discovery' || member.phase === 'synchronization') return 'syncing';
   if (member.mode === null) return 'unknown';
+  // A leader with leaderServes=no answers like a member that is electing.
+  if (member.mode === 'looking' && member.phase === null && standing.verdict.kind === 'leaderUnseen')
+    return 'unknown';
   // A leader without a quorum reports its old mode until the next tick. Do not show it as the leader.
   if (member.mode === 'leader' && !leads(member, standing)) return 'looking';
   return member.mode;
@@ -38,7 +46,7 @@ export function lagText(lagTxns: number, t: Translate, language: Language): stri
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or why the member reports no mode. */
 export function modeLine(member: MemberView, t: Translate): string {
   if (member.thread === 'killed') return t('member.notRunning');
-  if (member.state === 'unknown') return t('member.noMode');
+  if (member.state === 'unknown') return t(isUnobserved(member) ? 'member.unobserved' : 'member.noMode');
   if (isSilent(member)) return t('member.noAnswer');
   if (member.mode === null || member.mode === 'looking') return t('member.notServing');
   return member.isShared ? t('member.shared') : `Mode: ${member.mode}`;
@@ -46,6 +54,7 @@ export function modeLine(member: MemberView, t: Translate): string {
 
 /** Returns the member's role in one or two words, for the ring diagram. */
 export function roleWord(member: MemberView, standing: StandingView, t: Translate): string {
+  if (isUnobserved(member)) return t('member.unobserved');
   const kind = glyphOf(member, standing);
   if (kind === 'follower' && member.isShared) return t('member.shared');
   if (kind !== 'looking') return t(`glyph.${kind}`);
@@ -91,7 +100,8 @@ export function ringMember(
   const { standing } = ensemble;
   return {
     id: member.id,
-    isVoter: member.role !== 'observer',
+    isVoter: member.role !== 'observer' && member.server !== null,
+    ...(member.group === undefined ? {} : { isWeighted: true }),
     leads: leads(member, standing),
     inStep: isInStep(member, standing),
     name: shortNameOf(ensemble, member.id),

@@ -11,7 +11,7 @@ export interface VerdictProps {
   readonly first?: string | null;
   /**
    * Page-specific heading. It replaces the sentence about the ensemble's health, but only while the server is
-   * standalone or all voters are in sync with a leader.
+   * standalone or all observed voters are in sync with a leader.
    */
   readonly answer?: ReactNode;
   readonly caption?: ReactNode;
@@ -38,7 +38,9 @@ export function Verdict({ first = null, answer, caption }: VerdictProps) {
 }
 
 function isWhole(verdict: VerdictView | undefined): boolean {
-  return verdict?.kind === 'standalone' || (verdict?.kind === 'led' && verdict.inStep === verdict.voters);
+  if (verdict?.kind === 'leaderUnseen') return verdict.silent.length === 0;
+  if (verdict?.kind !== 'led') return verdict?.kind === 'standalone';
+  return verdict.inStep + (verdict.unobserved ?? 0) === verdict.voters;
 }
 
 function Sentence({
@@ -52,15 +54,16 @@ function Sentence({
   if (ensemble === null) return t('verdict.connecting');
   const { verdict } = ensemble.standing;
   if (verdict.kind === 'led') {
-    const { leaderName, inStep, voters } = verdict;
+    const { leaderName } = verdict;
     const [before, after] = t('verdict.leads', { name: '\0' }).split('\0');
     return (
       <>
         {isFirst ? <strong>{t('verdict.held')}</strong> : t('verdict.held')}
-        {t('verdict.heldBy', { n: inStep, voters })}
+        {heldBy(verdict, t)}
         {before}
         <span className={css.leader}>{leaderName}</span>
         {after}
+        {unobserved(verdict, t)}
       </>
     );
   }
@@ -77,31 +80,43 @@ export function verdictSentence(verdict: VerdictView, t: Translate): string {
     case 'led':
       return (
         t('verdict.held') +
-        t('verdict.heldBy', { n: verdict.inStep, voters: verdict.voters }) +
-        t('verdict.leads', { name: verdict.leaderName })
+        heldBy(verdict, t) +
+        t('verdict.leads', { name: verdict.leaderName }) +
+        unobserved(verdict, t)
       );
     case 'leaderUnseen':
-      return t('verdict.held') + t('verdict.leaderUnseen') + unobserved(verdict, t);
+      return t('verdict.held') + t('verdict.stop') + t('verdict.leaderUnseen') + unobserved(verdict, t);
     case 'electing':
-      return t('verdict.electing', { n: verdict.answering, voters: verdict.voters });
+      return (
+        (verdict.isUncertain
+          ? t('verdict.electing.uncertain')
+          : t('verdict.electing', { n: verdict.answering, voters: verdict.voters })) + unobserved(verdict, t)
+      );
     case 'noQuorum':
-      return t('verdict.noQuorum', {
-        n: verdict.answering,
-        voters: verdict.voters,
-        needed: verdict.needed,
-      });
+      return (
+        t(verdict.isWeighted ? 'verdict.noQuorum.weighted' : 'verdict.noQuorum', {
+          n: verdict.answering,
+          voters: verdict.voters,
+          needed: verdict.needed,
+        }) + unobserved(verdict, t)
+      );
     case 'unreachable':
-      return t('verdict.down', { n: verdict.silent.length });
+      return t(verdict.isUncertain ? 'verdict.down.uncertain' : 'verdict.down', { n: verdict.silent.length });
     case 'split':
       return t('verdict.split', { n: verdict.leaders.length + verdict.standalone.length });
   }
 }
 
-function unobserved(verdict: VerdictView, t: Translate): string {
-  const n = 'unobserved' in verdict ? verdict.unobserved : undefined;
-  return n === undefined || !('voters' in verdict)
-    ? ''
-    : t('verdict.unobserved', { n, voters: verdict.voters });
+/** How many voters hold the quorum is known only if all are observed. */
+function heldBy({ inStep, voters, unobserved }: VerdictView & { kind: 'led' }, t: Translate): string {
+  return unobserved === undefined ? t('verdict.heldBy', { n: inStep, voters }) : t('verdict.stop');
+}
+
+function unobserved(
+  { unobserved: n, voters }: { unobserved?: number; voters: number },
+  t: Translate,
+): string {
+  return n === undefined ? '' : t('verdict.unobserved', { n, voters });
 }
 
 function Counts({ ensemble }: { readonly ensemble: EnsembleView | null }) {

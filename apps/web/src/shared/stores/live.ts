@@ -11,6 +11,7 @@ import type {
   MemberView,
   ServerMessage,
   TxnBucket,
+  VerdictView,
 } from '@vivarium/contract';
 import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { createStore } from '../store.ts';
@@ -64,8 +65,12 @@ export const live = createStore<Live>(BEFORE_FIRST);
 
 /** Returns whether too few voters answer to elect a leader. */
 export function isQuorumLost({ ensemble }: Live): boolean {
-  const kind = ensemble?.standing.verdict.kind;
-  return kind === 'noQuorum' || kind === 'unreachable';
+  return showsNoQuorum(ensemble?.standing.verdict);
+}
+
+/** Returns whether a verdict shows a lost quorum. The silence of a few observed members does not. */
+export function showsNoQuorum(verdict: VerdictView | undefined): boolean {
+  return (verdict?.kind === 'noQuorum' || verdict?.kind === 'unreachable') && verdict.isUncertain !== true;
 }
 
 /**

@@ -34,10 +34,20 @@ export function writeBlockOf(
   if (guard?.mode === 'locked' && guard.unlockedUntilMs === null)
     return rightBlockOf(guard.access, 'unlock', []) === null ? 'write.locked' : 'write.lockedForRole';
   if (ensemble === null) return 'write.noSession';
-  return ofStanding(ensemble) ?? (ensemble.client.state === 'connected' ? null : 'write.noSession');
+  return ofSession(ensemble);
+}
+
+/** The dashboard's own session decides. The verdict only names the cause. */
+function ofSession(ensemble: EnsembleView): Block | null {
+  const { client, embedded } = ensemble;
+  if (client.state !== 'connected') return ofStanding(ensemble) ?? 'write.noSession';
+  if (client.isReadOnly) return 'write.readOnly';
+  // Embedded members report the loss of their leader themselves, before the session notices it.
+  return embedded ? ofStanding(ensemble) : null;
 }
 
 function ofStanding({ standing }: EnsembleView): Block | null {
+  if ('isUncertain' in standing.verdict) return null;
   switch (standing.verdict.kind) {
     case 'electing':
       return 'write.electing';
@@ -52,7 +62,8 @@ function ofStanding({ standing }: EnsembleView): Block | null {
 /** Returns whether displayed data can no longer be updated, because there is no quorum. */
 export function isReadingOff({ link, ensemble }: Live): boolean {
   const kind = ensemble?.standing.verdict.kind;
-  return link.state === 'live' && (kind === 'noQuorum' || kind === 'unreachable');
+  const isServed = ensemble?.embedded === false && ensemble.client.state === 'connected';
+  return link.state === 'live' && !isServed && (kind === 'noQuorum' || kind === 'unreachable');
 }
 
 /** Returns why a write with `right` to `paths` is blocked, as text for disabled controls; null if it is allowed. */

@@ -1,15 +1,14 @@
 import { useEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
-import { LOUD_TAG, live } from '../stores/live.ts';
+import { isQuorumLost, LOUD_TAG, live } from '../stores/live.ts';
 import { useLabel } from '../stores/use-label.ts';
 
 /** Sets the title of the browser tab, prefixed with a warning while the quorum is lost. */
 export function usePageTitle(what: string): void {
   const t = useTranslate();
-  const kind = useStore(live, (now) => now.ensemble?.standing.verdict.kind);
   const label = useLabel();
-  const isLost = kind === 'noQuorum' || kind === 'unreachable';
+  const isLost = useStore(live, isQuorumLost);
   const tag = useStore(live, (now) => now.guard?.tag);
   const name = isLost ? `${t('title.noQuorum')} · ${label ?? ''}` : t('page.title');
   useEffect(() => {

@@ -15,3 +15,8 @@ describe('short member names', () => {
     expect(shortNames(['one:2181'])).toEqual(['one:2181']);
   });
 });
+
+it('shortens the name of a configured member to its server line, and the addresses among themselves', () => {
+  const names = ['a.example.com:2181', 'server.2 (b.example.com)', 'c.example.com:2181'];
+  expect(shortNames(names)).toEqual(['a', 'server.2', 'c']);
+});

@@ -18,6 +18,15 @@ const live = (facts: Partial<Live>): Live => ({
 });
 
 describe('reason why writing is off', () => {
+  it('is none on a connected ensemble while the session can write, whatever the verdict', () => {
+    const external = { ...lost(), embedded: false };
+    const as = (client: Partial<typeof external.client>) =>
+      writeBlockOf(live({ ensemble: { ...external, client: { ...external.client, ...client } } }));
+    expect(as({ state: 'connected' })).toBeNull();
+    expect(as({ state: 'connected', isReadOnly: true })).toBe('write.readOnly');
+    expect(as({ state: 'lost' })).toBe('write.noQuorum');
+  });
+
   it('distinguishes a lost quorum, a lost session and a lost server', () => {
     const client = { state: 'lost', session: null, sinceMs: 0 } as const;
     expect(writeBlockOf(live({}))).toBeNull();

@@ -63,6 +63,10 @@ export const en = {
   'largeZnode.clause': ({ name }) => `${name} is near the size limit.`,
   'outage.start': ({ names }) => `Start ${names}`,
   'outage.start.some': ({ n, names }) => `Start ${n} of ${names}`,
+  'outage.start.weighted':
+    'Electing a leader needs more than half of the weight in more than half of the groups.',
+  'outage.uncertain':
+    'No observed member answers; the others may still serve. Check the observed members and the connection to them.',
   'outage.start.one': ({ needed, voters }) =>
     `Starting one member is enough: electing a leader needs ${needed} of ${voters} voters.`,
   'outage.start.more': ({ n, needed, voters }) =>

@@ -6,7 +6,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
-import { startAdvice } from './start-advice.ts';
+import { startAdvice, weightedAdvice } from './start-advice.ts';
 
 const conn = { conn: here } as const;
 
@@ -17,20 +17,25 @@ export function OutagePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { verdict } = ensemble.standing;
   if (verdict.kind !== 'noQuorum' && verdict.kind !== 'unreachable') return null;
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
-  const advice = verdict.kind === 'noQuorum' ? startAdvice(verdict, observers, at, t) : null;
+  const advice =
+    verdict.kind === 'noQuorum'
+      ? verdict.isWeighted
+        ? weightedAdvice(ensemble.members, at, t)
+        : startAdvice(verdict, observers, at, t)
+      : null;
   const clients = Math.max(0, ...ensemble.members.map(({ sessions }) => sessions ?? 0));
   return (
     <Pane title={at('todo')} className={css.pane}>
       <ul className={css.list}>
         <li data-tone="bad">
           <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
-          <strong>{advice?.title ?? at('outage.none')}</strong>
+          <strong>{advice?.title ?? at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}</strong>
           {advice === null ? null : <p>{advice.text}</p>}
           <Link to="/c/$conn/ensemble" params={conn}>
             {at('outage.next')}
           </Link>
         </li>
-        {clients === 0 ? null : (
+        {clients === 0 || verdict.isUncertain ? null : (
           <li>
             <Plug size={15} strokeWidth={1.6} aria-hidden="true" />
             <strong>{at('outage.clients', { n: clients })}</strong>

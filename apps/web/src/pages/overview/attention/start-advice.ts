@@ -1,3 +1,5 @@
+import type { MemberView } from '@vivarium/contract';
+import { isVoter, Quorum } from '@vivarium/timeline';
 import type { Translate } from '../../../shared/i18n/language.ts';
 import type { AttentionTranslate } from './en.ts';
 
@@ -33,4 +35,22 @@ export function startAdvice(
     title: at('outage.start', { names: others === '' ? last : others + at('outage.or') + last }),
     text: at('outage.start.one', { needed, voters }),
   };
+}
+
+/** Like `startAdvice`, for an ensemble with groups or weights, where it matters which voters are started. */
+export function weightedAdvice(
+  members: readonly MemberView[],
+  at: AttentionTranslate,
+  t: Translate,
+): ReturnType<typeof startAdvice> {
+  const quorum = new Quorum(members);
+  const up = members.filter(({ state }) => state === 'up');
+  const down = members.filter((each) => each.state === 'down' && isVoter(each));
+  if (down.length === 0) return null;
+  const enough = down.filter((each) => quorum.holds([...up, each]));
+  const names = (enough.length > 0 ? enough : down).map(({ name }) => name);
+  const title = at('outage.start', {
+    names: names.join(enough.length > 0 ? at('outage.or') : t('between.items')),
+  });
+  return { title, text: at('outage.start.weighted') };
 }

@@ -59,6 +59,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'largeZnode.clause': ({ name }) => `${name} 接近大小上限。`,
   'outage.start': ({ names }) => `启动 ${names}`,
   'outage.start.some': ({ n, names }) => `启动 ${names} 中的 ${n} 个`,
+  'outage.start.weighted': '选出 leader 需要在过半数的分组中各获得过半权重。',
+  'outage.uncertain': '已观测的成员均无应答，其他成员可能仍在服务。请检查这些成员及其连接。',
   'outage.start.one': ({ needed, voters }) =>
     `启动其中一个即可：选出 leader 需要 ${voters} 个投票成员中的 ${needed} 个。`,
   'outage.start.more': ({ n, needed, voters }) =>

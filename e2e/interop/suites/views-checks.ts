@@ -1,0 +1,162 @@
+import { type Browser, expect as expectSoon, type Page } from '@playwright/test';
+import { ZooKeeper } from '@vivarium/client';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import type { Ensemble, EnsembleMember } from '../../harness/index.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import type { Roles, Stage, View } from './views-table.ts';
+
+/** Timeout for waits. It is long because dashboards, a browser and JVMs share the CPU. */
+export const PATIENCE_MS = 90_000;
+const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
+const expect = expectSoon.configure({ timeout: PATIENCE_MS });
+
+/** The state of the servers. */
+export interface Truth {
+  readonly ensemble: Ensemble;
+  readonly running: readonly EnsembleMember[];
+  /** Null without a quorum. */
+  readonly leader: EnsembleMember | null;
+  /** Whether the leader answers `srvr` with its mode. */
+  readonly isLeaderSeen: boolean;
+  readonly isQuorum: (sids: readonly number[]) => boolean;
+}
+
+interface Parts {
+  readonly view: View;
+  /** The members that the dashboard polls one by one. */
+  readonly observed: readonly EnsembleMember[];
+  /** The znode that this viewer edits. */
+  readonly path: string;
+  readonly vivarium: Vivarium;
+  readonly api: DashboardClient;
+  readonly page: Page;
+  readonly front: { close(): Promise<void> } | undefined;
+}
+
+/** A dashboard with one view of an ensemble, and its page. */
+export class Viewer {
+  readonly name: string;
+  readonly #parts: Parts;
+
+  private constructor(parts: Parts) {
+    this.name = parts.view.name;
+    this.#parts = parts;
+  }
+
+  static async open(browser: Browser, view: View, roles: Roles, path: string): Promise<Viewer> {
+    const given = view.given(roles);
+    const front = await view.front?.(given);
+    const address = front?.address ?? given.map(({ server }) => server.address).join(',');
+    const vivarium = await Vivarium.start('--connect', address);
+    const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' });
+    const page = await context.newPage();
+    page.setDefaultTimeout(PATIENCE_MS);
+    await vivarium.open(page, '/c/local/ensemble');
+    const observed = front === undefined ? given : [];
+    return new Viewer({ view, observed, path, vivarium, api: DashboardClient.beside(vivarium), page, front });
+  }
+
+  async close(): Promise<void> {
+    const { page, vivarium, front } = this.#parts;
+    await page.context().close();
+    await vivarium.discard();
+    await front?.close();
+  }
+
+  async checkVerdict({ ensemble, leader, isLeaderSeen }: Truth): Promise<void> {
+    const { api, observed } = this.#parts;
+    const isSeen = leader !== null && isLeaderSeen && observed.includes(leader);
+    const kind = leader === null ? 'noQuorum' : isSeen ? 'led' : 'leaderUnseen';
+    const { standing } = await api.until(
+      `the verdict ${kind} on ${ensemble.voters.length} voters`,
+      ({ standing: { verdict }, members, client }) =>
+        verdict.kind === kind &&
+        verdict.voters === ensemble.voters.length &&
+        (verdict.kind !== 'led' || verdict.leaderName === leader?.server.address) &&
+        members.some(({ server }) => server !== undefined) &&
+        (client.state === 'connected') === (leader !== null),
+      PATIENCE_MS,
+    );
+    expect(standing.reasons).toEqual([]);
+    expect(await api.text('/metrics')).toContain(`\nvivarium_quorum ${leader === null ? 0 : 1}\n`);
+  }
+
+  /** Expects no record at rest, and one for the killed leader, in which each fact is true or unknown. */
+  async checkFailovers(
+    { ensemble, leader, isLeaderSeen }: Truth,
+    killed: EnsembleMember | null,
+  ): Promise<void> {
+    const { api, observed } = this.#parts;
+    const { failovers, members, standing } = await api.until(
+      'the epoch and the record of the failover',
+      ({ failovers: [first], standing: { epoch } }) =>
+        killed === null
+          ? epoch !== null
+          : first !== undefined && (leader === null || (first.state === 'ended' && first.toEpoch !== null)),
+      PATIENCE_MS,
+    );
+    const epoch = leader === null ? null : await withClient(ensemble, epochOf);
+    if (epoch !== null) expect(standing.epoch).toBe(epoch);
+    const idOf = (member: EnsembleMember | null): number | null | undefined =>
+      member !== null && isLeaderSeen && observed.includes(member)
+        ? members.find(({ address }) => address === member.server.address)?.id
+        : null;
+    const record = { fromLeader: idOf(killed), toLeader: idOf(leader), toEpoch: epoch };
+    expect(failovers).toMatchObject(killed === null ? [] : [record]);
+  }
+
+  async checkMembers({ ensemble, running, leader, isQuorum }: Truth, stage: Stage): Promise<void> {
+    const { view, observed, vivarium, page } = this.#parts;
+    await page.goto(`${vivarium.origin}/c/local/ensemble`);
+    const unobserved = ensemble.members.length - observed.length;
+    for (const member of observed) {
+      const card = page.getByTestId(`member-card-${member.server.address}`);
+      if (!running.includes(member)) {
+        await expect(card.getByTestId('mode')).toHaveText('no answer');
+        continue;
+      }
+      const rest = running.filter((each) => each !== member && !each.isObserver).map(({ sid }) => sid);
+      const kept = member === leader ? 'newElection' : 'safe';
+      const outcome = leader === null ? 'noQuorum' : isQuorum(rest) ? kept : 'quorumLost';
+      const shown = view.withoutAdvice?.includes(stage) === true ? 'unknown' : outcome;
+      await expect(card.getByTestId('stop')).toHaveAttribute('data-outcome', shown);
+    }
+    await expect(page.getByTestId('mode').filter({ hasText: 'not observed' })).toHaveCount(unobserved);
+    await expect(page.getByTestId('unobserved')).toHaveCount(Math.min(1, unobserved));
+  }
+
+  async checkEditing({ ensemble, leader }: Truth): Promise<void> {
+    const { path, vivarium, page } = this.#parts;
+    await page.goto(`${vivarium.origin}/c/local/tree?path=${encodeURIComponent(path)}`);
+    if (leader === null) {
+      await expect(page.getByRole('main')).toContainText('Writing is off: there is no quorum.');
+      await expect(page.locator(EDITOR)).toHaveCount(0);
+      return;
+    }
+    const text = `written under leader ${leader.sid} at ${Date.now()}`;
+    const { stat } = await withClient(ensemble, (client) => client.getData(path));
+    await expect(page.getByTestId('node-version')).toHaveText(`version ${stat.version}`);
+    await page.locator(EDITOR).fill(text);
+    await page.getByRole('button', { name: 'Review changes', exact: true }).click();
+    await page.getByRole('button', { name: 'Save' }).click();
+    await withClient(ensemble, (client) =>
+      expect.poll(async () => Buffer.from((await client.getData(path)).data ?? []).toString()).toBe(text),
+    );
+  }
+}
+
+/** Returns the epoch in which the client's session was created. */
+async function epochOf(client: ZooKeeper): Promise<number> {
+  await client.exists('/');
+  return Math.floor(client.lastZxid / 2 ** 32);
+}
+
+async function withClient<T>(ensemble: Ensemble, use: (client: ZooKeeper) => Promise<T>): Promise<T> {
+  const client = new ZooKeeper(ensemble.address, { requestDeadlineMs: PATIENCE_MS });
+  await client.connect();
+  try {
+    return await use(client);
+  } finally {
+    await client.close();
+  }
+}
