@@ -69,7 +69,7 @@ describe('the confirmation of a session', () => {
   it('ends after 2/3 of the timeout if only watch events arrive, and returns with an answer', () => {
     const rig = connected();
     rig.pass(3_900);
-    rig.step({ type: 'received', bytes: server.event('dataChanged', '/a') });
+    rig.step({ type: 'received', bytes: server.event('nodeDataChanged', '/a') });
     expect(isConfirmed(rig)).toBe(true);
     rig.pass(100);
     expect([stateOf(rig), isConfirmed(rig)]).toEqual(['connected', false]);
