@@ -88,9 +88,12 @@ it('stops a running shell command when the ensemble accepts no more writes', asy
     EnsembleClients.plain([{ host, port: Number(port) }]),
     'UTC',
     { readMs: 10_000, writeMs: 10_000 },
-    () => {
-      permitted -= 1;
-      if (permitted < 0) throw refuse('LOCKED');
+    {
+      permit: () => {
+        permitted -= 1;
+        if (permitted < 0) throw refuse('LOCKED');
+      },
+      hides: () => false,
     },
   );
   const line = 'deleteall -b 1 /shell';
