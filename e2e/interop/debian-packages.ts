@@ -19,6 +19,8 @@ const wanted: Readonly<Record<string, string>> = {
   chromium: '/usr/bin/chromium',
   curl: '/usr/bin/curl',
   openssl: '/usr/bin/openssl',
+  'openssh-client': '/usr/bin/ssh',
+  'openssh-server': '/usr/sbin/sshd',
   iproute2: '/usr/sbin/ip',
   'krb5-kdc': '/usr/sbin/krb5kdc',
   'krb5-admin-server': '/usr/sbin/kadmin.local',

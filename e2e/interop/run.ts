@@ -44,6 +44,7 @@ import { saslLoginsSuite } from './suites/sasl-logins.ts';
 import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
 import { serverVersionsSuite } from './suites/server-versions.ts';
+import { socksProxySuite } from './suites/socks-proxy.ts';
 import { tlsSuite } from './suites/tls.ts';
 import { viewsSuite } from './suites/views.ts';
 import { zkCliSuite } from './suites/zkcli.ts';
@@ -97,6 +98,7 @@ const lanes: readonly (readonly Suite[])[] = [
     serverVersionsSuite,
     securedEnsemblesSuite,
     membersWithTlsSuite,
+    socksProxySuite,
     behindProxySuite,
     viewsSuite,
   ],

@@ -1,0 +1,156 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { ZooKeeper } from '@vivarium/client';
+import type { ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
+import {
+  type Ensemble,
+  freePort,
+  freshDirectory,
+  installAdminServer,
+  installApacheVersion,
+  run,
+  startEnsemble,
+  vivariumCommand,
+} from '../../harness/index.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import { makeCertificates } from '../certificates.ts';
+import type { Suite, SuiteReport } from '../report.ts';
+import { SshTunnel } from '../ssh-tunnel.ts';
+import { edit } from './dashboard-edits.ts';
+
+const KIND = 'apache-3.9.6';
+
+/** Preloaded into the dashboard: records every outgoing connection, and every name that it resolves. */
+const RECORDER = `
+const net = require('node:net');
+const dns = require('node:dns');
+const record = (line) => require('node:fs').appendFileSync(__dirname + '/dialled', line + '\\n');
+const { connect } = net.Socket.prototype;
+net.Socket.prototype.connect = function (...args) {
+  const [first] = args.flat();
+  if (typeof first === 'number' || first.port) record('port ' + (first.port ?? first));
+  return connect.apply(this, args);
+};
+for (const api of [dns, dns.promises]) {
+  const { lookup } = api;
+  api.lookup = (name, ...rest) => (net.isIP(name) || record('name ' + name), lookup(name, ...rest));
+}
+require('node:module').syncBuiltinESMExports();
+`;
+
+/** The dashboard and `vivarium cli` reach three Apache members through a real `ssh -D`. */
+export const socksProxySuite: Suite = {
+  name: 'ssh -D',
+  async run(report) {
+    const [folder] = await Promise.all([makeCertificates(), installApacheVersion('3.9.6'), installAdminServer()]);
+    const adminPort = await freePort();
+    const tunnel = await SshTunnel.start();
+    let ensemble: Ensemble | undefined;
+    try {
+      ensemble = await startEnsemble({
+        members: [KIND, KIND, KIND],
+        label: 'socks',
+        config: {
+          '4lw.commands.whitelist': 'srvr,conf,mntr',
+          serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
+          'client.portUnification': 'true',
+          'ssl.clientAuth': 'none',
+          'ssl.keyStore.location': `${folder}/server.pem`,
+          'ssl.trustStore.location': `${folder}/ca.crt`,
+          'ssl.trustStore.type': 'PEM',
+        },
+        configOf: (sid) => ({
+          'admin.enableServer': String(sid === 3),
+          'admin.serverAddress': '127.0.0.1',
+          'admin.serverPort': String(adminPort),
+        }),
+      });
+      await tunnel.open();
+      await throughTunnel(report, { folder, adminPort, tunnel, ensemble });
+    } finally {
+      await Promise.all([tunnel.end(), ensemble?.end()]);
+    }
+  },
+};
+
+interface Stage {
+  readonly folder: string;
+  readonly adminPort: number;
+  readonly tunnel: SshTunnel;
+  readonly ensemble: Ensemble;
+}
+
+const isLed = ({ client, standing, members }: EnsembleView): boolean =>
+  client.state === 'connected' && standing.verdict.kind === 'led' && members.every(({ state }) => state === 'up');
+
+async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
+  const { folder, adminPort, tunnel, ensemble } = stage;
+  const proxy = `socks5://127.0.0.1:${tunnel.port}`;
+  const connect = ensemble.address.replaceAll('127.0.0.1', 'localhost');
+  const file = join(folder, 'tunnel.yaml');
+  writeFileSync(file, `name: far\nconnect: ${connect}\nproxy: ${proxy}\ntls: { ca: ca.crt }\n`);
+  writeFileSync(join(folder, 'recorder.cjs'), RECORDER);
+  const args = ['--connect-config', file, '--probe', '--tap', '--admin-port', String(adminPort)];
+  const env = { NODE_OPTIONS: `--require ${join(folder, 'recorder.cjs')}` };
+  const cli = (server: string, ...more: string[]) =>
+    run(vivariumCommand.file, [...vivariumCommand.args, 'cli', '-server', server, '--proxy', proxy, ...more]);
+  const vivarium = await Vivarium.on(0, freshDirectory('socks-dashboard'), args, env);
+  const other = new ZooKeeper(ensemble.address);
+  try {
+    const dashboard = await DashboardClient.enter(vivarium);
+    await report.check('modes, browsing and editing, over TLS', async () => {
+      const { members } = await dashboard.until('a leader', isLed);
+      const modes = await Promise.all(ensemble.voters.map((member) => member.mode()));
+      assert.deepEqual(members.map(({ mode }) => mode), modes);
+      await edit(dashboard, other);
+    });
+    await report.check('probe and tap', () => untilObserved(dashboard));
+    await report.check('the AdminServer answers for a blocked four-letter command', async () => {
+      const { sessions } = await dashboard.get<SessionList>('/api/sessions');
+      assert(sessions.some(({ member, address }) => member === 3 && address !== null));
+    });
+    await report.check('vivarium cli', async () => {
+      assert.match((await cli(connect, 'ls', '/')).stdout, /zookeeper\]/);
+    });
+    await report.check('a closed tunnel is reported as that, and no member as down', async () => {
+      await tunnel.close();
+      const { members } = await dashboard.until(
+        'the cause',
+        ({ client, standing }) => client.problem?.kind === 'proxyDown' && standing.verdict.kind === 'unknown',
+      );
+      assert.deepEqual(members.map(({ state }) => state), ['unknown', 'unknown', 'unknown']);
+    });
+    await report.check('everything recovers with the tunnel, and no election is invented', async () => {
+      await tunnel.open();
+      await dashboard.until('a leader', isLed);
+      await untilObserved(dashboard);
+      assert.deepEqual((await dashboard.view()).failovers, []);
+    });
+    await report.check('a member that ends is down, and the proxy is not blamed', async () => {
+      await ensemble.voters[0]?.server.kill();
+      const { members } = await dashboard.until('a member down', (view) => view.members[0]?.state === 'down');
+      assert.deepEqual(members.map(({ state }) => state), ['down', 'up', 'up']);
+    });
+    await report.check('nothing bypasses the proxy, and no name is resolved here', async () => {
+      const dialled = new Set(readFileSync(join(folder, 'dialled'), 'utf8').trim().split('\n'));
+      assert.deepEqual([...dialled], [`port ${tunnel.port}`]);
+    });
+  } finally {
+    await Promise.all([vivarium.discard(), other.close()]);
+  }
+}
+
+/** Waits until the tap streams, and the probe has an answer of every member. */
+async function untilObserved(dashboard: DashboardClient): Promise<void> {
+  const deadline = performance.now() + 120_000;
+  for (;;) {
+    const { replica, means } = await dashboard.get<ConnectionView>('/api/connections');
+    const probed = means.find(({ name }) => name === 'election-probe')?.members ?? [];
+    if (replica?.streaming === true && probed.filter(({ state }) => state === 'on').length === 3) return;
+    assert(performance.now() < deadline, JSON.stringify(means));
+    await delay(100);
+  }
+}
