@@ -11,12 +11,15 @@ test('an ensemble can be added, found, switched to and removed', async ({ page, 
 
   await page.getByRole('button', { name: /^local/ }).click();
   await page.getByRole('option', { name: 'Add an ensemble…' }).click();
-  const servers = page.getByLabel('Connection string, or the text of a zoo.cfg');
+  const servers = page.getByLabel('Connection string, or the text of a configuration file');
   await servers.fill(new URL(vivarium.origin).host);
   await page.getByRole('button', { name: 'Test and add' }).click();
   await expect(page.getByText('Nothing was added')).toBeVisible();
   await expect(page.getByTestId('reach-host').locator('[data-ok="false"]')).toHaveCount(1);
-  await servers.fill(vivarium.members.join(','));
+  await servers.fill(`zookeeper.connect=${vivarium.members.join(',')}\nzookeeper.session.timeout.ms=6000`);
+  await expect(page.getByTestId('understood')).toContainText(
+    'zookeeper.session.timeout.ms Not supported here.',
+  );
   await page.getByLabel('Display name (optional)').fill('Payments');
   await page.getByRole('button', { name: 'STAGING' }).click();
   await expectClean(page);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { run } from '../harness/index.ts';
 
 /** Maps each required Debian package to a file whose existence shows that the package is installed. */
@@ -40,6 +40,11 @@ export async function installMissingPackages(): Promise<string[]> {
   const missing = missingPackages();
   if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return missing;
   process.stdout.write(`installing ${missing.join(' ')}\n`);
+  if (missing.includes('openssh-server')) {
+    // The tests start their own sshd. This file keeps Debian from starting the system's.
+    mkdirSync('/etc/ssh', { recursive: true });
+    writeFileSync('/etc/ssh/sshd_not_to_be_run', '');
+  }
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const update = await run('apt-get', ['update', '-q'], { env, timeoutMs: 300_000 });
   const install = await run('apt-get', ['install', '-q', '-y', '--no-install-recommends', ...missing], {

@@ -30,6 +30,8 @@ An ensemble on this machine
 Existing servers
   --connect HOST:PORT,…/CHROOT
   --connect-config FILE        the same, with TLS and logins from a YAML file (docs/connecting.md)
+                               or from a zoo.cfg, server.properties, hbase-site.xml, ClickHouse's XML or solr.in.sh
+  --client-config FILE         adds a JAAS file, or the zookeeper.* properties of a client; once for each file
   --ensemble NAME              the ensemble to use if that file has several
   --kerberos                   logs in with the Kerberos ticket of kinit; each of the next four implies it
   --keytab FILE                fetches and renews tickets with this keytab

@@ -79,7 +79,6 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
-  if (!isElsewhere && options.proxy !== undefined) throw new UsageError('--proxy needs --connect');
   const everywhere = host === '0.0.0.0' && published === true;
   if (host !== undefined && host !== '127.0.0.1' && !everywhere)
     throw new UsageError(
@@ -97,7 +96,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...loginOf(options, isElsewhere),
     ...demoOf(options, isElsewhere),
     ...(options.name === undefined ? {} : { name: options.name }),
-    ...(options.proxy === undefined ? {} : { proxy: options.proxy }),
+    ...routeOf(options, isElsewhere),
     ...(probe ? { probe } : {}),
     ...(tap ? { tap } : {}),
     ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
@@ -119,6 +118,16 @@ function loginOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 
   if (!isElsewhere)
     throw new UsageError('Kerberos needs --connect; the embedded ensemble has no Kerberos logins');
   return { kerberos };
+}
+
+/** @throws UsageError */
+function routeOf(
+  { proxy, 'client-config': clientFiles }: Parsed,
+  isElsewhere: boolean,
+): Pick<DashboardOptions, 'proxy' | 'clientFiles'> {
+  if (!isElsewhere && (proxy ?? clientFiles) !== undefined)
+    throw new UsageError(`${proxy === undefined ? '--client-config' : '--proxy'} needs --connect`);
+  return { ...(proxy === undefined ? {} : { proxy }), ...(clientFiles === undefined ? {} : { clientFiles }) };
 }
 
 /** @throws UsageError */
@@ -253,6 +262,7 @@ const OPTIONS = {
   data: { type: 'string' },
   connect: { type: 'string' },
   'connect-config': { type: 'string' },
+  'client-config': { type: 'string', multiple: true },
   proxy: { type: 'string' },
   ensemble: { type: 'string' },
   ...KERBEROS_OPTIONS,

@@ -61,7 +61,7 @@ describe('vivarium cli arguments', () => {
     [[], {}],
     [['-server', 'a:1,b:2/app'], { server: 'a:1,b:2/app' }],
     [['-timeout', '5000', '-r', '-waitforconnection'], { timeoutMs: 5_000, acceptReadOnly: true }],
-    [['-client-configuration', 'client.cfg'], { clientConfiguration: 'client.cfg' }],
+    [['-client-configuration', 'client.cfg'], { server: null, clientConfiguration: 'client.cfg' }],
     [
       ['--connect-config', 'vivarium.yaml', '--ensemble', 'prod'],
       { server: null, connectConfig: 'vivarium.yaml', ensemble: 'prod' },

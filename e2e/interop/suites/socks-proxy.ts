@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
-import type { ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
+import type { AddEnsembleResult, ConnectionView, EnsembleView, SessionList } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
   type Ensemble,
@@ -22,6 +22,11 @@ import { SshTunnel } from '../ssh-tunnel.ts';
 import { edit } from './dashboard-edits.ts';
 
 const KIND = 'apache-3.9.6';
+
+const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
+const JAAS = `Server { ${MODULE} user_app="s3cret"; };
+Client { ${MODULE} username="app" password="s3cret"; };
+`;
 
 /** Preloaded into the dashboard: records every outgoing connection, and every name that it resolves. */
 const RECORDER = `
@@ -45,7 +50,12 @@ require('node:module').syncBuiltinESMExports();
 export const socksProxySuite: Suite = {
   name: 'ssh -D',
   async run(report) {
-    const [folder] = await Promise.all([makeCertificates(), installApacheVersion('3.9.6'), installAdminServer()]);
+    const [folder] = await Promise.all([
+      makeCertificates(),
+      installApacheVersion('3.9.6'),
+      installAdminServer(),
+    ]);
+    writeFileSync(join(folder, 'jaas.conf'), JAAS);
     const adminPort = await freePort();
     const tunnel = await SshTunnel.start();
     let ensemble: Ensemble | undefined;
@@ -53,7 +63,10 @@ export const socksProxySuite: Suite = {
       ensemble = await startEnsemble({
         members: [KIND, KIND, KIND],
         label: 'socks',
+        jvmFlags: `-Djava.security.auth.login.config=${folder}/jaas.conf`,
         config: {
+          'authProvider.sasl': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+          'fips-mode': 'false',
           '4lw.commands.whitelist': 'srvr,conf,mntr',
           serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
           'client.portUnification': 'true',
@@ -84,7 +97,9 @@ interface Stage {
 }
 
 const isLed = ({ client, standing, members }: EnsembleView): boolean =>
-  client.state === 'connected' && standing.verdict.kind === 'led' && members.every(({ state }) => state === 'up');
+  client.state === 'connected' &&
+  standing.verdict.kind === 'led' &&
+  members.every(({ state }) => state === 'up');
 
 async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
   const { folder, adminPort, tunnel, ensemble } = stage;
@@ -95,8 +110,6 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
   writeFileSync(join(folder, 'recorder.cjs'), RECORDER);
   const args = ['--connect-config', file, '--probe', '--tap', '--admin-port', String(adminPort)];
   const env = { NODE_OPTIONS: `--require ${join(folder, 'recorder.cjs')}` };
-  const cli = (server: string, ...more: string[]) =>
-    run(vivariumCommand.file, [...vivariumCommand.args, 'cli', '-server', server, '--proxy', proxy, ...more]);
   const vivarium = await Vivarium.on(0, freshDirectory('socks-dashboard'), args, env);
   const other = new ZooKeeper(ensemble.address);
   try {
@@ -104,7 +117,10 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
     await report.check('modes, browsing and editing, over TLS', async () => {
       const { members } = await dashboard.until('a leader', isLed);
       const modes = await Promise.all(ensemble.voters.map((member) => member.mode()));
-      assert.deepEqual(members.map(({ mode }) => mode), modes);
+      assert.deepEqual(
+        members.map(({ mode }) => mode),
+        modes,
+      );
       await edit(dashboard, other);
     });
     await report.check('probe and tap', () => untilObserved(dashboard));
@@ -112,8 +128,16 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       const { sessions } = await dashboard.get<SessionList>('/api/sessions');
       assert(sessions.some(({ member, address }) => member === 3 && address !== null));
     });
-    await report.check('vivarium cli', async () => {
-      assert.match((await cli(connect, 'ls', '/')).stdout, /zookeeper\]/);
+    await report.check("vivarium cli with Kafka's properties and a JAAS file", async () => {
+      const kafka = join(folder, 'server.properties');
+      const tls = `zookeeper.ssl.client.enable=true\nzookeeper.ssl.truststore.location=${folder}/ca.crt`;
+      writeFileSync(kafka, `zookeeper.connect=${connect}\n${tls}\nzookeeper.set.acl=true\n`);
+      const words = ['cli', '--connect-config', kafka, '--proxy', proxy, 'whoami'];
+      const { stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...words], {
+        env: { CLIENT_JVMFLAGS: `-Djava.security.auth.login.config=${folder}/jaas.conf` },
+      });
+      assert.match(stdout, /sasl: app/, stderr);
+      assert.match(stderr, /line 4: zookeeper.set.acl is not used/);
     });
     await report.check('a closed tunnel is reported as that, and no member as down', async () => {
       await tunnel.close();
@@ -121,7 +145,10 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
         'the cause',
         ({ client, standing }) => client.problem?.kind === 'proxyDown' && standing.verdict.kind === 'unknown',
       );
-      assert.deepEqual(members.map(({ state }) => state), ['unknown', 'unknown', 'unknown']);
+      assert.deepEqual(
+        members.map(({ state }) => state),
+        ['unknown', 'unknown', 'unknown'],
+      );
     });
     await report.check('everything recovers with the tunnel, and no election is invented', async () => {
       await tunnel.open();
@@ -132,11 +159,20 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
     await report.check('a member that ends is down, and the proxy is not blamed', async () => {
       await ensemble.voters[0]?.server.kill();
       const { members } = await dashboard.until('a member down', (view) => view.members[0]?.state === 'down');
-      assert.deepEqual(members.map(({ state }) => state), ['down', 'up', 'up']);
+      assert.deepEqual(
+        members.map(({ state }) => state),
+        ['down', 'up', 'up'],
+      );
     });
     await report.check('nothing bypasses the proxy, and no name is resolved here', async () => {
       const dialled = new Set(readFileSync(join(folder, 'dialled'), 'utf8').trim().split('\n'));
       assert.deepEqual([...dialled], [`port ${tunnel.port}`]);
+    });
+    await report.check('an ensemble that is added with pasted files logs in by SASL', async () => {
+      const servers = `ZK_HOST="${ensemble.voters[2]?.server.address}"\n${JAAS}`;
+      const body = { servers, title: 'pasted', tag: null, login: null, tls: null };
+      const { hosts } = await dashboard.post<AddEnsembleResult>('/api/server/ensembles/add', body);
+      assert.match(hosts[0]?.steps.find(({ step }) => step === 'login')?.text ?? '', /sasl:app/);
     });
   } finally {
     await Promise.all([vivarium.discard(), other.close()]);

@@ -1,8 +1,9 @@
+import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { ConfigError } from './config-error.ts';
 
 /** Reads a file as UTF-8, or as UTF-16 as written by PowerShell's `>`. @throws ConfigError */
-export function decodedText(path: string): string {
+export function decodedText(path: string, isLatin1Allowed = false): string {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
@@ -12,5 +13,7 @@ export function decodedText(path: string): string {
   const mark = bytes.readUInt16BE.bind(bytes);
   const encoding =
     bytes.length < 2 ? 'utf-8' : mark(0) === 0xfffe ? 'utf-16le' : mark(0) === 0xfeff ? 'utf-16be' : 'utf-8';
+  // Java's properties files are ISO 8859-1.
+  if (encoding === 'utf-8' && isLatin1Allowed && !isUtf8(bytes)) return bytes.toString('latin1');
   return new TextDecoder(encoding).decode(bytes);
 }

@@ -76,6 +76,18 @@ export function withKerberos<
   return { ...others, kerberos: { ...kept, ...flags } } as Options;
 }
 
+/** Returns the client options of a YAML file, with those of flags and further files in priority. */
+export function withOptions<
+  Options extends { readonly sasl?: unknown; readonly kerberos?: DeclaredKerberos },
+>(own: Options, { kerberos, ...others }: Options): Options {
+  // A session has one SASL login.
+  const { kerberos: _, ...withoutKerberos } = own;
+  return withKerberos(
+    { ...(others.sasl === undefined ? own : withoutKerberos), ...others } as Options,
+    kerberos,
+  );
+}
+
 async function tlsSource(tls: DeclaredTls, name: string, env: Environment): Promise<() => ConnectionOptions> {
   const { ca, cert, key, serverName } = tls;
   const stores = await KeyStores.open([ca, cert, key].filter((path) => path !== null));

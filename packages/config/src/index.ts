@@ -1,10 +1,24 @@
 export type { DeclaredAccess, Role } from './access.ts';
 export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind } from './alerts.ts';
+export { clientSettingsOf } from './client-files/client-settings.ts';
+export {
+  type ClientText,
+  isClientFile,
+  parseClientFlags,
+  parseClientText,
+  readClientText,
+} from './client-files/client-text.ts';
+export { type PastedConnection, readPastedConnection } from './client-files/pasted-connection.ts';
+export { type SkippedSetting, skippedText } from './client-files/written-setting.ts';
 export { ConfigError } from './config-error.ts';
+export { decodedText } from './decoded-text.ts';
 export { destinationAddress } from './destination-address.ts';
 export type { DeclaredEnsemble, DeclaredLogin, DeclaredTls } from './ensemble.ts';
-export { connectionOf, type EnsembleConnection, withKerberos } from './ensemble-connection.ts';
+export { connectionOf, type EnsembleConnection, withKerberos, withOptions } from './ensemble-connection.ts';
 export { widenedPath } from './guard-paths.ts';
+export { type JaasModule, readJaasFile } from './java/jaas-file.ts';
+export { systemProperties } from './java/java-flags.ts';
+export { MalformedEscape, parseProperties, replaceProperties } from './java/properties.ts';
 export { checkKerberosFiles, type DeclaredKerberos, TYPED_CACHE } from './kerberos.ts';
 export { KeyStores, stateOf } from './key-store.ts';
 export { loadAlerts, loadEnsemble, loadTeam } from './load.ts';

@@ -102,13 +102,23 @@ export type EnsembleHours = Static<typeof ensembleHours>;
 /** Request to add an ensemble from the web UI of `vivarium up`. */
 export const addEnsembleBody = Type.Object(
   {
-    /** A connect string, or the text of a zoo.cfg. */
+    /** A connect string, or the text of a file that has one: zoo.cfg, server.properties, hbase-site.xml and others. */
     servers: Type.String({ minLength: 1, maxLength: 32_768 }),
     /** Display name of the ensemble. If empty, the address of the first server is used. */
     title: Type.String({ maxLength: 80 }),
     tag: orNull(Type.String({ pattern: '^[A-Za-z0-9_-]{1,20}$' })),
     /** Credentials for the `digest` scheme, as `user:password`. */
     login: orNull(Type.String({ pattern: '^[^:]+:.+$', maxLength: 1_000 })),
+    /** Credentials for a SASL login by DIGEST-MD5. */
+    sasl: Type.Optional(
+      Type.Object(
+        {
+          username: Type.String({ minLength: 1, maxLength: 1_000 }),
+          password: Type.String({ maxLength: 1_000 }),
+        },
+        closed,
+      ),
+    ),
     /**
      * TLS settings; null for plain TCP. `ca` holds the CA certificates, `own` the client certificate and its key. Both
      * are PEM text and may be empty.
@@ -123,6 +133,41 @@ export const addEnsembleBody = Type.Object(
   closed,
 );
 export type AddEnsembleBody = Static<typeof addEnsembleBody>;
+
+/** Request to read the text of "Add an ensemble" without connecting. `isTls` chooses the TLS port of a zoo.cfg. */
+export const readConnectionBody = Type.Object(
+  { servers: addEnsembleBody.properties.servers, isTls: Type.Boolean() },
+  closed,
+);
+export type ReadConnectionBody = Static<typeof readConnectionBody>;
+
+const skipReason = Type.Union([
+  Type.Literal('unknown'),
+  Type.Literal('unsupported'),
+  Type.Literal('variable'),
+  Type.Literal('ofServer'),
+  Type.Literal('tlsOff'),
+  Type.Literal('turnedOff'),
+  Type.Literal('noSection'),
+  Type.Literal('noLogin'),
+  Type.Literal('localFile'),
+]);
+
+/** What the text says about the connection, without passwords. */
+export const readConnectionResult = Type.Object(
+  {
+    connect: orNull(Type.String()),
+    isTls: Type.Boolean(),
+    digestUser: orNull(Type.String()),
+    saslUser: orNull(Type.String()),
+    /** Settings that concern the connection, but would have no effect. */
+    skipped: Type.Array(Type.Object({ key: Type.String(), why: skipReason }, closed)),
+    /** Why the text cannot be read, in English; null if it can. */
+    mistake: orNull(Type.String()),
+  },
+  closed,
+);
+export type ReadConnectionResult = Static<typeof readConnectionResult>;
 
 /** Results of the connection test for each server. If no server passed, nothing was added and `name` is null. */
 export const addEnsembleResult = Type.Object(

@@ -197,6 +197,8 @@ export {
   ensembleCard,
   ensembleHours,
   ensembleList,
+  type ReadConnectionBody,
+  type ReadConnectionResult,
   removeEnsembleBody,
 } from './ensembles.ts';
 export {

@@ -30,6 +30,7 @@ export {
   readClientConfig,
   readClientTls,
 } from './config/client-config.ts';
+export { loadClientConnection } from './config/client-connection.ts';
 export { readZooConfig, zooConfigFrom } from './config/read-zoo-config.ts';
 export type {
   ListenAddress,

@@ -3,7 +3,7 @@ import { KERBEROS_OPTIONS, kerberosOf } from '../kerberos-flags.ts';
 import { UsageError } from '../usage-error.ts';
 
 export interface CliArguments {
-  /** Connect string from `-server`; null if `connectConfig` names the servers. */
+  /** Connect string from `-server`; null if a file may name the servers. */
   readonly server: string | null;
   /** YAML file that declares an ensemble, with its login and TLS settings. */
   readonly connectConfig: string | null;
@@ -19,6 +19,8 @@ export interface CliArguments {
   readonly clientConfiguration: string | null;
   /** Login from the Kerberos flags; absent if there are none. */
   readonly kerberos?: DeclaredKerberos;
+  /** Files of other programs, from `--client-config`; absent if there are none. */
+  readonly clientFiles?: readonly string[];
   /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
   /** Words of the command to run; null to read commands from standard input. */
@@ -28,7 +30,7 @@ export interface CliArguments {
 export const CLI_USAGE = `Usage: vivarium cli [-server HOST:PORT,HOST:PORT/CHROOT] [-timeout MS] [-r]
                     [--connect-config FILE [--ensemble NAME]] [--proxy socks5://HOST:PORT]
                     [--kerberos] [--keytab FILE] [--principal NAME] [--ticket-cache FILE] [--service-principal NAME]
-                    [-client-configuration FILE] [--json] [command …]
+                    [-client-configuration FILE] [--client-config FILE]… [--json] [command …]
 
 Runs the commands of zkCli.sh, with the same output and exit codes. Without a command, it reads commands from
 standard input; in a terminal there is completion (Tab) and history. "help" lists them.
@@ -43,6 +45,9 @@ standard input; in a terminal there is completion (Tab) and history. "help" list
 
 --kerberos logs in with the ticket of kinit, --keytab with a keytab. The servers' principal is zookeeper/_HOST unless
 --service-principal names another.
+
+--connect-config also reads a zoo.cfg, Kafka's server.properties, hbase-site.xml, ClickHouse's <zookeeper> and
+solr.in.sh. --client-config adds such a file, or a JAAS file, to the servers. Settings that are not used are named.
 
 -client-configuration reads the settings of Apache's client, which CLIENT_JVMFLAGS may also set as -Dkey=value:
 for TLS zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location.
@@ -61,6 +66,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
   let acceptReadOnly = false;
   let clientConfiguration: string | null = null;
   let proxy: { readonly proxy?: string } = {};
+  const clientFiles: string[] = [];
   let isJson = false;
   const flags: Record<string, string | boolean> = {};
   let at = 0;
@@ -80,6 +86,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     else if (word === '--connect-config') connectConfig = value(word);
     else if (word === '--ensemble') ensemble = value(word);
     else if (word === '--proxy') proxy = { proxy: value(word) };
+    else if (word === '--client-config') clientFiles.push(value(word));
     else if (word === '--json') isJson = true;
     else if (word.startsWith('--') && Object.hasOwn(KERBEROS_OPTIONS, word.slice(2)))
       flags[word.slice(2)] = word === '--kerberos' || value(word);
@@ -92,7 +99,8 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     throw new UsageError('-client-configuration needs -server; with --connect-config, set TLS in that file');
   if (connectConfig === null && ensemble !== null) throw new UsageError('--ensemble needs --connect-config');
   const command = at < args.length ? args.slice(at) : null;
-  if (connectConfig === null) server ??= 'localhost:2181';
+  if (connectConfig === null && clientConfiguration === null && clientFiles.length === 0)
+    server ??= 'localhost:2181';
   const kerberos = kerberosOf(flags);
   return {
     ...(kerberos === null ? {} : { kerberos }),
@@ -105,6 +113,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     isJson,
     command,
     ...proxy,
+    ...(clientFiles.length === 0 ? {} : { clientFiles }),
   };
 }
 

@@ -1,6 +1,6 @@
 import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
-import { connectionOf, loadEnsemble, proxyOfFlag, withKerberos } from '@vivarium/config';
-import { loadClientConfig } from '@vivarium/host';
+import { connectionOf, isClientFile, loadEnsemble, proxyOfFlag, withOptions } from '@vivarium/config';
+import { loadClientConnection } from '@vivarium/host';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
 
@@ -15,31 +15,32 @@ export interface CliTarget {
  * @throws UsageError if the connect string is invalid, ConfigError if a configuration file is invalid
  */
 export async function targetOf(args: CliArguments): Promise<CliTarget> {
-  const { connectString, options } = await configuredTarget(args);
-  return { connectString, options: { ...withKerberos(options, args.kerberos), ...proxyOfFlag(args.proxy) } };
-}
-
-async function configuredTarget(args: CliArguments): Promise<CliTarget> {
-  const { server, connectConfig, ensemble, clientConfiguration } = args;
-  if (connectConfig !== null)
-    return connectionOf(await loadEnsemble(connectConfig, ensemble, parseConnectString));
-  const connectString = server as string;
+  const { server, connectConfig, ensemble, clientConfiguration, clientFiles = [], kerberos } = args;
+  const isOwn = connectConfig !== null && (ensemble !== null || !isClientFile(connectConfig));
+  const own = isOwn
+    ? await connectionOf(await loadEnsemble(connectConfig, ensemble, parseConnectString))
+    : null;
+  const files = [isOwn ? null : connectConfig, clientConfiguration, ...clientFiles].filter(
+    (file) => file !== null,
+  );
+  const { connect, options } = await loadClientConnection({
+    files,
+    // Vivarium's own file describes the whole connection, whatever the shell has set for Apache's scripts.
+    env: isOwn ? {} : process.env,
+    connect: own?.connectString ?? server ?? undefined,
+    kerberos,
+    warn: (warning) => process.stderr.write(`Warning: ${warning}\n`),
+  });
+  if (connect === null && connectConfig !== null)
+    throw new UsageError(
+      `${connectConfig} names no server: use -server HOST:PORT --client-config ${connectConfig}`,
+    );
+  const connectString = connect ?? 'localhost:2181';
   try {
     parseConnectString(connectString);
   } catch (error) {
-    throw new UsageError(`-server: ${(error as Error).message}`);
+    throw new UsageError(`${server === null ? files.join(', ') : '-server'}: ${(error as Error).message}`);
   }
-  const {
-    tls,
-    requestTimeoutMs,
-    kerberosService = {},
-  } = await loadClientConfig(process.env, clientConfiguration);
-  return {
-    connectString,
-    options: {
-      ...(tls === null ? {} : { tls }),
-      ...(args.kerberos === undefined ? {} : { kerberos: kerberosService }),
-      ...(requestTimeoutMs === null ? {} : { requestDeadlineMs: requestTimeoutMs }),
-    },
-  };
+  const merged = withOptions<ZooKeeperOptions>(own?.options ?? {}, options);
+  return { connectString, options: { ...merged, ...proxyOfFlag(args.proxy) } };
 }

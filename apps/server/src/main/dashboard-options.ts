@@ -64,6 +64,8 @@ export interface DashboardOptions {
   readonly adminPort?: number;
   /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
   readonly proxy?: string;
+  /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
+  readonly clientFiles?: readonly string[];
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**

@@ -4,6 +4,8 @@ import {
   addEnsembleResult,
   ensembleHours,
   ensembleList,
+  readConnectionBody,
+  readConnectionResult,
   removeEnsembleBody,
 } from '../ensembles.ts';
 import type { RouteTable } from './route.ts';
@@ -13,6 +15,11 @@ export const ensemblesRoutes = {
   'GET /api/server/ensembles': { right: 'view', response: ensembleList, allowsTrailingSlash: true },
   // Each ensemble's chart data for the last hour.
   'GET /api/server/ensembles/hours': { right: 'view', response: ensembleHours },
+  'POST /api/server/ensembles/read': {
+    right: 'connections',
+    body: readConnectionBody,
+    response: readConnectionResult,
+  },
   'POST /api/server/ensembles/add': {
     right: 'connections',
     body: addEnsembleBody,

@@ -1,7 +1,7 @@
+import { replaceProperties } from '@vivarium/config';
 import type { LinkId, ObserverView } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import { readPlainText } from '../config/plain-text.ts';
-import { replaceProperties } from '../config/properties.ts';
 import type { FourLetterWords } from '../four-letter-words/answer.ts';
 import type { WordContext } from '../four-letter-words/context.ts';
 import { environment } from '../four-letter-words/environment.ts';

@@ -1,13 +1,21 @@
 import { readFileSync } from 'node:fs';
-import { extname, resolve } from 'node:path';
+import { basename, extname, resolve } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { ConfigError, type DeclaredKerberos, KeyStores, type StoreContents } from '@vivarium/config';
-import { systemProperties } from './java-flags.ts';
-import { readPropertiesFile, withoutPrefix } from './read-zoo-config.ts';
-import { HIDDEN, type Setting, Settings } from './settings.ts';
+import {
+  type ClientText,
+  ConfigError,
+  type DeclaredKerberos,
+  decodedText,
+  KeyStores,
+  parseClientFlags,
+  parseClientText,
+  type StoreContents,
+} from '@vivarium/config';
+import { Settings } from './settings.ts';
 import { readVersions, storePassword } from './tls-settings.ts';
 
-const STORES = ['ssl.keyStore', 'ssl.trustStore'] as const;
+/** `ssl.key` is a private key in a file of its own, as ClickHouse has it. */
+const STORES = ['ssl.keyStore', 'ssl.key', 'ssl.trustStore'] as const;
 type Store = (typeof STORES)[number];
 /** Reads a key store or trust store. Returns null if that store is not configured. */
 type ReadStore = (settings: Settings, store: Store) => StoreContents | null;
@@ -36,8 +44,7 @@ export function readClientConfig(env: Environment, file: string | null = null): 
 
 /** Like `readClientConfig`, but also supports PKCS#12 and JKS stores. @throws ConfigError */
 export async function loadClientConfig(env: Environment, file: string | null = null): Promise<ClientConfig> {
-  const settings = settingsOf(env, file);
-  return configOf(settings, await openStores(settings));
+  return loadConfigOf(textsOf(env, file));
 }
 
 /** Reads the TLS settings for a port that is known to use TLS. @throws ConfigError */
@@ -63,16 +70,38 @@ async function openStores(settings: Settings): Promise<ReadStore> {
   };
 }
 
+/** Reads the JVM flags in the order in which Apache's scripts pass them, so JVMFLAGS has priority. */
+export function flagTexts(env: Environment): ClientText[] {
+  return ['CLIENT_JVMFLAGS', 'JVMFLAGS'].map((place) => parseClientFlags(env[place] ?? '', place));
+}
+
+/** Returns the text of a file, and its name for messages. @throws ConfigError */
+export function clientFile(file: string): [text: string, source: string] {
+  try {
+    return [decodedText(file, true), basename(file)];
+  } catch (cause) {
+    const { code } = (cause as Error).cause as NodeJS.ErrnoException;
+    throw new ConfigError(`cannot read the configuration ${resolve(file)}: ${code}`, { cause });
+  }
+}
+
+/** Returns the client settings in these texts, of which later ones have priority. @throws ConfigError */
+export async function loadConfigOf(texts: readonly ClientText[]): Promise<ClientConfig> {
+  const settings = settingsIn(texts);
+  // Without TLS, the stores need not exist.
+  return configOf(settings, settings.boolean('client.secure', false) ? await openStores(settings) : pemStore);
+}
+
+function textsOf(env: Environment, file: string | null): ClientText[] {
+  return [...flagTexts(env), ...(file === null ? [] : [parseClientText(...clientFile(file))])];
+}
+
+function settingsIn(texts: readonly ClientText[]): Settings {
+  return new Settings(new Map(texts.flatMap(({ settings }) => settings)));
+}
+
 function settingsOf(env: Environment, file: string | null): Settings {
-  const settings = new Map<string, Setting>();
-  // Apache's scripts pass these variables to the JVM in this order, so JVMFLAGS has priority.
-  for (const place of ['CLIENT_JVMFLAGS', 'JVMFLAGS'])
-    for (const [key, value] of systemProperties(env[place] ?? ''))
-      settings.set(withoutPrefix(key), { value: value.trim(), place });
-  if (file !== null)
-    for (const [key, setting] of readPropertiesFile(file, []))
-      settings.set(withoutPrefix(key.replace(HIDDEN, '')), setting);
-  return new Settings(settings);
+  return settingsIn(textsOf(env, file));
 }
 
 function configOf(settings: Settings, read: ReadStore): ClientConfig {
@@ -120,7 +149,9 @@ function tlsOf(settings: Settings, read: ReadStore): ConnectionOptions {
   const password = storePassword(settings, 'ssl.keyStore');
   const ciphers = settings.list('ssl.ciphersuites')?.join(':') ?? null;
   return {
-    ...(own === null ? {} : { key: own.privateKey ?? '', cert: own.certificates ?? '' }),
+    ...(own === null
+      ? {}
+      : { key: (read(settings, 'ssl.key') ?? own).privateKey ?? '', cert: own.certificates ?? '' }),
     ...(password === null ? {} : { passphrase: password }),
     ...(trusted === null ? {} : { ca: trusted.authorities ?? trusted.certificates ?? '' }),
     ...(ciphers === null ? {} : { ciphers }),

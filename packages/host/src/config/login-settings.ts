@@ -1,5 +1,4 @@
-import { ConfigError } from '@vivarium/config';
-import { type JaasModule, readJaasFile } from './jaas-file.ts';
+import { ConfigError, type JaasModule, readJaasFile } from '@vivarium/config';
 import type { Settings } from './settings.ts';
 import type { QuorumSaslConfig, SaslConfig } from './zoo-config.ts';
 

@@ -1,10 +1,8 @@
 import { basename, resolve } from 'node:path';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError, MalformedEscape, parseProperties, systemProperties } from '@vivarium/config';
 import { buildZooConfig } from './build-zoo-config.ts';
-import { systemProperties } from './java-flags.ts';
 import { JAAS_FILE } from './login-settings.ts';
 import { type PlainText, readPlainText } from './plain-text.ts';
-import { MalformedEscape, parseProperties } from './properties.ts';
 import { HIDDEN, type Setting, Settings } from './settings.ts';
 import type { ZooConfig } from './zoo-config.ts';
 

@@ -1,4 +1,4 @@
-import { replaceProperties } from './properties.ts';
+import { replaceProperties } from '@vivarium/config';
 
 /** Removes the lines of some keys from a properties file. Keeps comments, blank lines and the order of the rest. */
 export function withoutKeys(text: string, isRemoved: (key: string) => boolean): string {

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { readJaasFile } from '@vivarium/config';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readJaasFile } from '../../src/config/jaas-file.ts';
 import { zooConfigFrom } from '../../src/config/read-zoo-config.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'jaas-'));

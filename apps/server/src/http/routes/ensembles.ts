@@ -1,4 +1,10 @@
-import type { AddEnsembleBody, AddEnsembleResult, ControlOp } from '@vivarium/contract';
+import type {
+  AddEnsembleBody,
+  AddEnsembleResult,
+  ControlOp,
+  ReadConnectionBody,
+  ReadConnectionResult,
+} from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
@@ -19,6 +25,7 @@ interface ListedEnsemble {
 
 interface AddedEnsembles {
   has(name: string): boolean;
+  describe(body: ReadConnectionBody): Promise<ReadConnectionResult>;
   add(body: AddEnsembleBody): Promise<AddEnsembleResult>;
   remove(name: string): Promise<void>;
 }
@@ -71,6 +78,7 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
       const toMs = MINUTE_MS * Math.floor(deps.wallMs() / MINUTE_MS);
       return { toMs, hours: Object.fromEntries(hours) };
     },
+    'POST /api/server/ensembles/read': ({ body }) => addedIn(deps).describe(body),
     'POST /api/server/ensembles/add': (request) => {
       const added = addedIn(deps);
       return recorded(deps, request, 'ensemble add', request.body.title, () => added.add(request.body));

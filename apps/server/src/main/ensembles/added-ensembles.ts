@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { formatEndpoint, parseConnectString } from '@vivarium/client';
+import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
 import type { AddEnsembleBody, AddEnsembleResult, ReachResult } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
@@ -9,10 +9,9 @@ import { checkServer } from '../../source/connection/server-check.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
+import { describePasted, readPasted } from './pasted-text.ts';
 import { type Pinned, pinnedClients } from './pinned-clients.ts';
-import { connectStringIn } from './servers-in-text.ts';
 
-const HOSTS_MAX = 16;
 /** Retry delay for an ensemble whose host names do not resolve to a usable address, ms. */
 const RETRY_MS = 30_000;
 
@@ -24,6 +23,7 @@ const storedEnsemble = Type.Object({
   connect: Type.String(),
   /** `user:password` for the scheme digest. */
   login: Type.Union([Type.String(), Type.Null()]),
+  sasl: Type.Optional(Type.Object({ username: Type.String(), password: Type.String() })),
   /**
    * Certificates as PEM text; null if TLS is not used. `ca` holds the CA certificates, and `own` holds our client
    * certificate with its key. Either string may be empty.
@@ -63,9 +63,11 @@ export class AddedEnsembles {
     return this.#file.usableEntries().some((each) => each.name === name);
   }
 
+  readonly describe = describePasted;
+
   /** Tests each server and adds the ensemble if at least one passes. Otherwise the result's `name` is null. */
   async add(body: AddEnsembleBody): Promise<AddEnsembleResult> {
-    const wanted = this.#read(body);
+    const wanted = await this.#read(body);
     const pinned = await pinnedClients(wanted, [this.#options.server.port]);
     const { hosts } = await test(pinned);
     if (!hosts.some(({ steps }) => steps.every(({ ok }) => ok))) return { name: null, hosts };
@@ -87,19 +89,22 @@ export class AddedEnsembles {
   }
 
   /** @throws BAD_REQUEST if the text names no servers */
-  #read({ servers, title, tag, login, tls }: AddEnsembleBody): StoredEnsemble {
-    try {
-      const connect = connectStringIn(servers, tls !== null);
-      const { hosts } = parseConnectString(connect ?? '');
-      const [first] = hosts;
-      if (connect !== null && first !== undefined && hosts.length <= HOSTS_MAX) {
-        const shown = title.trim() || formatEndpoint(first);
-        return { name: this.#freeName(shown), title: shown, tag, connect, login, tls };
-      }
-    } catch {
-      // Fall through to BAD_REQUEST, which has a message for the page.
-    }
-    throw refuse('BAD_REQUEST');
+  async #read({ servers, title, tag, login, sasl, tls }: AddEnsembleBody): Promise<StoredEnsemble> {
+    const pasted = await readPasted(servers, tls !== null);
+    if (typeof pasted === 'string' || pasted.connect === null) throw refuse('BAD_REQUEST');
+    const { connect } = pasted;
+    const shown = title.trim() || formatEndpoint(parseConnectString(connect).hosts[0] as Endpoint);
+    // The fields of the form have priority over the text.
+    const saslLogin = sasl ?? pasted.sasl;
+    return {
+      name: this.#freeName(shown),
+      title: shown,
+      tag,
+      connect,
+      login: login ?? pasted.digest,
+      ...(saslLogin === null ? {} : { sasl: saslLogin }),
+      tls: tls ?? (pasted.isTls ? { ca: '', own: '' } : null),
+    };
   }
 
   /** Returns an unused slug of the title, for use in URLs and folder names. */

@@ -33,7 +33,7 @@ export interface Pinned {
  * @throws TypeError for an invalid connect string
  */
 export async function pinnedClients(
-  { connect, login, tls }: Pick<StoredEnsemble, 'connect' | 'login' | 'tls'>,
+  { connect, login, sasl, tls }: Pick<StoredEnsemble, 'connect' | 'login' | 'sasl' | 'tls'>,
   ownPorts: readonly number[],
   resolveName?: Resolve,
 ): Promise<Pinned> {
@@ -59,6 +59,7 @@ export async function pinnedClients(
   const options = {
     resolve,
     ...(login === null ? {} : { auth: [{ scheme: 'digest', auth: login }] }),
+    ...(sasl === undefined ? {} : { sasl }),
     ...(tls === null
       ? {}
       : {

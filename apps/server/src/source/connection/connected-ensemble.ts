@@ -1,18 +1,22 @@
 import { parseConnectString } from '@vivarium/client';
 import {
+  ConfigError,
   connectionOf,
   type DeclaredEnsemble,
   type DeclaredKerberos,
+  isClientFile,
   loadEnsemble,
   proxyOfFlag,
   withKerberos,
+  withOptions,
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
+import { loadClientConnection } from '@vivarium/host';
 import { seenFrom } from '../../base/chroot.ts';
-import { EnsembleClients } from './ensemble-clients.ts';
+import { EnsembleClients, type EnsembleConnection } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
-/** A YAML file and the name of an ensemble in it. `ensemble` is null if the file declares only one. */
+/** A file and the name of an ensemble in it. `ensemble` is null if the file describes only one. */
 export interface ConnectConfig {
   readonly file: string;
   readonly ensemble: string | null;
@@ -25,6 +29,7 @@ export interface ConnectedOptions {
   readonly kerberos?: DeclaredKerberos;
   /** `socks5://HOST:PORT`. */
   readonly proxy?: string;
+  readonly clientFiles?: readonly string[];
   readonly name?: string;
   readonly probe?: boolean;
   readonly tap?: boolean;
@@ -74,14 +79,28 @@ export async function connectedEnsemble(
   warn?: (warning: string) => void,
 ): Promise<ConnectedEnsemble | null> {
   const { connect, connectConfig, name, probe = false, tap = false, safeMode } = options;
-  if (connectConfig !== undefined) {
-    const { file, ensemble } = connectConfig;
-    return declaredEnsemble(await loadEnsemble(file, ensemble, parseConnectString, warn), options);
+  if (connect === undefined && connectConfig === undefined) return null;
+  const { file = null, ensemble = null } = connectConfig ?? {};
+  const isOwn = file !== null && (ensemble !== null || !isClientFile(file));
+  const own = isOwn ? await loadEnsemble(file, ensemble, parseConnectString, warn) : null;
+  const files = [...(file === null || isOwn ? [] : [file]), ...(options.clientFiles ?? [])];
+  const found = await loadClientConnection({
+    files,
+    connect: own?.connect ?? connect,
+    kerberos: options.kerberos,
+    warn: (warning) => warn?.(warning),
+  });
+  if (own !== null) return declaredEnsemble(own, options, found.options);
+  if (found.connect === null)
+    throw new ConfigError(`${file} names no server: use --connect HOST:PORT --client-config ${file}`);
+  try {
+    parseConnectString(found.connect);
+  } catch (cause) {
+    throw file === null ? cause : new ConfigError(`${file}: ${(cause as Error).message}`, { cause });
   }
-  if (connect === undefined) return null;
   const clients = new EnsembleClients({
-    connectString: connect,
-    options: { ...withKerberos({}, options.kerberos), ...proxyOfFlag(options.proxy) },
+    connectString: found.connect,
+    options: { ...found.options, ...proxyOfFlag(options.proxy) },
   });
   return {
     clients,
@@ -106,6 +125,7 @@ export async function connectedEnsemble(
 export async function declaredEnsemble(
   ensemble: DeclaredEnsemble,
   options: ConnectedOptions = {},
+  ofClientFiles: EnsembleConnection['options'] = {},
 ): Promise<ConnectedEnsemble> {
   const { title, tag, watch, writes } = ensemble;
   const { connectString, options: login } = await connectionOf(ensemble);
@@ -113,7 +133,11 @@ export async function declaredEnsemble(
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const clients = new EnsembleClients({
     connectString,
-    options: { ...withKerberos(login, options.kerberos), ...proxyOfFlag(options.proxy), ...pace },
+    options: {
+      ...withKerberos(withOptions<EnsembleConnection['options']>(login, ofClientFiles), options.kerberos),
+      ...proxyOfFlag(options.proxy),
+      ...pace,
+    },
   });
   const safeMode = options.safeMode ?? writes.mode;
   const unused = {

@@ -1,5 +1,7 @@
-import { type FormEvent, useState } from 'react';
-import { addEnsembleMutation } from '../../shared/api/ensembles.ts';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { AddEnsembleResult, ReadConnectionResult } from '@vivarium/contract';
+import { type FormEvent, useEffect, useState } from 'react';
+import { addEnsembleMutation, readConnectionQuery } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
@@ -12,7 +14,9 @@ import { pageAddress } from '../../shared/wire/address.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import { AddedList } from './added-list.tsx';
+import { Understood } from './understood.tsx';
 
+const PAUSE_MS = 250;
 const TAGS = ['', 'PROD', 'STAGING', 'DEV'] as const;
 
 /** Page for adding and removing ensembles. Before an ensemble is added, the connection to each server is tested. */
@@ -29,14 +33,30 @@ export function AddPage() {
   );
 }
 
+/** Returns what the server reads in the text, shortly after the last key press. */
+function useUnderstood(text: string, isTls: boolean): ReadConnectionResult | undefined {
+  const [servers, setServers] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setServers(text), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  const { data } = useQuery({
+    ...readConnectionQuery({ servers, isTls }),
+    placeholderData: keepPreviousData,
+  });
+  return servers.trim() === '' ? undefined : data;
+}
+
 function AddForm() {
   const at = useAddTexts();
   const [servers, setServers] = useState('');
   const [title, setTitle] = useState('');
   const [tag, setTag] = useState<(typeof TAGS)[number]>('');
-  const [user, setUser] = useState('');
-  const [password, setPassword] = useState('');
-  const [isTls, setTls] = useState(false);
+  const [login, setLogin] = useState<Login>({ scheme: 'digest', user: '', password: '' });
+  const { scheme, user, password } = login;
+  const [wantsTls, setTls] = useState(false);
+  const read = useUnderstood(servers, wantsTls);
+  const isTls = wantsTls || read?.isTls === true;
   const [ca, setCa] = useState('');
   const [own, setOwn] = useState('');
   const { submit, isPending, data: result, fault } = useSubmit(addEnsembleMutation);
@@ -48,7 +68,8 @@ function AddForm() {
         servers,
         title,
         tag: tag === '' ? null : tag,
-        login: user === '' ? null : `${user}:${password}`,
+        login: user === '' || scheme === 'sasl' ? null : `${user}:${password}`,
+        ...(user !== '' && scheme === 'sasl' ? { sasl: { username: user, password } } : {}),
         tls: isTls ? { ca, own } : null,
       },
       { onSuccess: ({ name }) => name !== null && location.assign(pageAddress('/')) },
@@ -69,6 +90,9 @@ function AddForm() {
             onChange={(event) => setServers(event.target.value)}
           />
         </label>
+        <div aria-live="polite">
+          {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}
+        </div>
         <div className={css.pair}>
           <Field label={at('name')} value={title} maxLength={80} className={css.field} onText={setTitle} />
           <div className={css.field}>
@@ -81,17 +105,7 @@ function AddForm() {
             />
           </div>
         </div>
-        <div className={css.pair}>
-          <Field label={at('user')} value={user} className={css.field} onText={setUser} />
-          <Field
-            label={at('password')}
-            type="password"
-            value={password}
-            required={user !== ''}
-            className={css.field}
-            onText={setPassword}
-          />
-        </div>
+        <LoginFields login={login} onLogin={setLogin} />
         <label className={css.check}>
           <input type="checkbox" checked={isTls} onChange={(event) => setTls(event.target.checked)} />
           {at('tls')}
@@ -118,18 +132,70 @@ function AddForm() {
           )}
         </div>
       )}
-      {result === undefined ? null : (
-        <div className={css.result} aria-live="polite">
-          <p>{at(isAdded ? 'added' : 'notAdded')}</p>
-          {result.hosts.map(({ host, steps }) => (
-            <section key={host} aria-label={host} data-testid="reach-host">
-              <span className="mono">{host}</span>
-              <ReachSteps host={host} steps={steps} />
-            </section>
-          ))}
-        </div>
-      )}
+      {result === undefined ? null : <Tested result={result} />}
     </Pane>
+  );
+}
+
+function Tested({ result }: { readonly result: AddEnsembleResult }) {
+  const at = useAddTexts();
+  return (
+    <div className={css.result} aria-live="polite">
+      <p>{at(result.name === null ? 'notAdded' : 'added')}</p>
+      {result.hosts.map(({ host, steps }) => (
+        <section key={host} aria-label={host} data-testid="reach-host">
+          <span className="mono">{host}</span>
+          <ReachSteps host={host} steps={steps} />
+        </section>
+      ))}
+    </div>
+  );
+}
+
+interface Login {
+  readonly scheme: 'digest' | 'sasl';
+  readonly user: string;
+  readonly password: string;
+}
+
+function LoginFields({
+  login,
+  onLogin,
+}: {
+  readonly login: Login;
+  readonly onLogin: (login: Login) => void;
+}) {
+  const at = useAddTexts();
+  const schemes = [
+    { value: 'digest', text: 'digest' },
+    { value: 'sasl', text: 'SASL (DIGEST-MD5)' },
+  ] as const;
+  return (
+    <div className={css.pair}>
+      <Field
+        label={at('user')}
+        value={login.user}
+        className={css.field}
+        onText={(user) => onLogin({ ...login, user })}
+      />
+      <Field
+        label={at('password')}
+        type="password"
+        value={login.password}
+        required={login.user !== ''}
+        className={css.field}
+        onText={(password) => onLogin({ ...login, password })}
+      />
+      <div className={css.field}>
+        <span className="label">{at('scheme')}</span>
+        <Choice
+          label={at('scheme')}
+          value={login.scheme}
+          onChoose={(scheme) => onLogin({ ...login, scheme })}
+          options={schemes}
+        />
+      </div>
+    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 import { mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
-import type { AddEnsembleBody } from '@vivarium/contract';
+import type { AddEnsembleBody, ReadConnectionBody } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
 
 /** Polling interval of the ensemble list, ms. */
@@ -25,6 +25,16 @@ export const ensembleHoursQuery = queryOptions({
   staleTime: HOURS_MS,
   refetchInterval: HOURS_MS,
 });
+
+/** What the server reads in pasted text. The text may hold passwords, so it is not kept after its use. */
+export const readConnectionQuery = (body: ReadConnectionBody) =>
+  queryOptions({
+    queryKey: ['read-connection', body],
+    queryFn: () => post('/api/server/ensembles/read', body),
+    enabled: body.servers.trim() !== '',
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+  });
 
 const invalidateEnsembles = (queries: QueryClient) => queries.invalidateQueries({ queryKey: ENSEMBLES });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseProperties } from '../../src/config/properties.ts';
+import { parseProperties } from '../src/java/properties.ts';
 
 const pairs = (text: string) => parseProperties(text).map(({ key, value }) => [key, value]);
 

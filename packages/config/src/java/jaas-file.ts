@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { ConfigError } from '@vivarium/config';
+import { ConfigError } from '../config-error.ts';
+import { decodedText } from '../decoded-text.ts';
 
 /** One login module in a section of a JAAS file. */
 export interface JaasModule {
@@ -8,6 +8,8 @@ export interface JaasModule {
   readonly name: string;
   readonly options: ReadonlyMap<string, string>;
 }
+
+export type JaasSections = ReadonlyMap<string, readonly JaasModule[]>;
 
 const SPACE = /(?:\s|\/\/.*|\/\*[\s\S]*?\*\/)*/y;
 const TOKEN = /"((?:[^"\\\n]|\\.)*)"|[{};=]|[^\s{};="/]+/y;
@@ -26,16 +28,21 @@ interface Token {
  * @param location a path or a file URL; a leading `=`, which Java allows, is ignored
  * @throws ConfigError with the file and the line
  */
-export function readJaasFile(location: string): ReadonlyMap<string, readonly JaasModule[]> {
+export function readJaasFile(location: string): JaasSections {
   const named = location.replace(/^=/, '');
   let text: string;
   try {
-    text = readFileSync(/^file:\/\/?[^/]?/.test(named) ? pathOf(named) : named, 'utf8');
+    text = decodedText(/^file:\/\/?[^/]?/.test(named) ? pathOf(named) : named);
   } catch (cause) {
-    const code = (cause as NodeJS.ErrnoException).code ?? String(cause);
+    const code = (((cause as Error).cause ?? cause) as NodeJS.ErrnoException).code ?? String(cause);
     throw new ConfigError(`the logins in ${named} cannot be read: ${code}`, { cause });
   }
-  return new Sections(named, tokensOf(named, text.replace(/^\ufeff/, ''))).read();
+  return parseJaas(text, named);
+}
+
+/** Parses the text of a JAAS file. @throws ConfigError with `source` and the line */
+export function parseJaas(text: string, source: string): JaasSections {
+  return new Sections(source, tokensOf(source, text)).read();
 }
 
 function pathOf(url: string): string {
@@ -44,11 +51,12 @@ function pathOf(url: string): string {
 
 function tokensOf(file: string, text: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0, line = 1; ; ) {
     SPACE.lastIndex = at;
-    at += SPACE.exec(text)![0].length;
+    const [space] = SPACE.exec(text)!;
+    at += space.length;
+    line += space.split('\n').length - 1;
     if (at >= text.length) return tokens;
-    const line = text.slice(0, at).split('\n').length;
     TOKEN.lastIndex = at;
     const match = TOKEN.exec(text);
     if (match === null) throw new ConfigError(`${file} line ${line}: ${text[at]} is not allowed here`);

@@ -1,0 +1,34 @@
+import { formatConnectString, parseConnectString } from '@vivarium/client';
+import { ConfigError, type PastedConnection, readPastedConnection } from '@vivarium/config';
+import type { ReadConnectionBody, ReadConnectionResult } from '@vivarium/contract';
+
+const HOSTS_MAX = 16;
+
+/** Reads the text of "Add an ensemble". Returns what is wrong with it as a string. */
+export async function readPasted(text: string, isTls: boolean): Promise<PastedConnection | string> {
+  try {
+    const pasted = await readPastedConnection(text, isTls);
+    if (pasted.connect === null) return pasted;
+    const parsed = parseConnectString(pasted.connect);
+    if (parsed.hosts.length > HOSTS_MAX) return `the text names more than ${HOSTS_MAX} servers`;
+    return { ...pasted, connect: formatConnectString(parsed) };
+  } catch (error) {
+    if (error instanceof ConfigError || error instanceof TypeError) return error.message;
+    throw error;
+  }
+}
+
+/** Returns what the page shows about pasted text. It contains no password. */
+export async function describePasted({ servers, isTls }: ReadConnectionBody): Promise<ReadConnectionResult> {
+  const pasted = await readPasted(servers, isTls);
+  if (typeof pasted === 'string')
+    return { connect: null, isTls: false, digestUser: null, saslUser: null, skipped: [], mistake: pasted };
+  return {
+    connect: pasted.connect,
+    isTls: pasted.isTls,
+    digestUser: pasted.digest?.split(':', 1)[0] ?? null,
+    saslUser: pasted.sasl?.username ?? null,
+    skipped: [...new Map(pasted.skipped.map(({ key, why }) => [key, { key, why }])).values()],
+    mistake: null,
+  };
+}

@@ -1,0 +1,45 @@
+import type { ReadConnectionResult } from '@vivarium/contract';
+import { useAddTexts } from './add-en.ts';
+import css from './add-page.module.css';
+
+/** Shows what the server read in the pasted text, and which settings it will not use. */
+export function Understood({ read }: { readonly read: ReadConnectionResult }) {
+  const at = useAddTexts();
+  const { connect, isTls, digestUser, saslUser, skipped, mistake } = read;
+  if (mistake !== null)
+    return (
+      <p className={css.note} data-testid="understood">
+        {at('mistake')} <span lang="en">{mistake}</span>
+      </p>
+    );
+  return (
+    <dl className={css.understood} data-testid="understood">
+      <dt className="label">{at('read.servers')}</dt>
+      <dd className={connect === null ? undefined : 'mono'}>{connect ?? at('read.noServers')}</dd>
+      {isTls ? <Row label="TLS" value={at('read.tls')} /> : null}
+      {digestUser === null ? null : <Row label={at('read.digest')} value={digestUser} />}
+      {saslUser === null ? null : <Row label={at('read.sasl')} value={saslUser} />}
+      {skipped.length === 0 ? null : (
+        <>
+          <dt className="label">{at('read.skipped')}</dt>
+          <dd>
+            {skipped.map(({ key, why }) => (
+              <div key={key}>
+                <span className="mono">{key}</span> <span className={css.note}>{at(`why.${why}`)}</span>
+              </div>
+            ))}
+          </dd>
+        </>
+      )}
+    </dl>
+  );
+}
+
+function Row({ label, value }: { readonly label: string; readonly value: string }) {
+  return (
+    <>
+      <dt className="label">{label}</dt>
+      <dd>{value}</dd>
+    </>
+  );
+}

@@ -1,0 +1,116 @@
+import { type Found, type SkippedSetting, skip, type WrittenSetting } from './written-setting.ts';
+
+/** The supported keys of Apache's ZKClientConfig, without `zookeeper.`. */
+const APACHE_KEYS = [
+  'client.secure',
+  // Chooses Java's socket class. Any class can do TLS here.
+  'clientCnxnSocket',
+  'request.timeout',
+  ...['ssl.keyStore', 'ssl.trustStore'].flatMap((store) =>
+    ['location', 'password', 'passwordPath', 'type'].map((part) => `${store}.${part}`),
+  ),
+  'ssl.hostnameVerification',
+  'ssl.ciphersuites',
+  'ssl.protocol',
+  'ssl.enabledProtocols',
+  'sasl.client',
+  'sasl.clientconfig',
+  'sasl.client.username',
+  'sasl.client.canonicalize.hostname',
+  'server.principal',
+  'server.realm',
+];
+
+/** Maps each spelling, in lower case and with dots between its words, to the key that it sets. */
+const SPELLINGS = new Map<string, string>([
+  ...APACHE_KEYS.map((key) => [`zookeeper.${key.toLowerCase()}`, key] as const),
+  ['java.security.auth.login.config', 'java.security.auth.login.config'],
+  ['java.security.krb5.conf', 'java.security.krb5.conf'],
+  // Kafka
+  ['zookeeper.connect', 'connect'],
+  ['zookeeper.ssl.client.enable', 'client.secure'],
+  ['zookeeper.ssl.cipher.suites', 'ssl.ciphersuites'],
+  ['zookeeper.ssl.enabled.protocols', 'ssl.enabledProtocols'],
+  ['zookeeper.ssl.endpoint.identification.algorithm', 'ssl.hostnameVerification'],
+  // HBase, Hive, Hadoop
+  ['hbase.zookeeper.quorum', 'connect'],
+  ['hbase.zookeeper.clientport', 'port'],
+  ['zookeeper.clientport', 'port'],
+  ['hbase.zookeeper.client.keytab.file', 'keytab'],
+  ['hbase.zookeeper.client.kerberos.principal', 'principal'],
+  ['hive.zookeeper.quorum', 'connect'],
+  ['hive.zookeeper.client.port', 'port'],
+  ['ha.zookeeper.quorum', 'connect'],
+  ['hadoop.zk.address', 'connect'],
+  ['yarn.resourcemanager.zk.address', 'connect'],
+  // Solr
+  ['zk.host', 'connect'],
+  ['zkhost', 'connect'],
+  ['zkdigestusername', 'digest.user'],
+  ['zkdigestpassword', 'digest.password'],
+  // Spring, Dubbo
+  ['spring.cloud.zookeeper.connect.string', 'connect'],
+  ['dubbo.registry.address', 'connect'],
+]);
+
+const UNSUPPORTED =
+  /time\.?out|znode\.parent|set\.acl|max\.in\.flight|ssl\.(?:crl|ocsp)|maxbuffer|^socksproxy|provider|injector|readonly/;
+/** Keys of a file that concern the connection. All others belong to the application. */
+const CONCERNS_FILE = /zookeeper|^zk|\.zk\.|^jute\.maxbuffer$|^socksproxy/;
+/** The same for JVM flags, which are often shared with a server and its logging. */
+const CONCERNS_FLAGS =
+  /^zookeeper\.(?:ssl\.(?!quorum)|sasl\.client|client\.|connect$)|^zk|^jute\.maxbuffer$|^socksproxy/;
+
+/** Maps settings in the spelling of Apache's client, Kafka, HBase, Hadoop and Solr to one set of keys. */
+export function readClientKeys(written: readonly WrittenSetting[], areFlags = false): Found {
+  const settings = new Map<string, WrittenSetting>();
+  const skipped: SkippedSetting[] = [];
+  // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
+  const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
+  for (const each of written) {
+    const spelling = spellingOf(each.key);
+    const key = SPELLINGS.get(spelling) ?? (!isKafkas && APACHE_KEYS.includes(each.key) ? each.key : null);
+    if (key === null) {
+      if (spelling === 'hbase.security.authentication' && /kerberos/i.test(each.value))
+        settings.set('kerberos.expected', each);
+      else if ((areFlags ? CONCERNS_FLAGS : CONCERNS_FILE).test(spelling))
+        skipped.push(skip(each, UNSUPPORTED.test(spelling) ? 'unsupported' : 'unknown'));
+    } else if (/\$\{[^{}]+\}/.test(each.value)) skipped.push(skip(each, 'variable'));
+    else if (spelling.endsWith('.algorithm'))
+      settings.set(key, { ...each, value: String(each.value !== '') });
+    else if (each.value !== '' || key !== 'connect') {
+      const earlier = settings.get(key);
+      if (earlier !== undefined && earlier.key !== each.key && earlier.value !== each.value)
+        skipped.push(skip(earlier, 'turnedOff'));
+      settings.set(key, each);
+    }
+  }
+  const [connect, port] = [settings.get('connect'), settings.get('port')];
+  if (connect !== undefined && port !== undefined)
+    settings.set('connect', { ...connect, value: withPort(connect.value, port.value) });
+  else if (port !== undefined) skipped.push(skip(port, 'unsupported'));
+  const [user, password] = [settings.get('digest.user'), settings.get('digest.password')];
+  if (user !== undefined && password !== undefined)
+    settings.set('digest', { ...user, value: `${user.value}:${password.value}` });
+  else for (const half of [user, password]) if (half !== undefined) skipped.push(skip(half, 'unsupported'));
+  for (const part of ['port', 'digest.user', 'digest.password', 'clientCnxnSocket']) settings.delete(part);
+  return { settings: [...settings], skipped };
+}
+
+/** Also reads the variables of container images, such as KAFKA_CFG_ZOOKEEPER_CONNECT. */
+function spellingOf(key: string): string {
+  return key
+    .toLowerCase()
+    .replace(/[_-]/g, '.')
+    .replace(/^kafka\.(?:cfg\.)?(?=zookeeper\.)/, '')
+    .replace(/^hbase\.zookeeper\.property\./, 'zookeeper.');
+}
+
+function withPort(servers: string, port: string): string {
+  const [, hosts = '', chroot = ''] = /^([^/]*)(.*)$/s.exec(servers) ?? [];
+  const each = hosts
+    .split(',')
+    .map((host) => host.trim())
+    .filter(Boolean);
+  return each.map((host) => (/:\d+$/.test(host) ? host : `${host}:${port}`)).join(',') + chroot;
+}

@@ -1,0 +1,162 @@
+import { ConfigError } from '../config-error.ts';
+import { decodedText } from '../decoded-text.ts';
+import { type JaasSections, parseJaas } from '../java/jaas-file.ts';
+import { systemProperties } from '../java/java-flags.ts';
+import { MalformedEscape, parseProperties } from '../java/properties.ts';
+import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
+import { readClientKeys } from './client-keys.ts';
+import type { Found, WrittenSetting } from './written-setting.ts';
+import { childOf, parseXml, type XmlElement } from './xml.ts';
+import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
+
+/** What one file, variable or pasted text says about a connection. */
+export interface ClientText extends Found {
+  readonly jaas?: { readonly place: string; readonly sections: JaasSections };
+}
+
+const XML = /^\s*</;
+const CLICKHOUSE_YAML = /^(?:(?:clickhouse|yandex):[\s\S]*^ +)?zookeeper:[ \t]*(?:[#{].*)?$/m;
+const ASSIGNMENT =
+  /^[ \t]*(?:(?:export|set)[ \t]+"?)?[\w.-]+[ \t]*=|^[ \t]*zookeeper\.(?:connect|ssl\.[\w.]+|client\.secure)[ \t:]/im;
+const JAAS_START = /^[ \t]*"?[\w.-]+"?\s*\{/m;
+const COMMENT_LINE = /^[ \t]*(?:#|!|\/\/|rem\b|@echo\b).*/gim;
+
+/** Whether a file is one that `readClientText` reads, and not Vivarium's own YAML. @throws ConfigError */
+export function isClientFile(path: string): boolean {
+  const text = tidy(decodedText(path)).replace(COMMENT_LINE, '');
+  if (XML.test(text) || CLICKHOUSE_YAML.test(text) || hasJaas(text)) return true;
+  if (/^[ \t-]*"?(?:name|connect|ensembles|version)"?:(?:\s|$)/m.test(text)) return false;
+  return ASSIGNMENT.test(text) || /^[\w.[][^\s{]*:\d+(?:[,/].*)?$/.test(text.trim());
+}
+
+/**
+ * Reads what a user already has: a connect string, a zoo.cfg, properties of Apache's client or of Kafka, a JAAS file,
+ * solr.in.sh, hbase-site.xml, or ClickHouse's `<zookeeper>` as XML or YAML. Never opens a file.
+ *
+ * @param source name of the text in messages
+ * @param wantsTls whether to choose the TLS port of a zoo.cfg
+ * @throws ConfigError
+ */
+export async function readClientText(given: string, source: string, wantsTls = false): Promise<ClientText> {
+  const text = tidy(given);
+  if (XML.test(text) || !CLICKHOUSE_YAML.test(text)) return parseClientText(text, source, wantsTls);
+  const { parseDocument } = await import('yaml');
+  const document = parseDocument(text, { schema: 'failsafe' });
+  const [error] = document.errors;
+  if (error !== undefined)
+    throw new ConfigError(`${source} line ${error.linePos?.[0].line ?? 1}: this YAML cannot be read`);
+  let value: unknown;
+  try {
+    value = document.toJS({ maxAliasCount: 0 });
+  } catch (cause) {
+    throw new ConfigError(`${source}: aliases are not supported; write the values themselves`, { cause });
+  }
+  return readElements(elementsOfYaml(value, source), source);
+}
+
+/** Like `readClientText`, without YAML. @throws ConfigError */
+export function parseClientText(given: string, source: string, wantsTls = false): ClientText {
+  const text = tidy(given);
+  if (XML.test(text)) return readElements(parseXml(text, source), source);
+  if (!hasJaas(text)) return readLines(text, source, wantsTls);
+  // Pasted text may have lines of another file before and after the JAAS sections. Line numbers are kept.
+  const start = text.replace(/\/\*[\s\S]*?\*\//g, blank).search(JAAS_START);
+  const last = [...text.matchAll(/\}\s*;/g)].at(-1);
+  const end = last === undefined || last.index < start ? text.length : last.index + last[0].length;
+  const [before, jaas, after] = [text.slice(0, start), text.slice(start, end), text.slice(end)];
+  const rest = (before + blank(jaas) + after).replace(/^[ \t]*\/\*[\s\S]*?\*\//gm, blank);
+  const sections = parseJaas(blank(before) + jaas, source);
+  return { ...readLines(rest, source, wantsTls), jaas: { place: source, sections } };
+}
+
+/** Reads the `-Dkey=value` options in a variable such as CLIENT_JVMFLAGS. */
+export function parseClientFlags(flags: string, place: string): ClientText {
+  return readClientKeys(flagsIn(flags, place), true);
+}
+
+const tidy = (text: string): string =>
+  text
+    .replace(/\ufeff/g, '')
+    .replace(/\r\n?/g, '\n')
+    .replace(/^[ \t\u00a0]+$/gm, '');
+const blank = (text: string): string => text.replace(/[^\n]/g, ' ');
+const hasJaas = (text: string): boolean =>
+  /LoginModule/.test(text) && JAAS_START.test(text.replace(/\/\*[\s\S]*?\*\//g, blank));
+
+function flagsIn(flags: string, place: string): WrittenSetting[] {
+  return [...systemProperties(flags)].map(([key, value]) => ({ key, value: value.trim(), place }));
+}
+
+function readLines(whole: string, source: string, wantsTls: boolean): Found {
+  const text = whole.replace(COMMENT_LINE, '');
+  const lone = text.trim();
+  if (lone === '') return { settings: [], skipped: [] };
+  const asConnect = {
+    settings: [['connect', { key: 'connect', value: lone, place: source }] as const],
+    skipped: [],
+  };
+  if (!ASSIGNMENT.test(text)) return asConnect;
+  const written = propertiesIn(text, source);
+  if (isZooCfg(written)) return readZooCfg(written, wantsTls);
+  const found = readClientKeys(written);
+  // As for `--connect`, a single line with any key may hold the servers.
+  return found.settings.length === 0 && /:\d/.test(lone) && !/[\n$]/.test(lone) ? asConnect : found;
+}
+
+/** Reads Java properties, and assignments of a shell script, whose names are in upper case. */
+function propertiesIn(text: string, source: string): WrittenSetting[] {
+  // A backslash in a script is no escape as in Java: keep it, except at the end of a line.
+  const plain = text
+    .replace(/^[ \t]*set[ \t]+"(\w+=.*)"[ \t]*$/gim, '$1')
+    .replace(/^[ \t]*(?:export|set)[ \t]+(?=\w+=)/gim, '')
+    .replace(/^[ \t]*[A-Z_]+=.*/gm, (line) => line.replace(/\\(?!$)/g, '\\\\'));
+  const known = new Map<string, string>();
+  try {
+    return parseProperties(plain).flatMap(({ key, value: raw, line }) => {
+      const place = `${source} line ${line}`;
+      if (!/^[A-Z_]+$/.test(key)) return [{ key, value: raw.trim(), place }];
+      const [, , quoted, bare = ''] = /^(?:(["'])(.*)\1\s*(?:#.*)?|(.*?)(?:\s#.*)?)$/s.exec(raw.trim()) ?? [];
+      const isLiteral = raw.startsWith("'");
+      const value = isLiteral
+        ? (quoted ?? bare)
+        : substituted((quoted ?? bare).replace(/\$([A-Z_]+)/g, '$${$1}'), known);
+      known.set(key, value);
+      if (!/(?:^|\s)-D/.test(value)) return [{ key, value: value.trim(), place }];
+      return flagsIn(value, place);
+    });
+  } catch (cause) {
+    if (cause instanceof MalformedEscape) throw new ConfigError(`${source} ${cause.message}`, { cause });
+    throw cause;
+  }
+}
+
+const VALUE_MAX = 4_096;
+
+/** Replaces each `${name}` that the same text defines. The result is bounded, since values can refer to each other. */
+function substituted(value: string, known: ReadonlyMap<string, string>): string {
+  let left = VALUE_MAX;
+  return value.replace(/\$\{([^{}]+)\}/g, (all, name: string) => {
+    const found = known.get(name) ?? all;
+    left -= found.length;
+    return left < 0 ? all : found;
+  });
+}
+
+function readElements(top: readonly XmlElement[], source: string): Found {
+  const elements = [...top, ...top.flatMap(({ children }) => children)];
+  const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
+  if (zookeeper !== undefined) return readClickHouse(zookeeper, elements);
+  const written = elements
+    .filter(({ name }) => name === 'property')
+    .map((property) => ({
+      key: childOf(property, 'name')?.text.trim() ?? '',
+      value: childOf(property, 'value')?.text.trim() ?? '',
+      place: property.place,
+    }));
+  if (written.length === 0)
+    throw new ConfigError(
+      `${source} has neither ClickHouse's <zookeeper> nor a <property> of HBase or Hadoop`,
+    );
+  const known = new Map(written.map(({ key, value }) => [key, value]));
+  return readClientKeys(written.map((each) => ({ ...each, value: substituted(each.value, known) })));
+}

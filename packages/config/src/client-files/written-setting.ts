@@ -1,0 +1,49 @@
+/** A key and its value, as a file or a variable has them. */
+export interface WrittenSetting {
+  readonly key: string;
+  readonly value: string;
+  /** Such as `server.properties line 3`. */
+  readonly place: string;
+}
+
+const REASONS = {
+  unknown: 'this key is not known',
+  unsupported: 'Vivarium does not support this setting',
+  variable: 'its value comes from a variable or another file; write the value itself',
+  ofServer: 'it configures the server; give the client its own certificates or login',
+  tlsOff: 'TLS is not turned on; set zookeeper.client.secure=true',
+  turnedOff: 'another setting turns it off or replaces it',
+  noSection: 'the JAAS file has no section "Client", so there is no SASL login',
+  noLogin: 'no Kerberos login is configured; add a JAAS file or --kerberos',
+  localFile: 'it needs a file of this machine, which only flags and files may name',
+} as const;
+
+/** A setting that concerns the connection but has no effect. It never holds the value, which may be a password. */
+export interface SkippedSetting {
+  readonly key: string;
+  readonly place: string;
+  readonly why: keyof typeof REASONS;
+}
+
+export function skip(
+  { key, place }: Omit<SkippedSetting, 'why'>,
+  why: SkippedSetting['why'],
+): SkippedSetting {
+  return { key, place, why };
+}
+
+/** Returns the warning for a skipped setting. */
+export function skippedText({ key, place, why }: SkippedSetting): string {
+  return `${place}: ${key} is not used: ${REASONS[why]}`;
+}
+
+/** What the reader of one format found. `settings` has the keys of `client-keys.ts`; the last of a key counts. */
+export interface Found {
+  readonly settings: readonly (readonly [key: string, setting: WrittenSetting])[];
+  readonly skipped: readonly SkippedSetting[];
+}
+
+/** Formats `host:port`, with an IPv6 address in brackets. */
+export function hostAndPort(host: string, port: string): string {
+  return host.includes(':') && !host.startsWith('[') ? `[${host}]:${port}` : `${host}:${port}`;
+}

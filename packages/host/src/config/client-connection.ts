@@ -1,0 +1,82 @@
+import type { ConnectionOptions } from 'node:tls';
+import {
+  type ClientText,
+  checkKerberosFiles,
+  clientSettingsOf,
+  type DeclaredKerberos,
+  readClientText,
+  readJaasFile,
+  type SkippedSetting,
+  skippedText,
+  withKerberos,
+} from '@vivarium/config';
+import { clientFile, flagTexts, loadConfigOf } from './client-config.ts';
+
+export interface ClientSources {
+  /** Files in any format of `readClientText`. Later ones have priority. */
+  readonly files: readonly string[];
+  /** Environment with CLIENT_JVMFLAGS and JVMFLAGS. Default: none. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Servers from a flag, which have priority over those in the files. */
+  readonly connect?: string | undefined;
+  /** Login from the Kerberos flags, which has priority over that in the files. */
+  readonly kerberos?: DeclaredKerberos | undefined;
+  /** Receives one sentence for each setting that is not used. */
+  readonly warn: (warning: string) => void;
+}
+
+/** Parameters for a client of `@vivarium/client`. */
+export interface ClientConnection {
+  /** Null if nothing names a server. */
+  readonly connect: string | null;
+  readonly options: {
+    readonly tls?: ConnectionOptions;
+    readonly auth?: readonly { readonly scheme: string; readonly auth: string }[];
+    readonly sasl?: { readonly username: string; readonly password: string };
+    readonly kerberos?: DeclaredKerberos;
+    readonly requestDeadlineMs?: number;
+  };
+}
+
+const JAAS_FILE = 'java.security.auth.login.config';
+/** Keys that have an effect only with a Kerberos login. */
+const OF_KERBEROS = /^(?:kerberos\.expected|server\.(?:principal|realm))$/;
+
+/** Reads the files of other programs, and the JAAS file and key stores that they name. @throws ConfigError */
+export async function loadClientConnection(sources: ClientSources): Promise<ClientConnection> {
+  const { files, env = {}, connect, warn } = sources;
+  const texts = flagTexts(env);
+  for (const file of files) texts.push(await readClientText(...clientFile(file)));
+  const { tls, requestTimeoutMs, kerberosService } = await loadConfigOf(texts);
+  const { keys, sasl, kerberos, skipped } = clientSettingsOf([...namedJaas(texts), ...texts]);
+  const isKerberos = kerberos !== null || sources.kerberos !== undefined;
+  const login = { ...kerberosService, ...kerberos?.login };
+  const digest = keys.get('digest')?.value;
+  const options = withKerberos<ClientConnection['options']>(
+    {
+      ...(tls === null ? {} : { tls }),
+      ...(digest === undefined ? {} : { auth: [{ scheme: 'digest', auth: digest }] }),
+      ...(sasl === null ? {} : { sasl }),
+      ...(isKerberos ? { kerberos: login } : {}),
+      ...(requestTimeoutMs === null ? {} : { requestDeadlineMs: requestTimeoutMs }),
+    },
+    sources.kerberos,
+  );
+  if (kerberos !== null) checkKerberosFiles(options.kerberos ?? {}, `${kerberos.from.place}: `);
+  const unused = [...keys].flatMap(([name, { key, place, value }]): SkippedSetting[] => {
+    if (name === 'connect' && value !== (connect ?? value)) return [{ key, place, why: 'turnedOff' }];
+    return OF_KERBEROS.test(name) && !isKerberos ? [{ key, place, why: 'noLogin' }] : [];
+  });
+  for (const each of [...skipped, ...unused]) warn(skippedText(each));
+  return { connect: connect ?? keys.get('connect')?.value ?? null, options };
+}
+
+/** Reads the JAAS file that the texts name, unless one of them is a JAAS file itself. */
+function namedJaas(texts: readonly ClientText[]): ClientText[] {
+  const named = new Map(texts.flatMap(({ settings }) => settings)).get(JAAS_FILE);
+  if (named === undefined || named.value === '') return [];
+  const { key, place, value } = named;
+  if (texts.some(({ jaas }) => jaas !== undefined))
+    return [{ settings: [], skipped: [{ key, place, why: 'turnedOff' }] }];
+  return [{ settings: [], skipped: [], jaas: { place: value, sections: readJaasFile(value) } }];
+}
