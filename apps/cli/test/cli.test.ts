@@ -95,7 +95,7 @@ describe('vivarium cli with a single command', () => {
 
   it.each([
     [['get', '/absent'], 1, /^Node does not exist: \/absent\n$/],
-    [['get'], 1, /^get \[-s\] \[-w\] path\n$/],
+    [['get'], 1, /^get \[-s\] \[-w\] \[-b\] \[-x\] path\n$/],
     [['nonsense'], 127, /Command not found: Command not found nonsense\n$/],
   ])('returns the exit code and the message of %j', async (words, code, stderr) => {
     const ended = await single(...words);
