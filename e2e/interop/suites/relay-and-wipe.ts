@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, EnsembleView, GuardView } from '@vivarium/contract';
+import { stopSafetyOf } from '@vivarium/timeline';
 import { installApacheVersion } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { type Ensemble, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
@@ -109,6 +110,7 @@ async function expectShared(dashboard: DashboardClient): Promise<EnsembleView> {
     'a shared address that serves',
     (now) =>
       isShared(now) &&
+      now.members.some((member) => member.server === null) &&
       now.standing.verdict.kind === 'leaderUnseen' &&
       now.failovers.at(-1)?.state !== 'running',
   );
@@ -116,6 +118,8 @@ async function expectShared(dashboard: DashboardClient): Promise<EnsembleView> {
   const shared = members.find((member) => member.isShared)!;
   same([shared.connections, shared.received, shared.latencyMs, shared.uptimeMs], [null, null, null, null]);
   same(await quorumOf(dashboard), '1');
+  const seen = { members, cuts: standing.cuts, leader: standing.leader, isLeaderUnseen: true };
+  same(stopSafetyOf(seen, shared.id)?.outcome, 'unknown');
   same(standing.gapSinceMs, null);
   await edit(dashboard);
   return view;
