@@ -113,6 +113,11 @@ SOLR_ZK_CREDS_AND_ACLS="-DzkDigestUsername=admin \\\n  -DzkDigestPassword=pw"\nS
   ['solr.in.cmd', 'REM set ZK_HOST=old\nset ZK_HOST=zk:2181', { connect: 'zk:2181' }],
   ['a variable of the environment', 'ZK_HOST="$HOSTS"', { skipped: ['ZK_HOST variable'] }],
   ['a zoo.cfg', ZOO_CFG, { connect: 'zk1:2181,zk2:2181', skipped: ['secureClientPort tlsOff'] }],
+  [
+    'a zoo.cfg without servers',
+    'dynamicConfigFile=/zoo.dynamic',
+    { skipped: ['dynamicConfigFile variable'] },
+  ],
   ['a standalone zoo.cfg', 'clientPort=2182\ndataDir=/data', { connect: 'localhost:2182' }],
   [
     'client addresses in server lines',

@@ -2,13 +2,13 @@ import { ConfigError } from '../config-error.ts';
 import { type Found, hostAndPort, skip, type WrittenSetting } from './written-setting.ts';
 
 const SERVER_LINE = /^server\.\d+$/i;
-const CLIENT_PORT = /^(?:secure)?clientPort$/i;
+const TELLING_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
 const WILDCARDS = new Set(['', '0.0.0.0', '::', '[::]']);
 const LOGIN_KEYS = /^(?:requireClientAuthScheme|sessionRequireClientSASLAuth|enforce\.auth\.)/i;
 const STORE_KEYS = /^ssl\.(?:keyStore|trustStore)\.location$/i;
 
 export function isZooCfg(written: readonly WrittenSetting[]): boolean {
-  return written.some(({ key }) => SERVER_LINE.test(key) || CLIENT_PORT.test(key));
+  return written.some(({ key }) => SERVER_LINE.test(key) || TELLING_KEYS.test(key));
 }
 
 /**
@@ -47,7 +47,8 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
     const host = keys.get(`${common.key.toLowerCase()}address`)?.value ?? '';
     servers.push(hostAndPort(WILDCARDS.has(host) ? 'localhost' : host, common.value));
   }
-  const first = (lines[0] ?? common) as WrittenSetting;
+  const first = lines[0] ?? common;
+  if (first === undefined) return { settings: [], skipped };
   const connect = ['connect', { ...first, value: servers.join(',') }] as const;
   const tls = isTls ? [['client.secure', { ...(secure ?? first), value: 'true' }] as const] : [];
   return { settings: [connect, ...tls], skipped };
