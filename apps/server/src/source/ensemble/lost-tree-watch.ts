@@ -4,7 +4,7 @@ import type { EnsembleObserver } from '@vivarium/observe';
 import type { EnsembleView, TimelineEvent } from '@vivarium/timeline';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 
-type Observer = Pick<EnsembleObserver, 'view' | 'subscribe' | 'accept'>;
+type Observer = Pick<EnsembleObserver, 'view' | 'subscribe' | 'accept' | 'hurry'>;
 
 /**
  * Connects `TreeCheck` with the status poll. Servers that lost their data refuse, without a word, every session that
@@ -27,6 +27,8 @@ export class LostTreeWatch {
       onDoubt: (doubt) => this.#report(doubt),
     };
     observer.subscribe(({ event }, view) => {
+      // With unobserved members, no outage is certain, so nothing else speeds up the poll.
+      if (this.#lost !== null && event.type === 'statusUnavailable') observer.hurry();
       if (!this.#showsRefusal(event, view)) return;
       this.#lost = null;
       onRefused();

@@ -1,7 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { EnsembleObserver } from '@vivarium/observe';
-import type { EventBody, Mode } from '@vivarium/timeline';
-import { describe, expect, it } from 'vitest';
+import { because, type EventBody, type Mode } from '@vivarium/timeline';
+import { describe, expect, it, vi } from 'vitest';
 import { LostTreeWatch } from '../../../src/source/ensemble/lost-tree-watch.ts';
 import { memberForPage } from '../../../src/source/ensemble/member-views.ts';
 import { TreeCheck } from '../../../src/storage/state/tree-check.ts';
@@ -43,6 +43,13 @@ describe('LostTreeWatch', () => {
     poll(2, 'leader', EPOCH);
     poll(2, 'leader', EPOCH + 1);
     expect(session.replacements).toBe(1);
+  });
+
+  it('polls faster while the session is disconnected and a member fails', () => {
+    const { observer, tell } = disconnected();
+    const hurry = vi.spyOn(observer, 'hurry');
+    tell(1, { type: 'statusUnavailable', kind: 'refused', ...because({ code: 'nothingListens', at: 'zk' }) });
+    expect(hurry).toHaveBeenCalledOnce();
   });
 
   it.each<[string, number, Mode, number, number]>([
