@@ -37,7 +37,7 @@ export function TopicBar({ shown: { page, matching }, search, kt }: TopicBarProp
     }, TYPED_MS);
     return () => clearTimeout(timer);
   }, [draft]);
-  const turn = (to: number) => void show({ page: to > 1 ? to : undefined }, false);
+  const turn = (to: number) => void show({ page: to > 1 ? String(to) : undefined }, false);
   const last = Math.min(matching, page * TOPICS_PER_PAGE);
   return (
     <div className={css.topicBar}>

@@ -6,7 +6,7 @@ export const TOPICS_PER_PAGE = 100;
 
 export interface TopicFilter {
   readonly q?: string | undefined;
-  readonly page?: number | undefined;
+  readonly page?: string | undefined;
 }
 
 /** One page of the topics that match a filter. */
@@ -28,7 +28,7 @@ export async function topicPage(
 ): Promise<TopicPage> {
   if (first === null) return { names: [], page: 1, matching: 0 };
   const text = filter.q?.trim().toLowerCase() ?? '';
-  const wanted = filter.page ?? 1;
+  const wanted = Number(filter.page ?? 1);
   const isEnough = text === '' && wanted * TOPICS_PER_PAGE <= first.rows.length;
   const all = isEnough ? first.rows.map(({ name }) => name) : await keptNames(first, at);
   const names = all.filter((name) => name.toLowerCase().includes(text));

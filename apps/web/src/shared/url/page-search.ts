@@ -182,7 +182,7 @@ export interface KafkaSearch extends MomentSearch {
   /** Shows only topics whose name contains this text. */
   q?: string | undefined;
   /** Page of the topic list, from 2; absent for the first page. */
-  page?: number | undefined;
+  page?: string | undefined;
 }
 
 export function validateKafkaSearch(search: Record<string, unknown>): KafkaSearch {
@@ -190,7 +190,7 @@ export function validateKafkaSearch(search: Record<string, unknown>): KafkaSearc
   const page = Number(search.page);
   return {
     ...texts(search, 'q'),
-    ...(Number.isSafeInteger(page) && page > 1 ? { page } : {}),
+    ...(Number.isSafeInteger(page) && page > 1 ? { page: String(page) } : {}),
     ...(isPath(search.root) ? { root: search.root } : {}),
     ...(view === 'brokers' || view === 'topics' || view === 'admin' ? { view } : {}),
     ...(typeof topic === 'string' && topic !== '' ? { topic } : {}),
