@@ -68,7 +68,7 @@ export function zooConfigFrom(keys: Readonly<Record<string, string>>): ZooConfig
  * file starts with a byte-order mark, Java reads the mark as part of the first key. This function does the same: it
  * prefixes the key on line 1 with the mark (`HIDDEN`).
  */
-export function readPropertiesFile(path: string, warnings: string[]): Map<string, Setting> {
+function readPropertiesFile(path: string, warnings: string[]): Map<string, Setting> {
   let file: PlainText;
   try {
     file = readPlainText(path);
