@@ -1,4 +1,5 @@
 import { CLI_USAGE } from './cli/cli-arguments.ts';
+import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { LOG_HELP, logCommand, SNAPSHOT_HELP, snapshotCommand } from './print.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
@@ -22,6 +23,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'start an ensemble and its page, or only the page of a running ensemble',
     help: UP_HELP,
     run: async (args) => (await import('./up.ts')).upCommand(args),
+  },
+  doctor: {
+    summary: 'watch a running ensemble for some seconds, and print what is wrong and how to fix it',
+    help: DOCTOR_HELP,
+    run: async (args) => (await import('./doctor.ts')).doctorCommand(args),
   },
   serve: {
     summary: 'serve one page for a team: many ensembles, logins and roles from a file',

@@ -251,7 +251,7 @@ function count(name: string, text: string, least: number): number {
   return number;
 }
 
-const OPTIONS = {
+export const OPTIONS = {
   port: { type: 'string' },
   open: { type: 'boolean' },
   'client-port': { type: 'string' },

@@ -1,32 +1,37 @@
 import Type, { type Static } from 'typebox';
+import { localText } from './health.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
 
-/** Names of the alert rules, as written in the configuration file. */
-export const alertRule = Type.Union([
-  Type.Literal('no-leader'),
-  Type.Literal('two-leaders'),
-  Type.Literal('member-silent'),
-  Type.Literal('leader-changes'),
-  Type.Literal('outstanding'),
-  Type.Literal('fsync'),
-  Type.Literal('open-files'),
-  Type.Literal('lag'),
-  Type.Literal('znodes'),
-  Type.Literal('certificate'),
-  Type.Literal('audit'),
+/** Alerts whose sentences receivers and the page compose themselves. All others come with a text. */
+export type PlainAlertRule =
+  | 'no-leader'
+  | 'two-leaders'
+  | 'member-silent'
+  | 'leader-changes'
+  | 'outstanding'
+  | 'fsync'
+  | 'open-files'
+  | 'lag'
+  | 'znodes'
+  | 'certificate'
+  | 'audit'
   /** An admin changed a whole subtree alone, although the configuration requires a second person's approval. */
-  Type.Literal('no-approval'),
-]);
-export type AlertRule = Static<typeof alertRule>;
+  | 'no-approval';
+
+/** Name of a rule, as written in the configuration file. */
+export type AlertRule = PlainAlertRule | (string & {});
+const alertRule = Type.Unsafe<AlertRule>(Type.String());
 
 /** One alert, active or resolved. */
 export const alertView = Type.Object(
   {
     rule: alertRule,
-    /** Name of the member or server that the alert is about; null for the whole ensemble. */
+    /** Name of the member, client or znode that the alert is about; null for the whole ensemble. */
     about: orNull(Type.String()),
     /** Latest value that the rule compares with its threshold; null if the rule has none. */
     value: orNull(Type.Number()),
+    /** The text of the finding, unless the rule is a `PlainAlertRule`. */
+    text: Type.Optional(localText),
     sinceMs: wallMs,
     /** When the alert was resolved; null while it is firing. */
     endedMs: orNull(wallMs),
@@ -104,6 +109,8 @@ export const alertsView = Type.Object(
           forMs: Type.Number(),
           /** Threshold; null if the rule has none. */
           limit: orNull(Type.Number()),
+          /** What the rule checks. */
+          title: Type.Optional(localText),
         },
         closed,
       ),

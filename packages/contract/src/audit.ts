@@ -11,6 +11,8 @@ export type ControlOp =
   | ControlBody['action']
   | 'closeSession'
   | 'scenario'
+  | 'mute'
+  | 'unmute'
   | `demo ${'on' | 'off' | 'pause' | 'resume' | 'remove'}`
   | `ensemble ${'add' | 'remove'}`;
 

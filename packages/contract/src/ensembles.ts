@@ -2,6 +2,7 @@ import Type, { type Static } from 'typebox';
 import { alertView } from './alerts.ts';
 import { reachResult } from './connection.ts';
 import { embeddedSize, modeView, verdictView } from './ensemble.ts';
+import { finding, healthVerdict } from './health.ts';
 import { closed, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
@@ -22,7 +23,7 @@ export const ensembleCard = Type.Object(
       Type.Literal('unknown'),
       /** The ensemble works, but has a problem that needs attention. */
       Type.Literal('attention'),
-      /** The ensemble works, but a certificate expires soon. */
+      /** The ensemble works, but has a problem that needs attention soon. */
       Type.Literal('soon'),
       Type.Literal('well'),
     ]),
@@ -53,6 +54,9 @@ export const ensembleCard = Type.Object(
     connections: count,
     /** Active alerts, the most important first. */
     alerts: Type.Array(alertView),
+    health: Type.Optional(healthVerdict),
+    /** The worst findings of the levels now and soon that are not muted. */
+    findings: Type.Optional(Type.Array(finding)),
     /** Kinds of applications detected on this ensemble, such as Kafka. */
     uses: Type.Array(Type.String()),
     /**

@@ -34,6 +34,7 @@ export const STORE_TEXTS = {
     fix: RESTORE,
   },
   alerts: { lost: 'Earlier alert messages are missing, and open problems are reported again.', fix: RESTORE },
+  mutes: { lost: 'Findings that were muted are shown and sent again.', fix: RESTORE },
   events: { lost: 'Some or all earlier events are missing.', fix: RESTORE },
   metrics: { lost: 'The earlier metrics in it are missing.', fix: RESTORE },
   job: {

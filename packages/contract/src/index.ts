@@ -57,6 +57,7 @@ export {
   alertTestResult,
   alertView,
   type DeliveryReason,
+  type PlainAlertRule,
 } from './alerts.ts';
 export {
   type ApplicationClient,
@@ -246,6 +247,22 @@ export {
   type WriteGuard,
   writeGuard,
 } from './guard.ts';
+export {
+  type CheckCost,
+  type Finding,
+  type FindingLevel,
+  type FindingLink,
+  type FindingSubject,
+  findingLevel,
+  type HealthState,
+  type HealthVerdict,
+  type HealthView,
+  type LocalText,
+  type MuteBody,
+  type MuteView,
+  muteView,
+  type UncheckedRule,
+} from './health.ts';
 export { hostOf } from './host-of.ts';
 export {
   type ApproveBody,

@@ -15,6 +15,7 @@ import { failoverMark, failoverSummary } from './failover.ts';
 import { fault } from './fault.ts';
 import { fileProblem } from './file-problem.ts';
 import { guardView } from './guard.ts';
+import { healthState } from './health.ts';
 import { jobView } from './job.ts';
 import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX } from './limits.ts';
 import { linkCounts } from './link-counts.ts';
@@ -114,6 +115,8 @@ export const change = Type.Union([
   /** A job began, changed or ended. This state replaces any earlier state of the job with the same id. */
   Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
   Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
+  /** The verdict and all findings, whenever one of them changes. */
+  Type.Object({ kind: Type.Literal('health'), health: healthState }, closed),
   /** All stored files that could not be read whole, after another one was found. */
   Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, closed),
   /**
@@ -150,6 +153,7 @@ export const resetMessage = Type.Object(
     guard: guardView,
     /** State of each data source. Later updates arrive as changes of kind `means`. */
     means: Type.Optional(Type.Array(dataSourceView)),
+    health: Type.Optional(healthState),
     /** Stored files of this ensemble or of the whole server that could not be read whole. */
     fileProblems: Type.Optional(Type.Array(fileProblem)),
   },

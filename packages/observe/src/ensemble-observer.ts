@@ -170,8 +170,8 @@ export class EnsembleObserver {
   }
 
   /** Sends a four-letter command to a member in place of its next `srvr` poll, so that it adds no load. */
-  inTurn(id: number, word: string): Promise<Answer> {
-    return this.poller.inTurn(id, word);
+  inTurn(id: number, word: string, ask?: Ask): Promise<Answer> {
+    return this.poller.inTurn(id, word, ask);
   }
 
   /** Ids ("0x…") of the monitoring sessions that this observer keeps open, one per member. */

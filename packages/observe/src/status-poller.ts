@@ -76,6 +76,7 @@ type Beside = Pick<MemberStatus, 'sessions' | 'uptimeMs' | 'answerMs' | 'figures
 /** A four-letter command queued by `inTurn`, to be sent in place of a `srvr` poll. */
 interface Waiting {
   readonly word: string;
+  readonly ask: Ask;
   readonly answered: (answer: Answer) => void;
 }
 
@@ -171,11 +172,11 @@ export class StatusPoller {
     if (each !== undefined) Object.assign(each, { silence: null, heardAtMs: this.options.clock.nowMs() });
   }
 
-  /** Queues a four-letter command for a member. It replaces the next `srvr` poll, so it adds no load. */
-  inTurn(id: number, word: string): Promise<Answer> {
+  /** Queues a four-letter command for a member. It replaces a `srvr` poll, so it adds no load. */
+  inTurn(id: number, word: string, ask: Ask = this.options.ask): Promise<Answer> {
     const each = this.watched.find(({ member }) => member.id === id);
     if (each === undefined || !this.pace.isRunning) return Promise.resolve(notAsked(word));
-    return new Promise((answered) => each.waiting.push({ word, answered }));
+    return new Promise((answered) => each.waiting.push({ word, ask, answered }));
   }
 
   /** Last answer of a member to `mntr`, or why there is none; null before the first. */
@@ -234,9 +235,10 @@ export class StatusPoller {
       if (each.last !== null) this.dropWaiting(each);
       return false;
     }
-    const next = each.waiting.shift();
+    // Queued commands get every second turn, so that they displace neither `mntr` nor all of `srvr`.
+    const next = (each.turns / each.linesPerCommand) % 2 === 1 ? each.waiting.shift() : undefined;
     if (next !== undefined) {
-      const answer = await this.options.ask(each.member, next.word);
+      const answer = await next.ask(each.member, next.word);
       next.answered(answer);
       return hasAnswered(answer);
     }

@@ -2,6 +2,7 @@ import {
   type AlertView,
   type EnsembleCard,
   type EnsembleView,
+  type HealthState,
   keeperReleaseOf,
   type MemberView,
   type TxnBucket,
@@ -9,18 +10,17 @@ import {
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
-/** A lag of up to this many transactions is ignored, because members are not polled at the same time. */
-const LAG_MIN = 500;
 /** Time window over which the transaction rate is averaged, ms. */
 const RATE_MS = 10_000;
-/** Alerts that warn of an upcoming expiry instead of a current problem. */
-const SOON: ReadonlySet<AlertView['rule']> = new Set(['certificate']);
+/** Number of findings on a card. */
+const FINDINGS_MAX = 3;
 
 export interface CardFacts {
   readonly nowMs: number;
   readonly ensemble: Pick<EnsembleView, 'members' | 'standing' | 'failovers'>;
   /** The latest bars of the transaction timeline, each with the transaction count of one interval. */
   readonly txnBuckets: readonly TxnBucket[];
+  readonly health: Pick<HealthState, 'verdict' | 'findings'>;
   /** The alerts that are firing. */
   readonly alerts: readonly AlertView[];
 }
@@ -31,12 +31,14 @@ export type CardState = Omit<
   'name' | 'title' | 'embeddedSize' | 'tag' | 'uses' | 'openBy' | 'isAdded' | 'alerts'
 > & { readonly alerts: AlertView[] };
 
-export function cardState({ nowMs, ensemble, txnBuckets, alerts }: CardFacts): CardState {
+export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardFacts): CardState {
   const { members, standing } = ensemble;
   const { verdict } = standing;
-  const sorted = alerts.toSorted(
-    (a, b) => Number(SOON.has(a.rule)) - Number(SOON.has(b.rule)) || a.sinceMs - b.sinceMs,
-  );
+  const open = health.findings.filter(({ level, mute }) => mute === null && level !== 'advice');
+  const isSoon = ({ rule }: AlertView): number =>
+    Number(open.some((each) => each.rule === rule && each.level === 'soon'));
+  const sorted = alerts.toSorted((a, b) => isSoon(a) - isSoon(b) || a.sinceMs - b.sinceMs);
+  const behind = open.flatMap(({ rule, subject }) => (rule === 'lag' ? [subject.label] : []));
   const last = members
     .filter(isVoter)
     .reduce<MemberView | null>(
@@ -45,13 +47,15 @@ export function cardState({ nowMs, ensemble, txnBuckets, alerts }: CardFacts): C
     );
   const isLed = verdict.kind === 'led';
   return {
-    ...stateOf(nowMs, ensemble, sorted),
+    ...stateOf(nowMs, ensemble, { ...health, findings: open }),
+    health: health.verdict,
+    findings: open.slice(0, FINDINGS_MAX),
     verdict,
-    members: members.map(({ name, state, mode, lagTxns, isPolled }) => ({
+    members: members.map(({ name, state, mode, isPolled }) => ({
       name,
       mode: state === 'up' ? mode : null,
       isDown: state === 'unknown' ? null : state === 'down',
-      isBehind: state === 'up' && (lagTxns ?? 0) > LAG_MIN,
+      isBehind: behind.includes(name),
       ...(isPolled === false && state === 'unknown' ? { isUnobserved: true as const } : {}),
     })),
     leader: isLed ? verdict.leaderName : null,
@@ -63,12 +67,13 @@ export function cardState({ nowMs, ensemble, txnBuckets, alerts }: CardFacts): C
   };
 }
 
+const isDown = ({ state }: MemberView): boolean => state === 'down';
 const isVoter = ({ state, role }: MemberView): boolean => state === 'up' && role !== 'observer';
 
 function stateOf(
   nowMs: number,
   { members, standing, failovers }: CardFacts['ensemble'],
-  alerts: readonly AlertView[],
+  { findings, verdict: health }: CardFacts['health'],
 ): Pick<EnsembleCard, 'state' | 'sinceMs'> {
   const { verdict, gapSinceMs } = standing;
   const heardMs = members.reduce((latest, { polledAtMs }) => Math.max(latest, polledAtMs ?? 0), 0);
@@ -77,21 +82,18 @@ function stateOf(
     const isLong = nowMs - heardMs > SILENT_MS;
     return { state: isLong ? 'unknown' : 'attention', sinceMs: lastKnown };
   }
-  const began = alerts.find(({ rule }) => rule === 'no-leader')?.sinceMs;
+  const began = findings.find(({ rule }) => rule === 'no-leader')?.sinceMs;
   if (verdict.kind === 'electing' && verdict.isUncertain)
     return { state: 'attention', sinceMs: began ?? lastKnown };
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing')
     return { state: 'noQuorum', sinceMs: gapSinceMs ?? began ?? failovers.at(-1)?.startedAtMs ?? lastKnown };
-  const silent = members.filter(({ state }) => state === 'down');
-  const troubles = [
-    ...alerts.filter(({ rule }) => !SOON.has(rule)).map(({ sinceMs }) => sinceMs),
-    ...silent.map(({ polledAtMs }) => polledAtMs ?? nowMs),
-  ];
-  if (troubles.length > 0 || verdict.kind === 'split')
-    return { state: 'attention', sinceMs: troubles.length === 0 ? null : Math.min(...troubles) };
-  const [soon] = alerts;
-  if (soon !== undefined) return { state: 'soon', sinceMs: soon.sinceMs };
-  return { state: 'well', sinceMs: wellSince(nowMs, members, failovers) };
+  const [worst] = findings;
+  // While a member is in its grace period there is no finding yet, but the ensemble is not known to be well either.
+  const isInDoubt = health.state === 'checking' && (verdict.kind === 'split' || members.some(isDown));
+  if (isInDoubt) return { state: 'attention', sinceMs: null };
+  if (worst === undefined) return { state: 'well', sinceMs: wellSince(nowMs, members, failovers) };
+  const starts = findings.flatMap(({ level, sinceMs }) => (level === worst.level ? sinceMs : []));
+  return { state: worst.level === 'now' ? 'attention' : 'soon', sinceMs: Math.min(...starts) };
 }
 
 /**

@@ -2,7 +2,8 @@ import type { EnsembleCard } from '@vivarium/contract';
 import type { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import type { Series } from '../history/series/open-series.ts';
 import type { EnsembleViewModel } from '../source/ensemble/view-model.ts';
-import type { Alerts } from './alerts/open-alerts.ts';
+import type { Alerts } from './alerts/alert-service.ts';
+import type { HealthEngine } from './engine/engine.ts';
 import { cardState } from './ensemble-card.ts';
 import { LastHour } from './last-hour.ts';
 
@@ -24,6 +25,7 @@ export interface SummaryDeps {
   readonly applications: ApplicationRegistry;
   readonly series: Series;
   readonly alerts: Alerts;
+  readonly health: Pick<HealthEngine, 'state'>;
   readonly wallMs: () => number;
 }
 
@@ -45,11 +47,12 @@ export class EnsembleSummary {
 
   /** Returns the ensemble's card for the list of ensembles. The caller adds `openBy` and `isAdded`. */
   card(): Omit<EnsembleCard, 'openBy' | 'isAdded'> {
-    const { name, title, tag, viewModel, alerts, wallMs } = this.#deps;
+    const { name, title, tag, viewModel, alerts, health, wallMs } = this.#deps;
     this.#search();
     const facts = {
       nowMs: wallMs(),
       txnBuckets: viewModel.txnBuckets(RATE_BUCKETS),
+      health: health.state,
       alerts: alerts.view().firing,
     };
     const ensemble = viewModel.view();

@@ -24,6 +24,7 @@ import { demoRoutes } from './routes/demo.ts';
 import { ensembleRoutes } from './routes/ensemble.ts';
 import { ensemblesRoutes, onlyEnsemble } from './routes/ensembles.ts';
 import { guardRoutes } from './routes/guard.ts';
+import { healthRoutes } from './routes/health.ts';
 import { historyRoutes } from './routes/history.ts';
 import { identityRoutes } from './routes/identity.ts';
 import { jobRoutes } from './routes/jobs.ts';
@@ -70,6 +71,7 @@ const ENSEMBLE_ROUTES = [
   pastRoutes,
   seriesRoutes,
   alertsRoutes,
+  healthRoutes,
   aboutRoutes,
   pageRoutes,
 ];

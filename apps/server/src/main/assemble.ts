@@ -6,6 +6,7 @@ import type { CloseStack } from '../base/close-stack.ts';
 import type { MayHere } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
+import { type HealthOptions, openHealth } from '../health/open-health.ts';
 import { MemberNotices } from '../history/notices/member-notices.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import type { WatchedEnsemble } from '../source/ensemble/watch-ensemble.ts';
@@ -30,7 +31,7 @@ import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
  */
 export type Separate = (tree: TreeSight) => Promise<() => void>;
 
-export interface AssembleOptions extends WriteOptions, HistoryOptions {
+export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions {
   /** Name of the ensemble in URLs. Default: `state.name`. */
   readonly name?: string;
   readonly dataDir: string;
@@ -88,15 +89,13 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
   const sessions = openSessions(context, writes, readers.applications);
   const connectString = source.sandbox?.connectString ?? null;
   const demo = stack.use(new DemoRunner({ connectString, hub, audit, aliases, connection, wallMs }));
-  const onOverviewOpened = await openOverview(context, readers, { sessions, demo, notices });
   const pageUrl = () => addressOf(shared);
-  const history = await openHistory(context, options, readers, { sessions, notices, pageUrl });
-  const { series, alerts } = history;
+  const { health, alerts } = await openHealth({ ...context, ...readers, demo, pageUrl }, options);
+  const onOverviewOpened = await openOverview(context, readers, { health, notices });
+  const history = await openHistory(context, options, readers, { sessions, notices, alerts });
   const jobs = await openJobs(writing, guard, history);
-  const { applications } = readers;
-  const summary = stack.use(
-    new EnsembleSummary({ name, title, tag: rules().tag, viewModel, applications, series, alerts, wallMs }),
-  );
+  const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
+  const summary = stack.use(new EnsembleSummary({ ...readers, ...history, ...card }));
   const { clients } = writer;
   const fileProblems = followFileProblems(context, shared);
   const pageState = (): PageState => ({
@@ -106,6 +105,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     guard: writes.safeMode.view,
     means: status.dataSources(),
     fileProblems: fileProblems(),
+    health: health.state,
   });
   return {
     ...shared,
@@ -129,6 +129,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     sessions,
     demo,
     summary,
+    health,
     pageState,
     onOverviewOpened,
     shells: stack.use(new ShellSessions({ clients, writes, may, rules, audit, connection, aliases })),

@@ -1,9 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import type { DeclaredAlerts } from '@vivarium/config';
 import { PastTrees } from '@vivarium/observe';
 import type { SessionRegistry } from '../features/sessions/session-registry.ts';
-import { openAlerts } from '../health/alerts/open-alerts.ts';
+import type { Alerts } from '../health/alerts/alert-service.ts';
 import { openActivity } from '../history/activity/open-activity.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { openPast } from '../history/past/open-past.ts';
@@ -15,31 +14,21 @@ import type { Readers } from './read-services.ts';
 
 export interface HistoryOptions {
   readonly watched: Pick<WatchedEnsemble, 'auditLogs'>;
-  /** Alert settings from a configuration file. If missing, the default rules apply and no notifications are sent. */
-  readonly alerts?: DeclaredAlerts;
-  /** Label such as PROD or STAGING, from the ensemble's configuration file. */
-  readonly tag?: string;
 }
 
 export type History = Awaited<ReturnType<typeof openHistory>>;
 
-/** Creates the services that record an ensemble over time: metrics, alerts, activity and past trees. */
+/** Creates the services that record an ensemble over time: metrics, activity and past trees. */
 export async function openHistory(
   context: EnsembleContext,
-  { watched: { auditLogs = [] }, alerts: declared, tag }: HistoryOptions,
+  { watched: { auditLogs = [] } }: HistoryOptions,
   { applications, largest }: Readers,
-  {
-    sessions,
-    notices,
-    pageUrl,
-  }: { sessions: SessionRegistry; notices: MemberNotices; pageUrl: () => string },
+  { sessions, notices, alerts }: { sessions: SessionRegistry; notices: MemberNotices; alerts: Alerts },
 ) {
-  const { stack, hub, source, masks, dataDir, state, audit, aliases, connection, wallMs, log } = context;
+  const { stack, hub, source, masks, state, audit, aliases, wallMs, log } = context;
   const { status, transactions, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(await openSeries({ dir, status, transactions, sessions, largest, wallMs, log }));
-  const settings = { state, connection, tag: tag ?? null, alerts: declared ?? null, pageUrl };
-  const alerts = stack.use(await openAlerts({ ...settings, status, writer, series, audit, dataDir, wallMs }));
   const events = { hub, status, transactions, sessions: source.sessions, members: notices, alerts };
   const activity = await openActivity(
     { ...events, dir: state.dir, writer, auditLogs, applications, aliases, audit, wallMs, log },

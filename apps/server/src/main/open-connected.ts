@@ -12,6 +12,8 @@ export interface PageOptions {
   /** See `DashboardOptions.adminPort`. */
   readonly adminPort?: number;
   readonly alerts?: DeclaredAlerts;
+  /** See `HealthOptions.checkUpMs`. */
+  readonly checkUpMs?: number;
   /** Prints lines for the person who runs the server. */
   readonly print: (line: string) => void;
   readonly log: (text: string) => void;
@@ -21,7 +23,7 @@ export interface PageOptions {
 export async function openConnected(
   server: DashboardServer,
   external: ConnectedEnsemble,
-  { dataDir, adminPort = external.adminPort, alerts, print, log }: PageOptions,
+  { dataDir, adminPort = external.adminPort, alerts, checkUpMs, print, log }: PageOptions,
 ): Promise<ServedEnsemble> {
   const { clients, safeMode, protectedPrefixes, tag, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
@@ -38,6 +40,7 @@ export async function openConnected(
     ...(tag === null ? {} : { tag }),
     ...(title === undefined ? {} : { title }),
     ...(alerts === undefined ? {} : { alerts }),
+    ...(checkUpMs === undefined ? {} : { checkUpMs }),
     separate,
     log,
   });

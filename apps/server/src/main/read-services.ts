@@ -2,7 +2,6 @@ import type { RecipeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { refuse } from '../base/faults.ts';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
-import type { DemoRunner } from '../features/demo/demo-runner.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
 import { Plant } from '../features/outline/plant/plant.ts';
 import { RecipeReader } from '../features/recipes/recipe-reader.ts';
@@ -10,7 +9,7 @@ import { RecipeRegistry } from '../features/recipes/recipe-registry.ts';
 import { type EndOf, reignEnd } from '../features/recipes/reign-end.ts';
 import { EndedSessions } from '../features/sessions/ended-sessions.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
-import { openAttention } from '../health/attention/open-attention.ts';
+import type { HealthEngine } from '../health/engine/engine.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { Notices } from '../history/notices/notices.ts';
@@ -89,20 +88,15 @@ export function openSessions(
 }
 
 /**
- * Creates what only the Overview shows: the outline of the tree, problems, and important events. Returns the function
+ * Creates what only the Overview shows: the outline of the tree, and important events. Returns the function
  * to call when a page starts to show them.
  */
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
   { applications, recipes }: Readers,
-  {
-    sessions,
-    demo,
-    notices: members,
-  }: { sessions: SessionRegistry; demo: DemoRunner; notices: MemberNotices },
+  { health, notices: members }: { health: HealthEngine; notices: MemberNotices },
 ): Promise<() => void> {
   const outline = stack.use(openOutline(hub, source, applications, recipes, wallMs));
-  const attention = stack.use(openAttention({ hub, source, applications, recipes, sessions, demo }));
   // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
   // Solr collection is one example.
   const isNoted = ({ path, facts }: RecipeView): boolean =>
@@ -112,12 +106,12 @@ export async function openOverview(
   const notices = stack.use(await Notices.open({ hub, members, dir: state.dir, recipes: noted, hidesBelow }));
   masks.onChange(() => {
     outline.forgetValues();
-    attention.forgetValues();
+    health.forgetValues();
   });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
   return () => {
     outline.refresh();
-    attention.refresh();
+    health.refresh();
     notices.refresh();
   };
 }

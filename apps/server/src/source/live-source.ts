@@ -40,7 +40,7 @@ export async function openLiveSource(
       ? () => {}
       : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, status });
   const sessions = new SessionSources({
-    words: new FourLetterClient({ members: status.members, admin, isKeeper, route }),
+    words: new FourLetterClient({ members: status.members, admin, isKeeper, route, inTurn: status.inTurn }),
     chroot: writer.clients.chroot,
     own: ensemble === undefined ? null : (member) => ensemble.watchesAt(member),
     // Take sessions from the leader's transactions only for external ensembles. Embedded members report all details.

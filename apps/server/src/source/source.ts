@@ -1,7 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { Capability, ConnectionView, DataSourceView } from '@vivarium/contract';
 import type { EmbeddedEnsemble } from '@vivarium/host';
-import type { PastTree, PolledMember } from '@vivarium/observe';
+import type { Answer, Ask, PastTree, PolledMember } from '@vivarium/observe';
 import type { TimelineEvent } from '@vivarium/timeline';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZnodeReader } from '../tree/znode-reader.ts';
@@ -52,6 +52,10 @@ export interface Status {
   readonly hasMemberEvents: boolean;
   /** False if requests are costly, for example because members log each four-letter command. */
   readonly isFreeToAsk: boolean;
+  /** Returns a member's last answer to the poll's `mntr`; null before the first. */
+  mntr(id: number): Answer | null;
+  /** Sends a command with `ask` in place of a poll, so that the member's log gets no additional line. */
+  inTurn(member: PolledMember, word: string, ask: Ask): Promise<Answer>;
   dataSources(): DataSourceView[];
   connection(): Promise<ConnectionView>;
   /** Returns the dashboard's own session ids: the one for reads and writes, and those that monitor the members. */

@@ -39,7 +39,7 @@ export interface Subscriber {
 /** The parts of a page's complete state that the hub does not hold itself. */
 export type PageState = Pick<
   ResetMessage,
-  'ensemble' | 'strata' | 'jobs' | 'guard' | 'means' | 'fileProblems'
+  'ensemble' | 'strata' | 'jobs' | 'guard' | 'means' | 'fileProblems' | 'health'
 >;
 
 /** Gives each change a sequence number and broadcasts it to all connected pages. Each page receives at its own pace. */

@@ -52,6 +52,7 @@ function keyOf(change: Change): string | null {
     case 'means':
     case 'client':
     case 'guard':
+    case 'health':
     case 'fileProblems':
     case 'plant':
     case 'outline':

@@ -1,4 +1,4 @@
-import type { AlertView, MemberView, StandingView, TxnBucket } from '@vivarium/contract';
+import type { Finding, HealthVerdict, MemberView, StandingView, TxnBucket } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { type CardFacts, cardState } from '../../src/health/ensemble-card.ts';
 
@@ -26,12 +26,14 @@ const led: StandingView['verdict'] = {
   needed: 2,
   silent: [],
 };
-const alert = (rule: AlertView['rule'], sinceMs: number): AlertView => ({
-  rule,
-  about: 'b',
-  value: 5,
-  sinceMs,
-  endedMs: null,
+const health = (
+  state: HealthVerdict['state'],
+  ...findings: Partial<Finding>[]
+): Pick<CardFacts, 'health'> => ({
+  health: {
+    verdict: { state } as HealthVerdict,
+    findings: findings.map((each) => ({ mute: null, sinceMs: NOW - MIN, ...each }) as Finding),
+  },
 });
 
 function cardOf(
@@ -45,6 +47,7 @@ function cardOf(
     ensemble: { members, standing, failovers: [] },
     txnBuckets: [],
     alerts: [],
+    ...health('healthy'),
     ...rest,
   });
 }
@@ -84,13 +87,23 @@ describe('the state of an ensemble in the list of all', () => {
     expect([state(10_000), state(21_000)]).toEqual(['attention', 'unknown']);
   });
 
-  it('needs attention for an alert or a silent member, and soon for a certificate that ends', () => {
-    expect(cardOf(led, three, { alerts: [alert('lag', NOW - MIN)] })).toMatchObject({
+  it('follows the findings that are not muted, and needs attention while a member may be down', () => {
+    const lag = {
+      rule: 'lag',
+      level: 'now',
+      subject: { kind: 'member', name: 'b:2181', label: 'b' },
+    } as const;
+    expect(cardOf(led, three, health('now', lag))).toMatchObject({
       state: 'attention',
       sinceMs: NOW - MIN,
+      members: [{ isBehind: false }, { isBehind: true }, { isBehind: false }],
     });
-    expect(cardOf(led, [...three, member('d', { state: 'down' })]).state).toBe('attention');
-    expect(cardOf(led, three, { alerts: [alert('certificate', NOW - MIN)] }).state).toBe('soon');
+    const mute = { reason: 'known', who: 'ann', atMs: 0, untilMs: NOW + MIN };
+    expect(cardOf(led, three, health('healthy', { ...lag, mute })).state).toBe('well');
+    expect(cardOf(led, [...three, member('d', { state: 'down' })], health('checking')).state).toBe(
+      'attention',
+    );
+    expect(cardOf(led, three, health('soon', { rule: 'certificate', level: 'soon' })).state).toBe('soon');
   });
 
   it('names the voter that is furthest behind, and not an observer', () => {

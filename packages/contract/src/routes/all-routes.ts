@@ -10,6 +10,7 @@ import { demoRoutes } from './demo.ts';
 import { ensembleRoutes } from './ensemble.ts';
 import { ensemblesRoutes } from './ensembles.ts';
 import { guardRoutes } from './guard.ts';
+import { healthRoutes } from './health.ts';
 import { historyRoutes } from './history.ts';
 import { identityRoutes } from './identity.ts';
 import { jobsRoutes } from './jobs.ts';
@@ -40,6 +41,7 @@ export const ROUTES = {
   ensemble: ensembleRoutes,
   ensembles: ensemblesRoutes,
   guard: guardRoutes,
+  health: healthRoutes,
   history: historyRoutes,
   identity: identityRoutes,
   jobs: jobsRoutes,

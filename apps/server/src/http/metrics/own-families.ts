@@ -1,7 +1,9 @@
+import type { HealthEngine } from '../../health/engine/engine.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { ensembleFamilies } from './ensemble-families.ts';
+import { healthFamilies } from './health-families.ts';
 import type { Family } from './prometheus.ts';
 import type { RequestMeter } from './request-meter.ts';
 
@@ -16,6 +18,7 @@ export function processFamilies(): Family[] {
 }
 
 export interface MetricsDeps {
+  readonly health: Pick<HealthEngine, 'view'>;
   readonly hub: Hub;
   readonly jobs: JobRunner;
   readonly requests: RequestMeter;
@@ -23,7 +26,7 @@ export interface MetricsDeps {
 }
 
 /** Returns the metrics of one ensemble and of its dashboard. */
-export function dashboardFamilies({ jobs, hub, requests, viewModel }: MetricsDeps): Family[] {
+export function dashboardFamilies({ health, jobs, hub, requests, viewModel }: MetricsDeps): Family[] {
   const byState = new Map<string, number>();
   for (const { state } of jobs.list()) byState.set(state, (byState.get(state) ?? 0) + 1);
   return [
@@ -37,6 +40,7 @@ export function dashboardFamilies({ jobs, hub, requests, viewModel }: MetricsDep
     },
     ...requests.families(),
     ...ensembleFamilies(viewModel.view()),
+    ...healthFamilies(health.view),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { refuse } from '../../base/faults.ts';
+import type { Alerts } from '../../health/alerts/alert-service.ts';
 import { deliveryOutcome } from '../../health/alerts/delivery-outcome.ts';
-import type { Alerts } from '../../health/alerts/open-alerts.ts';
 import { implement, type Routes } from './implement.ts';
 
 export const alertsRoutes = ({ alerts }: { readonly alerts: Alerts }): Routes =>

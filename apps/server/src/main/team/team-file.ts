@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { parseConnectString } from '@vivarium/client';
 import { type DeclaredTeam, loadTeam } from '@vivarium/config';
 import type { TeamSettings } from '../../base/team-settings.ts';
-import { KNOWN_RULES } from '../../health/alerts/alert-evaluator.ts';
+import { KNOWN_RULES } from '../../health/rule-settings.ts';
 
 /** Poll interval for the configuration file, ms. Kubernetes swaps symlinks, which a file watch would miss. */
 const LOOK_MS = 10_000;

@@ -158,6 +158,9 @@ export async function watchEnsemble(
       viewModel,
       hasMemberEvents: embedded,
       isFreeToAsk: embedded,
+      mntr: (id) => observer.mntr(id),
+      inTurn: (member, word, send) =>
+        watched.busyPollMs === undefined ? send(member, word) : observer.inTurn(member.id, word, send),
       dataSources: () => dataSourcesOf(observer.view, connected),
       connection: () => connectionView(observer.view, connected, quorumObserver, (id) => observer.mntr(id)),
       ownSessions: () => [viewModel.view().client.session ?? [], observer.sessions].flat().map(BigInt),

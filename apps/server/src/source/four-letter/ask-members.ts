@@ -1,5 +1,5 @@
 import type { Route } from '@vivarium/client';
-import type { BlindSpot, Word } from '@vivarium/contract';
+import { type BlindSpot, WORDS, type Word } from '@vivarium/contract';
 import { type Answer, type Ask, fourLetterWord, type PolledMember } from '@vivarium/observe';
 import type { AdminAnswer, AdminServers } from './admin-server.ts';
 import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine, whitelistLine } from './refusals.ts';
@@ -12,6 +12,18 @@ const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
  * whitelist changes only with a restart.
  */
 const REFUSAL_KEPT_MS = 20_000;
+
+/** Cheap commands that scripts and probes of operators often use, and that no rule may have asked for. */
+const COMMONLY_ALLOWED: readonly Word[] = ['ruok', 'stat', 'isro', 'wchs', 'envi', 'dirs'];
+
+/** `inTurn` waits to replace a status poll, which can take a minute but adds no line to the member's log. */
+export type Timing = 'atOnce' | 'inTurn';
+
+/** The answers of all members to one command. */
+export interface Answers<T> {
+  readonly told: Told<T>[];
+  readonly blind: BlindSpot[];
+}
 
 /** A command that returns a list, with parsers for its four-letter text and its AdminServer JSON. */
 export interface ListReader<T> {
@@ -45,6 +57,8 @@ export interface FourLetterClientOptions {
   /** Whether a member reported that it is a ClickHouse Keeper, which refuses commands differently from ZooKeeper. */
   readonly isKeeper?: (id: number) => boolean;
   readonly route?: Route;
+  /** See `Status.inTurn`. Default: commands never wait. */
+  readonly inTurn?: (member: PolledMember, word: string, ask: Ask) => Promise<Answer>;
 }
 
 /**
@@ -53,14 +67,21 @@ export interface FourLetterClientOptions {
  */
 export class FourLetterClient {
   readonly members: readonly PolledMember[];
+  /** The commands that members have answered, and those that a caller needs. See `lineFor`. */
+  readonly whitelist = new Set<Word>(['srvr']);
+  readonly #inTurn: FourLetterClientOptions['inTurn'];
+  /** The line that the last refusal of a ClickHouse Keeper suggested. */
+  #keeperLine: string | null = null;
+  #hasProbed = false;
   readonly #admin: AdminServers | null;
   readonly #isKeeper: (id: number) => boolean;
   readonly #ask: Ask;
   readonly #askList: Ask;
   readonly #refusals = new Map<string, { readonly heard: Heard; readonly untilMs: number }>();
 
-  constructor({ members, admin = null, isKeeper = () => false, route }: FourLetterClientOptions) {
+  constructor({ members, admin = null, isKeeper = () => false, route, inTurn }: FourLetterClientOptions) {
     this.members = members;
+    this.#inTurn = inTurn;
     this.#admin = admin;
     this.#ask = fourLetterWord(LIMITS, route);
     this.#askList = fourLetterWord(LIST_LIMITS, route);
@@ -82,13 +103,13 @@ export class FourLetterClient {
    * Asks all members in parallel. A member that does not answer is listed in `blind`. It delays the result only until
    * its request times out.
    */
-  async askAll<T>({ word, text, json }: ListReader<T>): Promise<{ told: Told<T>[]; blind: BlindSpot[] }> {
+  async askAll<T>({ word, text, json }: ListReader<T>, timing: Timing = 'atOnce'): Promise<Answers<T>> {
     const told: Told<T>[] = [];
     const blind: BlindSpot[] = [];
     await Promise.all(
       this.members.map(async (member) => {
         const { id } = member;
-        const { answer, line } = await this.#hearList(member, word);
+        const { answer, line } = await this.#hearList(member, word, timing);
         const admin = isRefusal(answer) ? await this.#askAdmin(member, word) : null;
         const atMs = Date.now();
         if (answer.outcome === 'text')
@@ -104,15 +125,34 @@ export class FourLetterClient {
     };
   }
 
+  /** Finds out, once, which common commands a member allows, so that `lineFor` keeps them. */
+  probeWhitelist(id: number, timing: Timing): void {
+    const member = this.members.find((each) => each.id === id);
+    if (this.#hasProbed || member === undefined || this.#isKeeper(id)) return;
+    this.#hasProbed = true;
+    for (const word of COMMONLY_ALLOWED)
+      if (!this.whitelist.has(word)) void this.#hearList(member, word, timing);
+  }
+
+  /** Returns the line of a member's configuration that allows the commands in `whitelist`. */
+  lineFor(id: number): string {
+    const line = this.#isKeeper(id) ? (this.#keeperLine ?? keeperLine('mntr', null)) : null;
+    return line ?? `4lw.commands.whitelist=${WORDS.filter((word) => this.whitelist.has(word)).join(', ')}`;
+  }
+
   async #askAdmin(member: PolledMember, word: Word): Promise<AdminAnswer | null> {
     return this.#isKeeper(member.id) ? null : (this.#admin?.ask(member, word) ?? null);
   }
 
-  async #hearList(member: PolledMember, word: Word): Promise<Heard> {
+  async #hearList(member: PolledMember, word: Word, timing: Timing): Promise<Heard> {
     const key = `${word} ${member.host} ${member.port}`;
     const kept = this.#refusals.get(key);
     if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
-    const heard = await this.#hear(this.#askList, member, word);
+    const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;
+    const ask: Ask = inTurn === undefined ? this.#askList : (_, each) => inTurn(member, each, this.#askList);
+    const heard = await this.#hear(ask, member, word);
+    if (heard.answer.outcome === 'text') this.whitelist.add(word);
+    if (this.#isKeeper(member.id)) this.#keeperLine = heard.line ?? this.#keeperLine;
     if (isRefusal(heard.answer))
       this.#refusals.set(key, { heard, untilMs: performance.now() + REFUSAL_KEPT_MS });
     else this.#refusals.delete(key);

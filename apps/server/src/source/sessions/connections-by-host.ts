@@ -1,8 +1,8 @@
-import { hostOf, type SessionList } from '@vivarium/contract';
+import { hostOf, type SessionView } from '@vivarium/contract';
 
 /** Counts client connections per member and, within each member, per client host. */
 export function connectionsByHost(
-  sessions: SessionList['sessions'],
+  sessions: readonly Pick<SessionView, 'member' | 'address'>[],
 ): ReadonlyMap<number, ReadonlyMap<string, number>> {
   const counts = new Map<number, Map<string, number>>();
   for (const { member, address } of sessions) {

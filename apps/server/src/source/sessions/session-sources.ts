@@ -4,7 +4,7 @@ import { isWithin } from '@vivarium/jute';
 import type { ReplicaSession } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
 import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
-import type { FourLetterClient, ListReader, Told } from '../four-letter/ask-members.ts';
+import type { Answers, FourLetterClient, ListReader, Timing, Told } from '../four-letter/ask-members.ts';
 import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
 import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
 import { parseWchc } from '../four-letter/parse-watches.ts';
@@ -100,11 +100,24 @@ export class SessionSources {
     return () => this.#listeners.delete(listener);
   }
 
+  /** Reads each member's connections, and passes them to the listeners. */
+  async connections(timing: Timing = 'atOnce'): Promise<Answers<ConnectionLine[]>> {
+    const answers = await this.words.askAll(CONNECTIONS, timing);
+    const lines = answers.told.flatMap(({ list }) => list);
+    for (const listener of this.#listeners) listener(lines, answers.blind.length === 0);
+    return answers;
+  }
+
+  /** Reads each member's `dump`, with the paths that are below the chroot. */
+  dumps(timing: Timing = 'atOnce'): Promise<Answers<Dump>> {
+    return this.words.askAll(this.#dump, timing);
+  }
+
   /** Reads all sessions. Sends `wchc` only if `wantsWatches`, because it is expensive on members with many watches. */
   async read(wantsWatches: boolean): Promise<SessionsFound> {
     const [cons, dumps, watches, own] = await Promise.all([
-      this.words.askAll(CONNECTIONS),
-      this.words.askAll(this.#dump),
+      this.connections(),
+      this.dumps(),
       wantsWatches ? this.words.askAll(this.#watches) : null,
       wantsWatches ? this.#ownIndex() : null,
     ]);
@@ -112,7 +125,6 @@ export class SessionSources {
     const connections = new Map<bigint, ConnectionLine & { readonly member: number }>();
     for (const { member, list } of cons.told)
       for (const line of list) connections.set(line.session, { ...line, member });
-    for (const listener of this.#listeners) listener([...connections.values()], cons.blind.length === 0);
     const timeouts = new Map([...tapped].map(([id, { timeoutMs }]) => [id, timeoutMs]));
     for (const { list } of dumps.told)
       for (const [id, timeoutMs] of list.timeouts) timeouts.set(id, timeoutMs);

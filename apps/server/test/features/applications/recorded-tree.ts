@@ -75,13 +75,17 @@ export class RecordedTree implements TreeSample {
 
   /** Returns this tree with the limits that the server has on reads and on the length of lists. */
   limited(readsMax: number): LimitedSample {
+    return new LimitedSample(this.reader, readsMax);
+  }
+
+  get reader(): TreeReader {
     const data = async (path: string) => {
       const node = await this.node(path);
       if (typeof node === 'string') return 'NONODE';
       const stat = { ephemeralOwner: node.session ?? 0n, numChildren: node.childCount } as Stat;
       return { data: Buffer.from(node.data ?? ''), stat };
     };
-    const reader: TreeReader = {
+    return {
       data,
       stat: (path) => data(path).then((read) => (typeof read === 'string' ? read : read.stat)),
       children: async (path) => {
@@ -92,7 +96,6 @@ export class RecordedTree implements TreeSample {
       },
       acl: async () => 'NOAUTH',
     };
-    return new LimitedSample(reader, readsMax);
   }
 
   /** Adds a node and its missing ancestors. */

@@ -2,7 +2,6 @@ import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../../src/features/recipes/recipe-reader.ts';
 import { RecipeSurvey } from '../../../src/features/recipes/recipe-survey.ts';
-import { surveyCheck } from '../../../src/health/attention/survey-check.ts';
 import { clientTree } from '../../../src/tree/client-tree.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
@@ -71,13 +70,4 @@ it('finds locks, queues and large znodes, and follows them for ten minutes witho
 
 it('reads no further lock once the requests of a survey are used up', async () => {
   expect((await open().survey.read(0, 10)).locks).toMatchObject([{ path: '/lock' }]);
-});
-
-it('surveys only while a page is open, and drops findings that are not renewed', async () => {
-  const { survey } = open();
-  const check = surveyCheck((nowMs) => survey.read(nowMs, 200));
-  expect(check.needsPage()).toBe(true);
-  await check.run(0);
-  expect(check.findings(60_000).queues).toHaveLength(1);
-  expect(check.findings(100_000).queues).toEqual([]);
 });

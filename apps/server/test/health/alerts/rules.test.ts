@@ -1,9 +1,14 @@
-import type { AlertRule } from '@vivarium/contract';
+import type { DeclaredRule } from '@vivarium/config';
+import type { AlertRule, Finding, MemberView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { AlertEvaluator, DEFAULT_RULES, REPEAT_MS } from '../../../src/health/alerts/alert-evaluator.ts';
-import type { Facts, MemberFacts } from '../../../src/health/alerts/facts.ts';
-import { dayAgo, withCount } from '../../../src/health/alerts/hourly-counts.ts';
-import type { MemberSample } from '../../../src/history/series/member-sample.ts';
+import { AlertEvaluator, type Firing, REPEAT_MS } from '../../../src/health/alerts/alert-evaluator.ts';
+import { alertText } from '../../../src/health/alerts/alert-text.ts';
+import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
+import { Evaluator } from '../../../src/health/engine/evaluator.ts';
+import { plain } from '../../../src/health/engine/texts.ts';
+import { dayAgo, withCount } from '../../../src/health/facts/hourly-counts.ts';
+import { settingsFor } from '../../../src/health/rule-settings.ts';
+import { answersOf, member, metricsOf, statusOf } from '../rule-bench.ts';
 
 const S = 1_000;
 const MIN = 60 * S;
@@ -11,44 +16,62 @@ const HOUR = 60 * MIN;
 const DAY = 24 * HOUR;
 const START = Date.UTC(2026, 11, 23);
 
-interface Moment extends Partial<Omit<Facts, 'members' | 'nowMs'>> {
+interface Moment {
+  /** Null if nothing is known about the members. */
+  readonly isLed?: boolean | null;
   /** State of the second member; the others are healthy. */
-  readonly second?: Partial<MemberFacts>;
-  /** Metrics that the second member reports every ten seconds. */
-  readonly figures?: MemberSample['values'];
+  readonly second?: Partial<MemberView>;
+  /** Metrics of the second member. */
+  readonly figures?: { readonly fsyncMs?: number; readonly openFiles?: number };
+  readonly elections?: readonly number[];
+  readonly znodes?: number;
+  readonly znodesDayAgo?: number;
+  readonly certificates?: readonly object[];
+  readonly canAudit?: boolean;
+  readonly large?: readonly object[];
+  readonly muted?: readonly string[];
 }
 
-const member = (name: string, more: Partial<MemberFacts> = {}): MemberFacts => ({
-  name,
-  isSilent: false,
-  leads: name === 'zk-1',
-  samples: [],
-  ...more,
-});
+/** Returns the facts of a moment by the names of their collectors. */
+function factsOf({ isLed = true, second, figures, elections = [], znodes, large, ...rest }: Moment) {
+  const failovers = elections.map((startedAtMs) => ({ cause: {}, toLeader: 1, toEpoch: 2, startedAtMs }));
+  const standing = isLed ? {} : { standing: { verdict: { kind: 'noQuorum' }, reasons: [] } };
+  const { fsyncMs = 1, openFiles = 1 } = figures ?? {};
+  const files = { open_file_descriptor_count: openFiles, max_file_descriptor_count: 100 };
+  const synced = (n: number) => metricsOf({ ...files, cnt_fsynctime: n, sum_fsynctime: n * fsyncMs });
+  return {
+    status:
+      isLed === null
+        ? undefined
+        : statusOf([member(1), member(2, second), member(3)], { failovers, ...standing }),
+    mntr: figures && [answersOf(2, { 0: synced(0), 10000: synced(20) })],
+    'znode-count': znodes && { now: znodes, dayAgo: rest.znodesDayAgo ?? null },
+    certificates: rest.certificates,
+    'audit-log': rest.canAudit ?? true,
+    sizes: large && { large, limitBytes: null },
+  } as Record<string, unknown>;
+}
 
-/** Runs all rules once per simulated second. Returns one string per alert change, starting with its time in seconds. */
+const DEFAULTS = settingsFor(null, []);
+const evaluatorOf = (firing: readonly Firing[] = []) => new AlertEvaluator(DEFAULTS, firing);
+
+/** Runs all rules every 5 simulated seconds. Returns one string per alert change, starting with its time in seconds. */
 function run(
   lastsMs: number,
   at: (ms: number) => Moment,
-  evaluator = new AlertEvaluator(DEFAULT_RULES),
+  evaluator = evaluatorOf(),
+  settings = DEFAULTS,
 ): string[] {
   const told: string[] = [];
-  for (let ms = 0; ms <= lastsMs; ms += S) {
-    const { second = {}, figures, ...rest } = at(ms);
-    const sampledMs = ms - (ms % (10 * S));
-    const sample = (atMs: number) => ({ member: 2, atMs: START + atMs, values: at(atMs).figures ?? {} });
-    const samples = figures === undefined ? [] : [sample(sampledMs), sample(Math.max(0, sampledMs - 10 * S))];
-    const news = evaluator.step({
-      nowMs: START + ms,
-      members: [member('zk-1'), member('zk-2', { samples, ...second }), member('zk-3')],
-      isLed: true,
-      elections: [],
-      znodes: null,
-      znodesDayAgo: null,
-      certificates: [],
-      canAudit: true,
-      ...rest,
-    });
+  const rules = new Evaluator(settings);
+  const unknown = { gaps: [{ reason: plain('unknown') }] };
+  for (let ms = 0; ms <= lastsMs; ms += 5 * S) {
+    const moment = at(ms);
+    const facts = factsOf(moment);
+    const latest = <T>({ name }: Collector<T>): Reading<T> =>
+      facts[name] === undefined ? unknown : { value: facts[name] as T };
+    const findings = (moment.muted ?? []).map((id) => ({ id, mute: {} }) as Finding);
+    const news = evaluator.step(rules.step(latest, START + ms), { findings, checkedAtMs: START + ms });
     for (const { alert, isRepeat } of news) {
       const what = isRepeat ? 'lasts' : alert.endedMs === null ? 'begins' : 'ends';
       told.push([ms / S, alert.rule, alert.about ?? '', what].filter((part) => part !== '').join(' '));
@@ -64,24 +87,18 @@ const during =
     ms >= fromMs && ms < toMs ? inside : outside;
 
 it('reports nothing about a healthy ensemble', () => {
-  const figures = { outstanding: 3, fsyncMs: 4, openFiles: 100, openFilesMax: 1_024, lag: 12 };
-  expect(run(HOUR, () => ({ figures, znodes: 300, znodesDayAgo: 5 }))).toEqual([]);
+  const healthy = { figures: { fsyncMs: 4, openFiles: 10 }, second: { outstanding: 3, lagTxns: 12 } };
+  expect(run(HOUR, () => ({ ...healthy, znodes: 300, znodesDayAgo: 5 }))).toEqual([]);
 });
 
 describe.each<[AlertRule, string, Moment, Moment, number, number]>([
   ['no-leader', '', { isLed: false }, {}, 10 * S, 5 * S],
-  ['two-leaders', '', { second: { leads: true } }, {}, 15 * S, 15 * S],
-  ['member-silent', 'zk-2', { second: { isSilent: true } }, {}, MIN, 10 * S],
-  ['outstanding', 'zk-2', { figures: { outstanding: 11 } }, { figures: { outstanding: 10 } }, MIN, MIN],
+  ['two-leaders', '', { second: { mode: 'leader' } }, {}, 15 * S, 15 * S],
+  ['member-silent', 'zk-2', { second: { state: 'down' } }, {}, MIN, 10 * S],
+  ['outstanding', 'zk-2', { second: { outstanding: 11 } }, { second: { outstanding: 10 } }, MIN, MIN],
+  ['lag', 'zk-2', { second: { lagTxns: 501 } }, { second: { lagTxns: 500 } }, MIN, MIN],
   ['fsync', 'zk-2', { figures: { fsyncMs: 91 } }, { figures: { fsyncMs: 90 } }, 5 * MIN, 5 * MIN],
-  [
-    'open-files',
-    'zk-2',
-    { figures: { openFiles: 86, openFilesMax: 100 } },
-    { figures: { openFiles: 85, openFilesMax: 100 } },
-    MIN,
-    5 * MIN,
-  ],
+  ['open-files', 'zk-2', { figures: { openFiles: 86 } }, { figures: { openFiles: 85 } }, MIN, 5 * MIN],
   ['audit', '', { canAudit: false }, {}, 0, MIN],
 ])('the rule %s', (rule, about, bad, good, forMs, calmMs) => {
   const name = about === '' ? rule : `${rule} ${about}`;
@@ -106,11 +123,25 @@ it('reports three leader changes in ten minutes, and their end', () => {
   expect(run(30 * MIN, (ms) => ({ elections: slow.filter((each) => each <= START + ms) }))).toEqual([]);
 });
 
-it('reports a follower whose lag grows for a minute, not one that catches up', () => {
-  const growing = (ms: number) => ({ figures: { lag: ms < MIN ? 0 : (ms - MIN) / 10 } });
-  expect(run(5 * MIN, growing)).toEqual(['130 lag zk-2 begins']);
-  const wavy = (ms: number) => ({ figures: { lag: 9_000 + (ms % (40 * S)) } });
-  expect(run(10 * MIN, wavy)).toEqual([]);
+it('sends any finding with its text, and only the end of a muted one', () => {
+  const large = [{ path: '/config', what: 'data', bytes: 900_000 }];
+  const evaluator = evaluatorOf();
+  const muted = ['large-znode /config data'];
+  expect(run(2 * MIN, () => ({ large, muted }), evaluator)).toEqual([]);
+  expect(run(2 * MIN, () => ({ large }), evaluator)).toEqual(['60 large-znode /config data begins']);
+  expect(evaluator.firing.map(alertText)).toEqual(['Znode /config holds 879 KiB']);
+  expect(run(2 * MIN, () => ({ large: [] }), evaluator)).toEqual(['60 large-znode /config data ends']);
+});
+
+it('sends only the listed rules, with their limits, under either name of a rule', () => {
+  for (const when of ['fsync', 'slow-disk']) {
+    const rules: DeclaredRule[] = [{ when, forMs: 10 * S, limit: 20, on: [] }];
+    const settings = settingsFor({ to: [], rules }, ['prod']);
+    const moment: Moment = { figures: { fsyncMs: 21 }, second: { state: 'down' } };
+    expect(run(2 * MIN, () => moment, new AlertEvaluator(settings), settings)).toEqual([
+      '10 fsync zk-2 begins',
+    ]);
+  }
 });
 
 it('reports a tree that grew by 20 % in a day, not the first data of a small one', () => {
@@ -130,20 +161,23 @@ it('reports a certificate that ends in less than 14 days until it is renewed', (
 });
 
 it('repeats a lasting problem after four hours, also over a restart', () => {
-  const evaluator = new AlertEvaluator(DEFAULT_RULES);
+  const evaluator = evaluatorOf();
   const told = run(9 * HOUR, () => ({ isLed: false }), evaluator);
   const again = (times: number) => `${10 + (times * REPEAT_MS) / S} no-leader lasts`;
   expect(told).toEqual(['10 no-leader begins', again(1), again(2)]);
-  expect(run(MIN, () => ({ isLed: false }), new AlertEvaluator(DEFAULT_RULES, evaluator.firing))).toEqual([]);
+  expect(run(MIN, () => ({ isLed: false }), evaluatorOf(evaluator.firing))).toEqual([]);
 });
 
 it('neither raises nor resolves alerts while facts are unknown', () => {
-  const evaluator = new AlertEvaluator(DEFAULT_RULES);
-  const silent: Moment = { isLed: null, second: { isSilent: null } };
+  const evaluator = evaluatorOf();
+  const silent: Moment = { isLed: null };
   expect(run(HOUR, () => silent, evaluator)).toEqual([]);
-  run(2 * MIN, () => ({ figures: { outstanding: 50 } }), evaluator);
+  run(2 * MIN, () => ({ second: { outstanding: 50 } }), evaluator);
   expect(evaluator.firing.map(({ rule }) => rule)).toEqual(['outstanding']);
   expect(run(HOUR, () => silent, evaluator)).toEqual([]);
+  expect(run(5 * MIN, () => ({ second: { state: 'down' } }), evaluator)).toEqual([
+    '60 member-silent zk-2 begins',
+  ]);
 });
 
 it('ends problems of members that have left the ensemble', () => {
@@ -154,8 +188,8 @@ it('ends problems of members that have left the ensemble', () => {
     sinceMs: START - HOUR,
     endedMs: null,
   } as const;
-  const evaluator = new AlertEvaluator(DEFAULT_RULES, [{ ...gone, toldMs: START - HOUR }]);
-  expect(run(S, () => ({}), evaluator)).toEqual(['0 member-silent zk-9 ends']);
+  const evaluator = evaluatorOf([{ ...gone, toldMs: START - HOUR }]);
+  expect(run(MIN, () => ({}), evaluator)).toEqual(['10 member-silent zk-9 ends']);
 });
 
 it('keeps one count an hour, and finds the one of a day ago', () => {

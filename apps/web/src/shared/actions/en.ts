@@ -32,6 +32,8 @@ export const en = {
   rejoin: '\0 reconnected to the other members',
   cut: 'Link between \0 cut',
   heal: 'Link between \0 restored',
+  mute: 'Finding \0 muted',
+  unmute: 'Finding \0 unmuted',
   closeSession: 'Session \0 ended',
   scenario: 'Scenario \0 started',
   'demo on': 'Demo workload \0 started',

@@ -26,6 +26,8 @@ export const zh: Record<keyof typeof en, Message> = {
   rejoin: '解除了 \0 的隔离',
   cut: '断开了 \0 之间的链路',
   heal: '恢复了 \0 之间的链路',
+  mute: '静音了问题 \0',
+  unmute: '取消了问题 \0 的静音',
   closeSession: '结束了会话 \0',
   scenario: '启动了场景 \0',
   'demo on': '启动了演示负载 \0',

@@ -1,17 +1,25 @@
-import type { AlertsView, AlertView } from '@vivarium/contract';
-import type { useAlertTexts } from './en.ts';
+import type { AlertRule, AlertsView, AlertView, PlainAlertRule } from '@vivarium/contract';
+import { en, type useAlertTexts } from './en.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
+/** Whether the page has its own sentences for a rule. Other rules come with texts from the server. */
+export function isPlain(rule: AlertRule): rule is PlainAlertRule {
+  return `alert.${rule}` in en;
+}
+
 /** Describes an alert in one sentence. If the alert is resolved, the sentence says so. */
-export function alertSentence({ rule, about, value, endedMs }: AlertView, at: AlertTranslate): string {
-  const text = at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 });
+export function alertSentence(alert: AlertView, at: AlertTranslate): string {
+  const { rule, about, value, endedMs } = alert;
+  const text = isPlain(rule)
+    ? at(`alert.${rule}`, { about: about ?? '', value: value ?? 0 })
+    : at('local', alert.text ?? { en: rule, zh: rule });
   return endedMs === null ? text : at('over', { text });
 }
 
 /** Describes an alert rule and its thresholds in one sentence. */
 export function ruleSentence(
-  { rule, forMs, limit }: AlertsView['rules'][number],
+  { rule, forMs, limit, title }: AlertsView['rules'][number],
   at: AlertTranslate,
 ): string {
   const s = forMs / 1_000;
@@ -21,5 +29,6 @@ export function ruleSentence(
       : s % 3_600 !== 0
         ? at('time.min', { n: s / 60 })
         : at('time.h', { n: s / 3_600 });
-  return at(`rule.${rule}`, { time, limit: limit ?? 0 });
+  if (isPlain(rule)) return at(`rule.${rule}`, { time, limit: limit ?? 0 });
+  return at(forMs === 0 ? 'rule.fails' : 'rule.failsFor', { title: title ? at('local', title) : rule, time });
 }

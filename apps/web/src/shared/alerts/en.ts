@@ -12,6 +12,9 @@ export const en = {
   well: 'no problem',
   since: ({ time }) => `since ${time}`,
 
+  local: (text) => `${text.en}`,
+  'rule.fails': ({ title }) => `The check “${title}” fails`,
+  'rule.failsFor': ({ title, time }) => `The check “${title}” fails for ${time}`,
   'rule.no-leader': ({ time }) => `No leader has been reachable for ${time}`,
   'rule.two-leaders': ({ time }) => `Two members claim to be leader for ${time}`,
   'rule.member-silent': ({ time }) => `A member has been unreachable for ${time}`,
@@ -19,8 +22,7 @@ export const en = {
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
   'rule.fsync': ({ time, limit }) => `Average fsync time stays above ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
-  'rule.lag': ({ time, limit }) =>
-    `A member is more than ${count(limit)} transactions behind, and the lag has been growing for ${time}`,
+  'rule.lag': ({ time, limit }) => `A member is more than ${count(limit)} transactions behind for ${time}`,
   'rule.znodes': ({ limit }) => `The number of znodes grows by more than ${limit} % in a day`,
   'rule.certificate': ({ limit }) => `A certificate expires in less than ${limit} days`,
   'rule.audit': 'The audit log cannot be written',
@@ -34,8 +36,7 @@ export const en = {
   'alert.fsync': ({ about, value }) =>
     `${about} takes ${count(value)} ms to write its transaction log to disk`,
   'alert.open-files': ({ about, value }) => `${about} uses ${value} % of its file descriptors`,
-  'alert.lag': ({ about, value }) =>
-    `${about} is ${count(value)} transactions behind the leader, and the lag is growing`,
+  'alert.lag': ({ about, value }) => `${about} is ${count(value)} transactions behind the leader`,
   'alert.znodes': ({ value }) => `The number of znodes grew by ${count(value)} % in a day`,
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0

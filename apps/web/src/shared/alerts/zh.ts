@@ -12,6 +12,9 @@ export const zh: Record<keyof typeof en, Message> = {
   well: '正常',
   since: ({ time }) => `始于 ${time}`,
 
+  local: (text) => `${text.zh}`,
+  'rule.fails': ({ title }) => `检查“${title}”未通过`,
+  'rule.failsFor': ({ title, time }) => `检查“${title}”未通过，持续 ${time}`,
   'rule.no-leader': ({ time }) => `连接不到 leader，持续 ${time}`,
   'rule.two-leaders': ({ time }) => `两个成员都自称 leader，持续 ${time}`,
   'rule.member-silent': ({ time }) => `成员无应答，持续 ${time}`,
@@ -19,7 +22,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'rule.outstanding': ({ time, limit }) => `排队请求超过 ${limit} 个，持续 ${time}`,
   'rule.fsync': ({ time, limit }) => `平均 fsync 耗时超过 ${limit} 毫秒，持续 ${time}`,
   'rule.open-files': ({ time, limit }) => `文件描述符使用率超过 ${limit} %，持续 ${time}`,
-  'rule.lag': ({ time, limit }) => `成员落后超过 ${count(limit)} 个事务，且差距持续扩大 ${time}`,
+  'rule.lag': ({ time, limit }) => `成员落后超过 ${count(limit)} 个事务，持续 ${time}`,
   'rule.znodes': ({ limit }) => `znode 数一天内增长超过 ${limit} %`,
   'rule.certificate': ({ limit }) => `证书有效期不足 ${limit} 天`,
   'rule.audit': '审计日志无法写入',
@@ -32,7 +35,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'alert.outstanding': ({ about, value }) => `${about} 有 ${count(value)} 个请求在排队`,
   'alert.fsync': ({ about, value }) => `${about} 将事务日志写入磁盘需要 ${count(value)} 毫秒`,
   'alert.open-files': ({ about, value }) => `${about} 已使用 ${value} % 的文件描述符`,
-  'alert.lag': ({ about, value }) => `${about} 落后 leader ${count(value)} 个事务，且差距在扩大`,
+  'alert.lag': ({ about, value }) => `${about} 落后 leader ${count(value)} 个事务`,
   'alert.znodes': ({ value }) => `znode 数一天内增长了 ${count(value)} %`,
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0 ? `${about} 的证书已过期` : `${about} 的证书将在 ${value} 天后到期`,

@@ -1,6 +1,6 @@
 import type { EnsembleCard } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { alertSentence } from '../alerts/alert-sentence.ts';
+import { alertSentence, isPlain } from '../alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../alerts/en.ts';
 import type { EnsemblesTranslate } from './en.ts';
 
@@ -58,6 +58,8 @@ export function stateText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertT
       if (alert?.rule === 'certificate')
         return et('state.certificate', { about: alert.about ?? '', value: alert.value ?? 0 });
       if (alert !== undefined) return alertSentence(alert, at);
+      const [finding] = card.findings ?? [];
+      if (finding !== undefined) return at('local', finding.text);
       if (verdict.kind === 'standalone') return et('state.standalone');
       const { unobserved = 0, voters: all } = verdict;
       if (unobserved > 0) return et('state.partly', { n: unobserved, all });
@@ -89,8 +91,10 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, at: AlertTra
   const [first, ...others] = alerts.filter(({ rule }) => silent.length === 0 || rule !== 'member-silent');
   if (first !== undefined) {
     if (silent.length > 0) parts.push(et('why.sentence', { text: alertSentence(first, at) }));
-    parts.push(et(`why.${first.rule}`));
+    if (isPlain(first.rule)) parts.push(et(`why.${first.rule}`));
   }
+  const [finding] = silent.length === 0 && first === undefined ? (card.findings ?? []) : [];
+  if (finding !== undefined) parts.push(at('local', finding.consequence));
   for (const alert of others) parts.push(et('why.sentence', { text: alertSentence(alert, at) }));
   if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
     if (verdict.kind === 'led' && verdict.unobserved === undefined)
@@ -113,6 +117,9 @@ export function shortText(card: EnsembleCard, nowMs: number, et: EnsemblesTransl
   const silent = silentIn(card).length;
   if (silent > 0) return et('short.silent', { n: silent });
   const [alert] = alerts;
-  if (alert !== undefined) return et(`short.${alert.rule}`, { value: alert.value ?? 0 });
+  if (alert !== undefined && isPlain(alert.rule))
+    return et(`short.${alert.rule}`, { value: alert.value ?? 0 });
+  const n = (card.health?.now ?? 0) + (card.health?.soon ?? 0);
+  if (n > 0) return et('short.findings', { n });
   return verdict.kind === 'standalone' ? et('short.standalone') : '';
 }

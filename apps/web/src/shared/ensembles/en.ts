@@ -71,6 +71,7 @@ export const en = {
 
   'short.noQuorum': ({ time }) => `no quorum for ${time}`,
   'short.unknown': ({ time }) => `no answer for ${time}`,
+  'short.findings': ({ n }) => many(n, 'problem', 'problems'),
   'short.split': 'not one ensemble',
   'short.silent': ({ n }) => `${many(n, 'member', 'members')} not answering`,
   'short.no-leader': 'no leader',

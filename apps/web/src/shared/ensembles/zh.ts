@@ -66,6 +66,7 @@ export const zh: Record<keyof typeof en, Message> = {
 
   'short.noQuorum': ({ time }) => `失去多数派 ${time}`,
   'short.unknown': ({ time }) => `无应答 ${time}`,
+  'short.findings': ({ n }) => `${n} 个问题`,
   'short.split': '不是同一个集群',
   'short.silent': ({ n }) => `${count(n)} 个成员无应答`,
   'short.no-leader': '没有 leader',

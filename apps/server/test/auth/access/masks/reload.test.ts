@@ -1,11 +1,9 @@
 import type { RecipeView } from '@vivarium/contract';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { Masks } from '../../../../src/auth/access/masks.ts';
 import { rulesNow } from '../../../../src/auth/access/rules.ts';
-import { Attention } from '../../../../src/health/attention/attention.ts';
-import { longLockCheck } from '../../../../src/health/attention/long-locks.ts';
-import { surveyCheck } from '../../../../src/health/attention/survey-check.ts';
-import { Hub } from '../../../../src/stream/hub.ts';
+import { heldLock } from '../../../../src/health/rules/applications/held-lock.ts';
+import { RuleBench, recipeDeps } from '../../../health/rule-bench.ts';
 import { declared, TestSettings } from '../team.ts';
 
 it('reports only changes of the masks, and keeps those of an ensemble that is removed from the file', () => {
@@ -25,18 +23,15 @@ it('reports only changes of the masks, and keeps those of an ensemble that is re
 });
 
 it("drops the name of a lock's holder from the problems when the masks change", async () => {
-  const hub = new Hub(() => 3_600_000);
   const holders = [{ name: 'lock-0', text: 'a secret', session: null, heldSinceMs: 0 }];
   const lock = { path: '/lock', facts: { kind: 'lock', holders, waiters: [{}] } } as unknown as RecipeView;
-  const survey = surveyCheck(async () => ({ locks: [lock], queues: [], large: [] }));
-  await survey.run(hub.nowMs);
-  const attention = new Attention(hub, [survey, longLockCheck(() => survey.findings(hub.nowMs).locks)]);
-  onTestFinished(() => {
-    attention.close();
-    hub.close();
-  });
-  attention.refresh();
-  await vi.waitFor(() => expect(attention.items).toMatchObject([{ holder: 'a secret' }]));
-  attention.forgetValues();
-  expect([attention.items, survey.findings(hub.nowMs).locks]).toEqual([[], []]);
+  const bench = new RuleBench(
+    heldLock,
+    recipeDeps(() => [lock]),
+  );
+  expect(await bench.run(3_600_000)).toMatchObject([{ holder: 'a secret' }]);
+  // Findings go to alert channels and reports, so they never have it.
+  expect(JSON.stringify(bench.findings)).not.toContain('a secret');
+  bench.facts.forgetValues();
+  expect(Object.values(heldLock.needs).map((each) => bench.facts.latest(each).value)).toEqual([undefined]);
 });

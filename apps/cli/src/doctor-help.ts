@@ -1,0 +1,15 @@
+/** Printed by `vivarium doctor --help`. Kept apart, so that printing it does not load the web server. */
+export const DOCTOR_HELP = `Usage: vivarium doctor --connect HOST:PORT,… [options]
+
+Watches an ensemble for a while, and prints what is wrong, why, and how to fix it.
+It writes nothing to the ensemble, and leaves no data folder.
+
+  --connect HOST:PORT,…/CHROOT
+  --connect-config FILE        the same, with TLS and logins from a YAML file. All other options under
+                               "Existing servers" in "vivarium up --help" apply too, such as --tap
+  --for 15s                    how long to watch, from 1s to 24h; a problem must last half of it at most
+  --json                       prints JSON instead of text; progress goes to standard error either way
+  --alerts FILE                takes the limits from the "alerts:" section of a YAML file; sends no alerts
+
+Exit codes: 0 nothing needs action, 1 something soon, 2 something now, 3 could not check.
+`;

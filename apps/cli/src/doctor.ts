@@ -1,0 +1,94 @@
+import { parseArgs } from 'node:util';
+import { operatorMessage } from '@vivarium/host';
+import { type DoctorOptions, exitCodeOf, printReport, runDoctor } from '@vivarium/server';
+import { keptByNpm } from './npm-options.ts';
+import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up.ts';
+import { UsageError } from './usage-error.ts';
+
+const DEFAULT_FOR_MS = 15_000;
+const UNIT_MS: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
+const FOR_MAX_MS = 24 * 3_600_000;
+/** The exit code "unknown" of monitoring plug-ins. The usual 1 and 2 would be read as findings. */
+const COULD_NOT_CHECK = 3;
+/** Interval of progress lines if standard error is no terminal, ms. */
+const LOGGED_MS = 5_000;
+
+const OWN = { for: { type: 'string' }, json: { type: 'boolean' } } as const;
+/** Flags of `up` that are about its page or its own members. Every other one describes the connection. */
+const NOT_FOR_DOCTOR: readonly string[] = [
+  ...['port', 'open', 'data', 'host', 'published-on-loopback', 'safe-mode', 'protect', 'demo', 'no-demo'],
+  ...['members', 'observers', 'client-port', 'quorum-port', 'set', 'keep-snapshots'],
+];
+
+/** Runs `vivarium doctor`. */
+export async function doctorCommand(args: readonly string[]): Promise<number> {
+  const stop = new AbortController();
+  const abort = (): void => stop.abort();
+  process.once('SIGINT', abort).once('SIGTERM', abort);
+  // A closed pipe must not end the process before its temporary folder is removed.
+  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
+  const print = (line: string): void => void process.stderr.write(`${line}\n`);
+  try {
+    const { isJson, ...options } = parseDoctorArguments(args);
+    const onProgress = progressPrinter(options.forMs);
+    const report = await runDoctor({ ...options, print, onProgress, signal: stop.signal }).finally(clearLine);
+    process.stdout.write(isJson ? `${JSON.stringify(report, null, 2)}\n` : printReport(report, 'text'));
+    return exitCodeOf(report);
+  } catch (error) {
+    const known = error instanceof UsageError ? error.message : operatorMessage(error);
+    print(`vivarium doctor: ${stop.signal.aborted ? 'interrupted' : (known ?? (error as Error).stack)}`);
+    return COULD_NOT_CHECK;
+  }
+}
+
+/** @throws UsageError */
+export function parseDoctorArguments(args: readonly string[]): DoctorOptions & { readonly isJson: boolean } {
+  const options = { ...UP_OPTIONS, ...OWN };
+  const kept = keptByNpm(Object.keys(options), args, process.env);
+  if (kept !== null) throw new UsageError(kept);
+  const { values, tokens } = parsed(() => parseArgs({ args: [...args], options, tokens: true }));
+  const shared = tokens.flatMap((token) => {
+    if (token.kind !== 'option' || token.name in OWN) return [];
+    if (NOT_FOR_DOCTOR.includes(token.name))
+      throw new UsageError(`--${token.name} is only for "vivarium up"`);
+    return token.value === undefined ? `--${token.name}` : `--${token.name}=${token.value}`;
+  });
+  if (values.connect === undefined && values['connect-config'] === undefined)
+    throw new UsageError('name the ensemble with --connect HOST:PORT,… or --connect-config FILE');
+  return { ...parseUpArguments(shared), forMs: durationOf(values.for), isJson: values.json === true };
+}
+
+function parsed<T>(parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
+
+/** @throws UsageError */
+function durationOf(text: string | undefined): number {
+  if (text === undefined) return DEFAULT_FOR_MS;
+  const [, number, unit = 's'] = /^(\d+(?:\.\d+)?) ?(s|m|min|h)?$/i.exec(text) ?? [];
+  const ms = Number(number) * (UNIT_MS[unit.toLowerCase()] ?? Number.NaN);
+  if (!(ms >= 1_000 && ms <= FOR_MAX_MS))
+    throw new UsageError(`--for ${text}: must be a time from 1s to 24h, such as 60s or 5m`);
+  return ms;
+}
+
+function progressPrinter(forMs: number): NonNullable<DoctorOptions['onProgress']> {
+  let nextMs = 0;
+  return ({ elapsedMs, findings }) => {
+    const seconds = Math.round(Math.min(elapsedMs, forMs) / 1_000);
+    const line = `Watching: ${seconds} of ${Math.round(forMs / 1_000)} s, ${findings} found so far`;
+    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${line}`);
+    else if (elapsedMs >= nextMs) {
+      nextMs = elapsedMs + Math.max(LOGGED_MS, forMs / 20);
+      process.stderr.write(`${line}\n`);
+    }
+  };
+}
+
+function clearLine(): void {
+  if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
+}

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { parseDoctorArguments } from '../src/doctor.ts';
+
+const parse = (line: string) => parseDoctorArguments(line.split(' '));
+
+it('takes the connection flags of up, and watches for 15 s by default', () => {
+  expect(parse('--connect a:2181 --tap --admin-port 0')).toEqual({
+    connect: 'a:2181',
+    tap: true,
+    adminPort: 0,
+    forMs: 15_000,
+    isJson: false,
+  });
+  const times = ['60s', '60', '2m'].map(
+    (time) => parse(`--json --for ${time} --connect-config c.yaml`).forMs,
+  );
+  expect(times).toEqual([60_000, 60_000, 120_000]);
+});
+
+it.each([
+  ['--json', 'name the ensemble with --connect'],
+  ['--connect a:2181 --for 0s', '--for 0s: must be a time from 1s to 24h'],
+  ['--connect a:2181 --for soon', '--for soon: must be'],
+  ['--connect a:2181 --port 1', '--port is only for "vivarium up"'],
+  ['--connect a:2181 --admin-port x', '--admin-port x: must be a number'],
+])('refuses %s', (line, message) => {
+  expect(() => parse(line)).toThrow(message);
+});

@@ -1,0 +1,191 @@
+import type { DeclaredAlerts } from '@vivarium/config';
+import type {
+  AlertDelivery,
+  AlertMessage,
+  AlertRule,
+  AlertsView,
+  AlertView,
+  DeliveryReason,
+} from '@vivarium/contract';
+import type { CollectorDeps } from '../engine/collector.ts';
+import type { HealthEngine } from '../engine/engine.ts';
+import type { RuleSetting } from '../engine/evaluator.ts';
+import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
+import { AlertEvaluator, type AlertNews } from './alert-evaluator.ts';
+import { Channel } from './channel.ts';
+import { deliveryOutcome } from './delivery-outcome.ts';
+import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
+import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
+
+/** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
+const RENEW_MS = 60_000;
+/** Interval between saves of the alert state, which includes hourly samples of the znode count, ms. */
+const SAVE_MS = 3_600_000;
+const MESSAGES_KEPT = 50;
+
+/** Sends notifications about findings that last. */
+export interface Alerts {
+  /** Returns the alert rules, the firing alerts and the most recent messages. */
+  view(): AlertsView;
+  /**
+   * Sends a test message to the destination with index `to`. Returns the reason for a failure, null on success, or
+   * undefined if there is no such destination.
+   */
+  test(to: number): Promise<DeliveryReason | null | undefined>;
+  /** Sends an alert for an event that has no duration, such as an admin's write without the required approval. */
+  report(rule: AlertRule, about: string): void;
+  /** Calls `listener` whenever an alert fires or resolves. Returns a function that unsubscribes. */
+  onAlert(listener: (alert: AlertView) => void): () => void;
+  close(): Promise<void>;
+}
+
+export interface AlertsDeps extends Pick<CollectorDeps, 'znodeCounts'> {
+  readonly health: Pick<HealthEngine, 'onStep'>;
+  readonly settings: readonly RuleSetting[];
+  /** Alerts declared in the configuration file; null if there is no such file. */
+  readonly declared: DeclaredAlerts | null;
+  /** The ensemble's name, and its tag as `tag:PROD` if it has one. */
+  readonly names: readonly [string, ...string[]];
+  readonly connection: string;
+  readonly wallMs: () => number;
+  /** Returns the dashboard's base URL, for links in notifications. */
+  readonly pageUrl: () => string;
+}
+
+export class AlertService implements Alerts {
+  readonly #deps: AlertsDeps;
+  readonly #file: AlertsFile;
+  readonly #endSteps: () => void;
+  readonly #evaluator: AlertEvaluator;
+  readonly #channels: readonly Channel[];
+  readonly #listeners = new Set<(alert: AlertView) => void>();
+  readonly #timers: readonly ReturnType<typeof setInterval>[];
+  /** Newest first. */
+  #messages: readonly AlertMessage[];
+
+  constructor(deps: AlertsDeps, file: AlertsFile, stored: StoredAlerts) {
+    const { health, settings, declared } = deps;
+    this.#deps = deps;
+    this.#file = file;
+    this.#evaluator = new AlertEvaluator(
+      settings,
+      stored.firing.map(({ alert, toldMs }) => ({ ...alert, toldMs })),
+    );
+    this.#endSteps = health.onStep((results, view) => this.#announce(this.#evaluator.step(results, view)));
+    this.#channels = (declared?.to ?? []).map((destination) => new Channel(destination));
+    this.#messages = stored.messages;
+    for (const message of stored.messages.toReversed()) this.#send(message);
+    this.#timers = [setInterval(() => this.#renew(), RENEW_MS), setInterval(() => this.#save(), SAVE_MS)];
+  }
+
+  view(): AlertsView {
+    const { settings, declared, names } = this.#deps;
+    const rules = settings.flatMap(({ rule, limit, alertAfterMs: forMs }) =>
+      forMs === null ? [] : [{ rule: alertOf(rule).name, forMs, limit, title: rule.title }],
+    );
+    return {
+      rules: [
+        ...rules,
+        ...(listsNoApproval(declared, names) ? [{ rule: NO_APPROVAL, forMs: 0, limit: null }] : []),
+      ],
+      firing: this.#evaluator.firing.map(({ toldMs: _, ...alert }) => alert),
+      messages: [...this.#messages],
+      destinations: this.#channels.map(({ kind, host, fault }) => {
+        const { cause, ...rest } = deliveryOutcome(fault);
+        return { kind, host, fault: cause, ...rest };
+      }),
+    };
+  }
+
+  async test(to: number): Promise<DeliveryReason | null | undefined> {
+    const channel = this.#channels[to];
+    return channel?.try(testMessageFor(channel.kind, this.#sender, this.#deps.wallMs()));
+  }
+
+  report(rule: AlertRule, about: string): void {
+    this.#notify({ rule, about, value: null, sinceMs: this.#deps.wallMs(), endedMs: null });
+    this.#save();
+  }
+
+  onAlert(listener: (alert: AlertView) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  async close(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    this.#endSteps();
+    await Promise.all(this.#channels.map((channel) => channel.close()));
+    this.#save();
+    await this.#file.settled();
+  }
+
+  get #sender(): Sender {
+    const { names, connection, pageUrl } = this.#deps;
+    return { ensemble: names[0], title: connection, pageUrl: pageUrl() };
+  }
+
+  #announce(news: readonly AlertNews[]): void {
+    for (const { alert, isRepeat } of news) {
+      if (!isRepeat) for (const listener of this.#listeners) listener(alert);
+      this.#notify(alert);
+    }
+    if (news.length > 0) this.#save();
+  }
+
+  #notify(alert: AlertView): void {
+    const message: AlertMessage = {
+      id: (this.#messages[0]?.id ?? 0) + 1,
+      atMs: this.#deps.wallMs(),
+      alert,
+      deliveries: this.#channels.map((_, to) => ({ to, state: 'waiting', cause: null })),
+    };
+    this.#messages = [message, ...this.#messages].slice(0, MESSAGES_KEPT);
+    this.#send(message);
+  }
+
+  /** Sends a message to each destination whose delivery is still pending. */
+  #send({ id, alert, deliveries }: AlertMessage): void {
+    for (const { to, state } of deliveries) {
+      const channel = this.#channels[to];
+      if (state !== 'waiting') continue;
+      if (channel === undefined)
+        this.#note(id, { to, state: 'failed', ...deliveryOutcome({ code: 'destinationRemoved' }) });
+      else
+        channel.post(
+          () => messageFor(channel.kind, alert, this.#sender, this.#deps.wallMs()),
+          (result) => this.#note(id, { to, ...result }),
+          `${alert.rule} ${alert.about}`,
+        );
+    }
+  }
+
+  #note(id: number, delivery: AlertDelivery): void {
+    this.#messages = this.#messages.map((message) =>
+      message.id === id
+        ? {
+            ...message,
+            deliveries: message.deliveries.map((each) => (each.to === delivery.to ? delivery : each)),
+          }
+        : message,
+    );
+    this.#save();
+  }
+
+  #renew(): void {
+    const nowMs = this.#deps.wallMs();
+    const { firing } = this.#evaluator;
+    if (firing.length === 0) return;
+    for (const channel of this.#channels)
+      if (channel.kind === 'alertmanager')
+        void channel.try(firing.flatMap((alert) => messageFor(channel.kind, alert, this.#sender, nowMs)));
+  }
+
+  #save(): void {
+    void this.#file.save({
+      firing: this.#evaluator.firing.map(({ toldMs, ...alert }) => ({ alert, toldMs })),
+      messages: [...this.#messages],
+      znodes: [...this.#deps.znodeCounts.hourly],
+    });
+  }
+}

@@ -1,0 +1,71 @@
+import type { CheckCost, LocalText } from '@vivarium/contract';
+import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
+import type { DemoRunner } from '../../features/demo/demo-runner.ts';
+import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
+import type { LiveSource } from '../../source/source.ts';
+import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import type { SessionAliases } from '../../storage/session-aliases.ts';
+
+/** Why a fact, or a part of it, is missing. */
+export interface Gap {
+  readonly reason: LocalText;
+  /** Names of the members that it concerns. Absent if it may concern any subject. */
+  readonly members?: readonly string[];
+  /** A line of configuration, or a flag, that would provide the fact. */
+  readonly setting?: string;
+  /** Whether waiting some seconds is enough. The verdict is not "healthy" until then. */
+  readonly isPending?: boolean;
+}
+
+/** The result of one read. Without `value`, `gaps` says why; with it, `gaps` says what it lacks. */
+export interface Reading<T> {
+  readonly value?: T;
+  readonly gaps?: readonly Gap[];
+  /** How much was read, if the collector has a budget. */
+  readonly coverage?: LocalText;
+}
+
+/** `rest`: nobody looks. `watched`: a page shows the findings. `hurried`: `vivarium doctor`, or "check now". */
+export type Pace = 'rest' | 'watched' | 'hurried';
+
+export interface Round {
+  readonly nowMs: number;
+  readonly pace: Pace;
+}
+
+/** Reads one fact of one ensemble, and keeps what it needs between reads. */
+export interface FactReader<T> {
+  /** Time between two reads, ms. */
+  readonly everyMs: number | Readonly<Record<Pace, number>>;
+  /** A failure is thrown. The last reading then stays valid for three intervals. */
+  read(round: Round): Reading<T> | Promise<Reading<T>>;
+  /** Drops znode data that it has kept, because the masks have changed. */
+  forgetValues?(): void;
+  close?(): void;
+}
+
+/** The services of an ensemble that collectors read from. */
+export interface CollectorDeps {
+  /** Withholds masked values. */
+  readonly source: LiveSource;
+  readonly applications: ApplicationRegistry;
+  readonly recipes: RecipeRegistry;
+  readonly demo: Pick<DemoRunner, 'view'>;
+  readonly aliases: SessionAliases;
+  readonly audit: AuditLog;
+  /** Folder of the audit log. */
+  readonly dataDir: string;
+  /** Hourly counts of znodes, which are stored with the alerts. */
+  readonly znodeCounts: { hourly: readonly { readonly atMs: number; readonly count: number }[] };
+}
+
+/** Starts another collector, and returns a function that gives its latest reading. Call it in `open`. */
+export type Follow = <T>(collector: Collector<T>) => () => Reading<T>;
+
+/** A named source of one fact. It runs only if a rule needs it, directly or through another collector. */
+export interface Collector<T> {
+  readonly name: string;
+  /** Includes the cost of the collectors that it follows. */
+  readonly cost: CheckCost;
+  open(deps: CollectorDeps, follow: Follow): FactReader<T>;
+}

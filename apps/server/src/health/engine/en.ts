@@ -1,0 +1,50 @@
+import type { FindingLevel } from '@vivarium/contract';
+import { count, many } from './texts.ts';
+
+export const en = {
+  pending: (source: string) => `Waiting for the first reading of ${source}.`,
+  readFailed: (source: string, error: string) => `Reading ${source} failed: ${error}.`,
+  noSession: 'Vivarium has no session, so it cannot read znodes.',
+  ruleFailed: (error: string) => `The rule failed: ${error}. This is a bug in Vivarium.`,
+  suspected: (text: string) => `${text}. It is reported if it lasts.`,
+  tooMany: (n: number) => `${many(n, 'further finding')} of this rule not listed.`,
+  blocked: (word: string, members: string) => `The command ${word} is blocked on ${members}.`,
+  unanswered: (word: string, members: string) => `No answer to ${word} from ${members}.`,
+  notPolled: (members: string) => `Vivarium does not poll ${members}.`,
+  notReported: (what: string, members: string) => `${what} is not reported by ${members}.`,
+  noStatus: 'No member has been polled yet.',
+  noLeader: 'No leader is seen to serve.',
+  walked: (n: number, isWhole: boolean, budget: number) =>
+    isWhole
+      ? `All ${count(n)} readable znodes`
+      : `${count(n)} znodes, top levels first and a sample of large families (at most ${count(budget)})`,
+  scanned: (reads: number, isWhole: boolean): string =>
+    isWhole
+      ? 'Complete in the last round'
+      : `A part in each round of ${count(reads)} reads; the next one continues`,
+  surveyed: 'A search of at most 10,000 znodes, 12 levels and 200 children of each znode',
+  scanning: (what: string) => `The first pass over ${what} is not complete.`,
+  report: {
+    title: (ensemble: string) => `Health of ${ensemble}`,
+    levels: { now: 'Now', soon: 'Soon', advice: 'Advice' } as Record<FindingLevel, string>,
+    now: (n: number) => `${many(n, 'problem needs', 'problems need')} action now.`,
+    soon: (n: number) => `${many(n, 'problem needs', 'problems need')} action soon.`,
+    healthy: 'Healthy.',
+    checking: 'Nothing found so far; the checks are not complete.',
+    unknown: 'Could not check: no member answers.',
+    counts: (passed: number, unchecked: number) =>
+      `${many(passed, 'check')} passed, ${count(unchecked)} could not be checked.`,
+    subject: 'Subject',
+    evidence: 'Evidence',
+    source: 'Source',
+    consequence: 'Consequence',
+    due: 'Estimated date',
+    ended: 'Last seen',
+    fix: 'Fix',
+    muted: 'Muted',
+    passed: 'Passed',
+    unchecked: 'Could not be checked',
+    setting: 'This setting allows it after a restart; keep other commands that you have listed',
+    coverage: 'Coverage',
+  },
+};

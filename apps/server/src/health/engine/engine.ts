@@ -1,0 +1,150 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { HealthState, HealthView, MuteBody } from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
+import { refuse } from '../../base/faults.ts';
+import type { Hub } from '../../stream/hub.ts';
+import type { CollectorDeps, Pace } from './collector.ts';
+import { Evaluator, type RuleResult, type RuleSetting } from './evaluator.ts';
+import { FactStore } from './fact-store.ts';
+import { attentionOf, healthOf } from './health-view.ts';
+import type { Mutes } from './mutes.ts';
+
+const STEP_MS = 1_000;
+/** A request for the report counts as an open page for this long, ms. */
+const WATCHED_MS = 30_000;
+/** "Check now" asks the members at most this often, and waits at most this long for them, ms. */
+const CHECK_NOW_MS = 10_000;
+
+export interface EngineOptions {
+  readonly settings: readonly RuleSetting[];
+  readonly deps: CollectorDeps;
+  readonly hub: Pick<Hub, 'publish' | 'isOutlineSeen'>;
+  readonly mutes: Mutes;
+  readonly wallMs: () => number;
+  /** Length of a run of `vivarium doctor`, ms. Facts are then read often, and a problem must last half of it at most. */
+  readonly checkUpMs?: number | undefined;
+}
+
+export type StepListener = (results: readonly RuleResult[], view: HealthView) => void;
+
+/** Decides what is wrong with one ensemble: reads the facts, applies the rules, and publishes the findings. */
+export class HealthEngine {
+  readonly #options: EngineOptions;
+  readonly #facts: FactStore;
+  readonly #evaluator: Evaluator;
+  readonly #listeners = new Set<StepListener>();
+  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #published = new Map<string, string>([['attention', '{"kind":"attention","items":[]}']]);
+  #view: HealthView;
+  #watchedAtMs = Number.NEGATIVE_INFINITY;
+  #check: { readonly atMs: number; readonly done: Promise<unknown> } | null = null;
+  #isClosed = false;
+
+  constructor(options: EngineOptions) {
+    const { settings, deps, wallMs, checkUpMs = Number.POSITIVE_INFINITY } = options;
+    const collectors = settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses }));
+    this.#options = options;
+    this.#facts = new FactStore(collectors, deps, wallMs);
+    this.#evaluator = new Evaluator(settings, checkUpMs / 2);
+    this.#view = this.evaluate();
+    this.#timer = setInterval(() => this.#step(), STEP_MS);
+  }
+
+  get view(): HealthView {
+    return this.#view;
+  }
+
+  get state(): HealthState {
+    const { verdict, findings, limits } = this.#view;
+    return { verdict, findings, limits };
+  }
+
+  /** Calls `listener` after each evaluation. Returns a function that unsubscribes. */
+  onStep(listener: StepListener): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Starts the reads that are due for somebody who looks, and returns what is known so far. */
+  watch(): HealthView {
+    this.#watchedAtMs = this.#options.wallMs();
+    this.#step();
+    return this.#view;
+  }
+
+  /** Sends the `attention` message again, for a page that has just opened the Overview. */
+  refresh(): void {
+    this.#published.delete('attention');
+    this.#step();
+  }
+
+  /** Reads all facts at once. A slow read continues in the background. */
+  async checkNow(): Promise<HealthView> {
+    const atMs = this.#options.wallMs();
+    if (this.#check === null || Math.abs(atMs - this.#check.atMs) >= CHECK_NOW_MS) {
+      const late = delay(CHECK_NOW_MS, undefined, { ref: false });
+      this.#check = { atMs, done: Promise.race([this.#facts.readDue('hurried', true), late]) };
+    }
+    await this.#check.done;
+    return this.evaluate();
+  }
+
+  /** @throws NOT_FOUND if there is no such finding */
+  async mute(body: MuteBody, author: Author): Promise<HealthView> {
+    const finding = this.#view.findings.find(({ id }) => id === body.id);
+    if (finding === undefined) throw refuse('NOT_FOUND');
+    await this.#options.mutes.mute(finding, body, author);
+    return this.evaluate();
+  }
+
+  async unmute(id: string, author: Author): Promise<HealthView> {
+    await this.#options.mutes.unmute(id, author);
+    return this.evaluate();
+  }
+
+  /** Drops what was read under the earlier masks, and looks again. */
+  forgetValues(): void {
+    this.#facts.forgetValues();
+    this.#step();
+  }
+
+  /** Applies the rules to the facts at hand. */
+  evaluate(): HealthView {
+    if (this.#isClosed) return this.#view;
+    const { deps, mutes, wallMs } = this.#options;
+    const checkedAtMs = wallMs();
+    const results = this.#evaluator.step(this.#facts.latest, checkedAtMs);
+    const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
+    const health = healthOf({ results, muteOf: mutes.of, isUnreachable });
+    this.#view = { ...health, checkedAtMs, coverage: this.#facts.coverage() };
+    this.#publish({ kind: 'health', health: this.state });
+    this.#publish({ kind: 'attention', items: attentionOf(results, health.findings) });
+    for (const listener of this.#listeners) listener(results, this.#view);
+    return this.#view;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    this.#facts.close();
+  }
+
+  get #pace(): Pace {
+    const { hub, wallMs, checkUpMs } = this.#options;
+    if (checkUpMs !== undefined) return 'hurried';
+    return hub.isOutlineSeen() || wallMs() - this.#watchedAtMs < WATCHED_MS ? 'watched' : 'rest';
+  }
+
+  #step(): void {
+    if (this.#isClosed) return;
+    void this.#facts.readDue(this.#pace);
+    this.evaluate();
+  }
+
+  #publish(change: Parameters<Hub['publish']>[0]): void {
+    const text = JSON.stringify(change);
+    if (text === this.#published.get(change.kind)) return;
+    this.#published.set(change.kind, text);
+    this.#options.hub.publish(change);
+  }
+}

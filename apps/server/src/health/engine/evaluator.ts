@@ -1,0 +1,92 @@
+import type { Collector, Gap, Reading } from './collector.ts';
+import type { Found, Outcome, Rule, RuleContext } from './rule.ts';
+import { sayCommon } from './say.ts';
+
+/** A rule with its settings for one ensemble. */
+export interface RuleSetting {
+  readonly rule: Rule;
+  readonly limit: number | null;
+  /** How long a problem must last before an alert is sent, ms; null if the rule sends none. */
+  readonly alertAfterMs: number | null;
+}
+
+/** A problem that a rule has found in every evaluation since `sinceMs`. */
+export interface Observed {
+  readonly id: string;
+  /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
+  readonly about: string | null;
+  readonly found: Found;
+  readonly sinceMs: number;
+  /** Whether it has lasted long enough to be a finding. */
+  readonly hasLasted: boolean;
+}
+
+export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUnused'> {
+  readonly observed: readonly Observed[];
+  readonly gaps: readonly Gap[];
+}
+
+type Latest = <T>(collector: Collector<T>) => Reading<T>;
+
+/** Applies the rules to the latest facts, and remembers how long each problem has lasted. It reads no clock. */
+export class Evaluator {
+  readonly #settings: readonly RuleSetting[];
+  readonly #waitMaxMs: number;
+  #firstSeenMs: ReadonlyMap<string, number> = new Map();
+  #startedMs: number | null = null;
+
+  /** @param waitMaxMs longest time for which a problem must last */
+  constructor(settings: readonly RuleSetting[], waitMaxMs = Number.POSITIVE_INFINITY) {
+    this.#settings = settings;
+    this.#waitMaxMs = waitMaxMs;
+  }
+
+  step(latest: Latest, nowMs: number): RuleResult[] {
+    this.#startedMs ??= nowMs;
+    const watchedMs = nowMs - this.#startedMs;
+    const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
+    const gapsOf = (collector: Collector<unknown>): readonly Gap[] => latest(collector).gaps ?? [];
+    const firstSeenMs = new Map<string, number>();
+    const results = this.#settings.map((setting): RuleResult => {
+      const { rule, limit, alertAfterMs } = setting;
+      const context = { nowMs, limit: limit ?? 0, watchedMs, waitMs, gapsOf };
+      const { found: all = [], gaps = [], ...rest } = outcomeOf(rule, latest, context);
+      const observed = all.flatMap((found): Observed[] => {
+        const about = aboutOf(found);
+        const id = about === null ? rule.id : `${rule.id} ${about}`;
+        if (firstSeenMs.has(id)) return [];
+        const seenMs = this.#firstSeenMs.get(id) ?? nowMs;
+        firstSeenMs.set(id, seenMs);
+        // Whatever has sent an alert is a finding too.
+        const holdMs = Math.min(waitMs(found.holdMs ?? rule.holdMs ?? 0), alertAfterMs ?? Infinity);
+        const sinceMs = Math.min(found.sinceMs ?? seenMs, seenMs);
+        return [{ id, about, found, sinceMs, hasLasted: nowMs - seenMs >= holdMs }];
+      });
+      return { ...setting, ...rest, observed, gaps };
+    });
+    this.#firstSeenMs = firstSeenMs;
+    return results;
+  }
+}
+
+function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
+  const needed = Object.values(rule.needs).map(latest);
+  const gaps = needed.flatMap((reading) => reading.gaps ?? []);
+  if (needed.some(({ value }) => value === undefined))
+    return { gaps: gaps.length > 0 ? gaps : [{ reason: sayCommon((t) => t.pending(rule.id)) }] };
+  const all = Object.entries({ ...rule.uses, ...rule.needs });
+  try {
+    const outcome = rule.check(
+      Object.fromEntries(all.map(([name, each]) => [name, latest(each).value])),
+      context,
+    );
+    return { ...outcome, gaps: [...gaps, ...(outcome.gaps ?? [])] };
+  } catch (error) {
+    return { gaps: [{ reason: sayCommon((t) => t.ruleFailed(String(error))) }] };
+  }
+}
+
+function aboutOf({ subject, key }: Found): string | null {
+  const name = subject.kind === 'ensemble' ? undefined : (subject.label ?? subject.name);
+  return [name, key].filter((part) => part !== undefined).join(' ') || null;
+}

@@ -1,0 +1,145 @@
+import { ZooKeeperError } from '@vivarium/client';
+import type { HealthView } from '@vivarium/contract';
+import { FaultError } from '../../base/faults.ts';
+import type { Collector, CollectorDeps, FactReader, Gap, Pace, Reading, Round } from './collector.ts';
+import { sayCommon } from './say.ts';
+
+/** After a failure, the last reading stays valid for this many intervals. */
+const STALE_AFTER = 3;
+/** First delay after a failed or incomplete read, ms. It doubles up to the collector's interval. */
+const RETRY_MS = 1_000;
+/** The first failures count as waiting, because members and the session are still starting. */
+const STARTING_ATTEMPTS = 3;
+/** At rest, nothing costly is read this soon after the start, ms, when the dashboard asks most anyway. */
+const QUIET_START_MS = 30_000;
+
+interface Running {
+  readonly collector: Collector<unknown>;
+  readonly reader: FactReader<unknown>;
+  /** Collectors that follow this one, and so are read again after it. */
+  readonly followers: Collector<unknown>[];
+  reading: Reading<unknown>;
+  readAtMs: number | null;
+  startedAtMs: number;
+  /** Number of failed or incomplete reads in a row. */
+  failures: number;
+  /** The read under way. The result of any earlier one is dropped. */
+  current: Round | null;
+}
+
+/** Runs collectors, each at its own pace, and holds their latest readings. It has no timer: call `readDue`. */
+export class FactStore {
+  readonly #deps: CollectorDeps;
+  readonly #wallMs: () => number;
+  readonly #openedMs: number;
+  /** In an order in which a collector comes after those that it follows. */
+  readonly #running = new Map<Collector<unknown>, Running>();
+
+  constructor(collectors: Iterable<Collector<unknown>>, deps: CollectorDeps, wallMs: () => number) {
+    this.#deps = deps;
+    this.#wallMs = wallMs;
+    this.#openedMs = wallMs();
+    for (const collector of collectors) this.#open(collector);
+  }
+
+  readonly latest = <T>(collector: Collector<T>): Reading<T> => this.#open(collector).reading as Reading<T>;
+
+  /** Starts the reads that are due, or all reads. Resolves when they have ended, and never rejects. */
+  async readDue(pace: Pace, isForced = false): Promise<void> {
+    const round = { nowMs: this.#wallMs(), pace };
+    const reads: Promise<void>[] = [];
+    for (const each of this.#running.values())
+      if (isForced || this.#isDue(each, round)) reads.push(this.#read(each, round));
+    await Promise.all(reads);
+  }
+
+  coverage(): HealthView['coverage'] {
+    return [...this.#running.values()].map(({ collector: { name, cost }, reading, readAtMs }) => ({
+      source: name,
+      cost,
+      readAtMs,
+      text: reading.coverage ?? null,
+    }));
+  }
+
+  /** Drops the readings that can contain znode data, including those under way. */
+  forgetValues(): void {
+    for (const each of this.#running.values()) {
+      if (each.collector.cost !== 'reads') continue;
+      each.reader.forgetValues?.();
+      Object.assign(each, unread(each.collector));
+    }
+  }
+
+  close(): void {
+    for (const each of this.#running.values()) {
+      each.current = null;
+      each.reader.close?.();
+    }
+  }
+
+  #open(collector: Collector<unknown>): Running {
+    const known = this.#running.get(collector);
+    if (known !== undefined) return known;
+    const reader = collector.open(this.#deps, (other) => {
+      this.#open(other).followers.push(collector);
+      return () => this.latest(other);
+    });
+    const running = { collector, reader, followers: [], ...unread(collector) };
+    this.#running.set(collector, running);
+    return running;
+  }
+
+  #isDue({ collector, reader, current, startedAtMs, failures }: Running, { nowMs, pace }: Round): boolean {
+    // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
+    if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
+    if (pace === 'rest' && collector.cost !== 'none' && nowMs - this.#openedMs < QUIET_START_MS) return false;
+    const everyMs = intervalOf(reader, pace);
+    const waitMs = failures === 0 ? everyMs : Math.min(everyMs, RETRY_MS * 2 ** (failures - 1));
+    return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;
+  }
+
+  async #read(each: Running, { nowMs, pace }: Round): Promise<void> {
+    const round = { nowMs, pace };
+    each.current = round;
+    each.startedAtMs = nowMs;
+    try {
+      const result = each.reader.read(round);
+      // A reading that needs no I/O is available in the same step.
+      const reading = result instanceof Promise ? await result : result;
+      if (each.current !== round) return;
+      // Asking again does not help against a setting.
+      each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
+      each.reading = reading;
+      each.readAtMs = this.#wallMs();
+    } catch (error) {
+      if (each.current !== round) return;
+      each.failures += 1;
+      const { reading, readAtMs, failures, collector } = each;
+      const isPending = readAtMs === null && failures < STARTING_ATTEMPTS && pace !== 'hurried';
+      const isStale = readAtMs === null || nowMs - readAtMs > STALE_AFTER * intervalOf(each.reader, pace);
+      if (isStale || reading.value === undefined)
+        each.reading = { gaps: [{ reason: reasonOf(collector.name, error), isPending }] };
+    }
+    each.current = null;
+    const followers = each.followers.map((follower) => this.#open(follower));
+    const idle = followers.filter(({ current }) => current === null);
+    await Promise.all(idle.map((follower) => this.#read(follower, { nowMs: this.#wallMs(), pace })));
+  }
+}
+
+function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'reader' | 'followers'> {
+  const reading = { gaps: [{ reason: sayCommon((t) => t.pending(name)), isPending: true }] };
+  return { reading, readAtMs: null, startedAtMs: Number.NEGATIVE_INFINITY, failures: 0, current: null };
+}
+
+function intervalOf({ everyMs }: FactReader<unknown>, pace: Pace): number {
+  return typeof everyMs === 'number' ? everyMs : everyMs[pace];
+}
+
+function reasonOf(source: string, error: unknown): Gap['reason'] {
+  const code =
+    error instanceof FaultError ? error.fault.code : error instanceof ZooKeeperError ? error.codeName : null;
+  if (code === 'CONNECTIONLOSS') return sayCommon((t) => t.noSession);
+  return sayCommon((t) => t.readFailed(source, error instanceof Error ? error.message : String(error)));
+}

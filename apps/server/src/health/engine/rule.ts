@@ -1,0 +1,110 @@
+import type {
+  AttentionItem,
+  CheckCost,
+  FindingLevel,
+  FindingLink,
+  FindingSubject,
+  LocalText,
+} from '@vivarium/contract';
+import type { Collector, Gap } from './collector.ts';
+import type { Local, Wording } from './texts.ts';
+
+/** A problem as a rule reports it. It must contain no znode data and no session id, except in `item`. */
+export interface Found {
+  readonly subject: FindingSubject;
+  /** Distinguishes several findings of one rule about the same subject. */
+  readonly key?: string;
+  readonly words: Local<Wording>;
+  /** Default: the rule's level. */
+  readonly level?: FindingLevel;
+  /** A command or a line of configuration that belongs to the fix. */
+  readonly copy?: string;
+  readonly link?: FindingLink;
+  /** The measured value that the rule compares with its limit. */
+  readonly value?: number;
+  /** When the problem began, if the facts say so. Default: when the rule first found it. */
+  readonly sinceMs?: number;
+  /** Estimated time at which a limit is reached. */
+  readonly dueMs?: number;
+  /** Replaces the rule's `holdMs`. */
+  readonly holdMs?: number;
+  /** The same problem for the stream's `attention` message. Only for the kinds that this message has. */
+  readonly item?: (sinceMs: number) => AttentionItem;
+}
+
+/** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
+export interface Outcome {
+  readonly found?: readonly Found[];
+  /** What the rule could not check although it had its facts, for example a metric that a version lacks. */
+  readonly gaps?: readonly Gap[];
+  /** The figure to show beside a passed rule, such as "2.8 ms". */
+  readonly summary?: LocalText;
+  /** Set if the rule is about something that this ensemble does not use, such as TLS. It is not listed then. */
+  readonly isUnused?: boolean;
+}
+
+export interface RuleContext {
+  readonly nowMs: number;
+  /** The limit from the configuration file, or the rule's own; 0 if it has none. */
+  readonly limit: number;
+  /** How long the ensemble has been observed, ms. */
+  readonly watchedMs: number;
+  /** Returns how long to wait for a problem to last: `ms`, or less in a short run of `vivarium doctor`. */
+  waitMs(ms: number): number;
+  /** Returns what a fact of `uses` lacks, for a rule that turns out to need it. */
+  gapsOf(collector: Collector<unknown>): readonly Gap[];
+}
+
+type Collectors = Readonly<Record<string, Collector<unknown>>>;
+type FactsOf<C> = { readonly [Name in keyof C]: C[Name] extends Collector<infer T> ? T : never };
+
+interface Declaration {
+  /** Name in reports, metrics and `vivarium.yaml`. */
+  readonly id: string;
+  readonly level: FindingLevel;
+  /** What is checked, in a few words: "Disk sync time". */
+  readonly title: LocalText;
+  /** When it reports, for the manual. */
+  readonly when: string;
+  /** Default of a limit that `vivarium.yaml` can change. */
+  readonly limit?: number;
+  /** How long a problem must last before it is a finding, ms. Default: 0. */
+  readonly holdMs?: number;
+  /**
+   * How long a problem must last before an alert is sent, and be gone before its end is sent; `name` replaces the id in
+   * messages. Default: a minute each.
+   */
+  readonly alert?: { readonly forMs: number; readonly calmMs: number; readonly name?: string };
+  /**
+   * Marks a rule that says only that something does not answer or serve. It withholds "healthy" during `holdMs`, and
+   * alone it cannot tell a broken ensemble from a wrong address.
+   */
+  readonly isOutage?: boolean;
+  /** Marks a rule about the running dashboard, which `vivarium doctor` leaves out. */
+  readonly isAboutDashboard?: boolean;
+}
+
+export interface Rule extends Declaration {
+  readonly needs: Collectors;
+  readonly uses: Collectors;
+  /** The highest cost of its facts. */
+  readonly cost: CheckCost;
+  check(facts: Readonly<Record<string, unknown>>, context: RuleContext): Outcome;
+}
+
+/**
+ * Declares a rule. `check` must be pure, and runs about once a second. Without a fact of `needs` it does not run; the
+ * gaps of these facts become the rule's. A fact of `uses` is undefined while it is missing, which is no gap.
+ */
+export function defineRule<Needs extends Collectors, Uses extends Collectors = Record<never, never>>(
+  rule: Declaration & {
+    readonly needs: Needs;
+    readonly uses?: Uses;
+    check(facts: FactsOf<Needs> & Partial<FactsOf<Uses>>, context: RuleContext): Outcome;
+  },
+): Rule {
+  const uses = rule.uses ?? {};
+  const costs = Object.values<Collector<unknown>>({ ...rule.needs, ...uses }).map(({ cost }) => cost);
+  const cost = (['reads', 'commands'] as const).find((each) => costs.includes(each)) ?? 'none';
+  return { ...rule, uses, cost, check: rule.check as Rule['check'] };
+}

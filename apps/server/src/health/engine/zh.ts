@@ -1,0 +1,46 @@
+import type { en } from './en.ts';
+import { count } from './texts.ts';
+
+export const zh: typeof en = {
+  pending: (source) => `正在等待首次读取 ${source}。`,
+  readFailed: (source, error) => `读取 ${source} 失败：${error}。`,
+  noSession: 'Vivarium 没有会话，无法读取 znode。',
+  ruleFailed: (error) => `规则执行失败：${error}。这是 Vivarium 的缺陷。`,
+  suspected: (text) => `${text}。若持续存在则会报告。`,
+  tooMany: (n) => `此规则另有 ${count(n)} 个问题未列出。`,
+  blocked: (word, members) => `${members} 禁用了 ${word} 命令。`,
+  unanswered: (word, members) => `${members} 没有应答 ${word}。`,
+  notPolled: (members) => `Vivarium 没有轮询 ${members}。`,
+  notReported: (what, members) => `${members} 不报告 ${what}。`,
+  noStatus: '尚未轮询任何成员。',
+  noLeader: '没有观察到正在服务的 leader。',
+  walked: (n, isWhole, budget) =>
+    isWhole
+      ? `全部 ${count(n)} 个可读的 znode`
+      : `${count(n)} 个 znode，上层优先，子节点过多时抽样（最多 ${count(budget)} 个）`,
+  scanned: (reads, isWhole) => (isWhole ? '上一轮已全部读完' : `每轮读取 ${count(reads)} 次，下一轮接着读`),
+  surveyed: '最多搜索 10,000 个 znode、12 层，每个 znode 最多 200 个子节点',
+  scanning: (what) => `对 ${what} 的第一遍检查尚未完成。`,
+  report: {
+    title: (ensemble) => `${ensemble} 的健康状况`,
+    levels: { now: '立即', soon: '尽快', advice: '建议' },
+    now: (n) => `${count(n)} 个问题需要立即处理。`,
+    soon: (n) => `${count(n)} 个问题需要尽快处理。`,
+    healthy: '健康。',
+    checking: '暂未发现问题，检查尚未完成。',
+    unknown: '无法检查：没有成员应答。',
+    counts: (passed, unchecked) => `${count(passed)} 项检查通过，${count(unchecked)} 项无法检查。`,
+    subject: '对象',
+    evidence: '依据',
+    source: '来源',
+    consequence: '后果',
+    due: '预计日期',
+    ended: '最后出现',
+    fix: '解决办法',
+    muted: '已静音',
+    passed: '已通过',
+    unchecked: '无法检查',
+    setting: '使用此设置并重启后即可检查；请保留已列出的其他命令',
+    coverage: '覆盖范围',
+  },
+};

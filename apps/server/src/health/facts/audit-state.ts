@@ -1,0 +1,27 @@
+import { statfs } from 'node:fs/promises';
+import type { Collector } from '../engine/collector.ts';
+
+const EVERY_MS = 60_000;
+
+/** Whether audit records can be written. */
+export const canAudit: Collector<boolean> = {
+  name: 'audit-log',
+  cost: 'none',
+  open({ audit, dataDir }) {
+    let openedMs: number | null = null;
+    return {
+      everyMs: EVERY_MS,
+      async read({ nowMs }) {
+        openedMs ??= nowMs;
+        try {
+          // The log has just been opened at the start, and checking it would create its file.
+          if (nowMs - openedMs >= EVERY_MS) await audit.check();
+          // `audit.check()` writes zero bytes, and so succeeds even on a full disk.
+          return { value: (await statfs(dataDir)).bavail > 0 };
+        } catch {
+          return { value: false };
+        }
+      },
+    };
+  },
+};

@@ -1,0 +1,97 @@
+import type { Word } from '@vivarium/contract';
+import type { Answers, FourLetterClient, ListReader, Timing } from '../../source/four-letter/ask-members.ts';
+import type { LiveSource } from '../../source/source.ts';
+import type { Collector, Gap, Pace } from '../engine/collector.ts';
+import { sayCommon } from '../engine/say.ts';
+import { type MemberName, namesOf } from '../engine/subjects.ts';
+import { reasonText } from '../engine/texts.ts';
+import { type Keeping, type MemberAnswer, MemberHistory } from './member-history.ts';
+import { isServing, unanswered } from './status.ts';
+
+export interface CommandOptions<T> extends Partial<Keeping> {
+  readonly word: Word;
+  /** At rest, all commands together get at most five turns of the status poll a minute. */
+  readonly everyMs: Readonly<Record<Pace, number>>;
+  /** Whether an open page needs it sooner than the next turn. The first answer for a page never waits. */
+  readonly isUrgent?: boolean;
+  readonly ask: (source: LiveSource, timing: Timing) => Promise<Answers<T>>;
+}
+
+/** Returns `word` and `ask` for a command that needs nothing but its parsers. */
+export function parsedBy<T>(reader: ListReader<T>): Pick<CommandOptions<T>, 'word' | 'ask'> {
+  return { word: reader.word, ask: ({ sessions }, timing) => sessions.words.askAll(reader, timing) };
+}
+
+/** Returns a collector that sends a four-letter command to every member, or asks its AdminServer instead. */
+export function command<T>(options: CommandOptions<T>): Collector<readonly MemberAnswer<T>[]> {
+  const { word, everyMs, isUrgent = false, kept = 1, apartMs = 0 } = options;
+  return {
+    name: word,
+    cost: 'commands',
+    open({ source }) {
+      const history = new MemberHistory<T>({ kept, apartMs });
+      const { words } = source.sessions;
+      let hasRead = false;
+      return {
+        everyMs,
+        async read({ pace }) {
+          const isAtOnce = pace === 'hurried' || (pace === 'watched' && (isUrgent || !hasRead));
+          const { told, blind } = await options.ask(source, isAtOnce ? 'atOnce' : 'inTurn');
+          hasRead = true;
+          const { members } = source.status.viewModel.view();
+          const withId = (id: number) => members.filter((each) => each.id === id);
+          const value = told.flatMap(({ member, list, atMs }) =>
+            withId(member).map((each) => history.add(each, { atMs, value: list })),
+          );
+          const refusing = blind.flatMap(({ member, line }) => (line === null ? [] : withId(member)));
+          const failed = blind.flatMap(({ member, line, reason }) =>
+            line === null ? withId(member).map((each) => ({ member: each, reason })) : [],
+          );
+          const gaps = [
+            ...blocked(word, refusing, words, pace),
+            ...unanswered(
+              word,
+              members.filter(({ isPolled }) => isPolled === false),
+            ),
+            ...unanswered(
+              word,
+              failed.flatMap(({ member }) => (isServing(member) ? [] : member)),
+            ),
+            ...failed.flatMap(({ member, reason }) =>
+              isServing(member) ? explained(word, member, reason) : [],
+            ),
+          ];
+          return value.length === 0 ? { gaps } : { value, gaps };
+        },
+      };
+    },
+  };
+}
+
+/** Returns the gap for members whose whitelist blocks a command, with the line that allows it. */
+export function blocked(
+  word: Word,
+  members: readonly MemberName[],
+  words: FourLetterClient,
+  pace: Pace,
+): Gap[] {
+  const [first] = members;
+  if (first === undefined) return [];
+  words.whitelist.add(word);
+  words.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
+  return [
+    {
+      reason: sayCommon((t) => t.blocked(word, namesOf(members))),
+      members: members.map(({ name }) => name),
+      // Computed when it is read, because other commands add to it.
+      get setting() {
+        return words.lineFor(first.id);
+      },
+    },
+  ];
+}
+
+function explained(word: Word, { name }: MemberName, reason: Parameters<typeof reasonText>[0]): Gap {
+  const { en, zh } = reasonText(reason);
+  return { reason: { en: `${word} on ${name}: ${en}.`, zh: `${name} 的 ${word}：${zh}。` }, members: [name] };
+}

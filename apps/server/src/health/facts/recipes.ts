@@ -1,0 +1,135 @@
+import { keeperReleaseOf, LARGE_ZNODE_SHARE, type RecipeView } from '@vivarium/contract';
+import type { LargeNode } from '@vivarium/observe';
+import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
+import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum-observer.ts';
+import type { Collector, CollectorDeps } from '../engine/collector.ts';
+import { sayCommon } from '../engine/say.ts';
+import { ASKED_READS } from './application-scan.ts';
+import { type Growth, GrowthWatch } from './growth.ts';
+
+const FOLLOWED_MS = 10_000;
+
+/** Locks, queues and large znodes from a search on the ensemble. Empty while there is a replica, which has them all. */
+const survey: Collector<Surveyed> = {
+  name: 'recipe-search',
+  cost: 'reads',
+  open({ source: { transactions, writer }, recipes }) {
+    const search = recipes.survey(
+      LARGE_ZNODE_SHARE * (transactions.maxBufferBytes ?? DEFAULT_MAX_BUFFER_BYTES),
+    );
+    return {
+      everyMs: { rest: 120_000, watched: 30_000, hurried: 5_000 },
+      async read({ nowMs }) {
+        if (transactions.replica() !== null) return { value: { locks: [], queues: [], large: [] } };
+        // Fail here if there is no session: after a failure in `read`, the tree is not searched for ten minutes.
+        writer.client();
+        return { value: await search.read(nowMs, ASKED_READS), coverage: sayCommon((t) => t.surveyed) };
+      },
+    };
+  },
+};
+
+/** Returns the recipes that pages follow, and the others that the search has found. */
+function running<T extends { readonly path: string }>(
+  { demo, recipes }: CollectorDeps,
+  surveyed: readonly T[],
+): (RecipeView | T)[] {
+  // The clients of a paused demo keep their locks on purpose.
+  if (demo.view().isPaused) return [];
+  const followed = recipes.latestBelow('/');
+  return [...followed, ...surveyed.filter(({ path }) => !followed.some((each) => each.path === path))];
+}
+
+export interface HeldLock {
+  readonly path: string;
+  /** `text` is the data of the holder's znode, and `session` an alias. */
+  readonly holder: { readonly name: string; readonly text: string | null; readonly session: string | null };
+  readonly sinceMs: number;
+  /** How long the previous holder held it; 0 if unknown. */
+  readonly usualMs: number;
+  readonly waiting: number;
+}
+
+export const heldLocks: Collector<readonly HeldLock[]> = {
+  name: 'locks',
+  cost: 'reads',
+  open(deps, follow) {
+    const surveyed = follow(survey);
+    let before = new Map<string, HeldLock>();
+    return {
+      everyMs: FOLLOWED_MS,
+      forgetValues: () => before.clear(),
+      read() {
+        const { value: found, gaps = [] } = surveyed();
+        if (found === undefined) return { gaps };
+        const value = running(deps, found.locks).flatMap(({ path, facts }): HeldLock[] => {
+          const holder = facts.kind === 'lock' ? facts.holders[0] : undefined;
+          if (facts.kind !== 'lock' || holder === undefined || holder.heldSinceMs === null) return [];
+          const sinceMs = holder.heldSinceMs;
+          const known = before.get(path);
+          const isNext = known !== undefined && known.holder.name !== holder.name;
+          const usualMs = isNext ? sinceMs - known.sinceMs : (known?.usualMs ?? 0);
+          return [{ path, holder, sinceMs, usualMs, waiting: facts.waiters.length }];
+        });
+        before = new Map(value.map((lock) => [lock.path, lock]));
+        return { value };
+      },
+    };
+  },
+};
+
+export interface QueueFact {
+  readonly path: string;
+  readonly depth: number;
+  /** Null unless the queue has not shrunk for several minutes. */
+  readonly grows: Growth | null;
+}
+
+export const queues: Collector<readonly QueueFact[]> = {
+  name: 'queues',
+  cost: 'reads',
+  open(deps, follow) {
+    const surveyed = follow(survey);
+    const growth = new GrowthWatch();
+    return {
+      everyMs: FOLLOWED_MS,
+      read({ nowMs }) {
+        const { value: found, gaps = [] } = surveyed();
+        if (found === undefined) return { gaps };
+        const value = running<QueueDepth>(deps, found.queues).flatMap(({ path, facts }) =>
+          facts.kind === 'queue'
+            ? [{ path, depth: facts.depth, grows: growth.note(path, facts.depth, nowMs) }]
+            : [],
+        );
+        return { value };
+      },
+    };
+  },
+};
+
+export interface LargeZnodes {
+  /** Znodes whose data or list of children has at least 75 % of the limit, largest first. */
+  readonly large: readonly LargeNode[];
+  /** `jute.maxbuffer` of embedded members; null for other members, which do not report it. */
+  readonly limitBytes: number | null;
+}
+
+/** Null on ClickHouse Keeper, which has no `jute.maxbuffer`. */
+export const largeZnodes: Collector<LargeZnodes | null> = {
+  name: 'sizes',
+  cost: 'reads',
+  open({ source: { status, transactions } }, follow) {
+    const surveyed = follow(survey);
+    return {
+      everyMs: { rest: 30_000, watched: 5_000, hurried: 2_000 },
+      async read() {
+        if (keeperReleaseOf(status.viewModel.current.members) !== null) return { value: null };
+        const counts = transactions.replica() === null ? null : transactions.counts;
+        await counts?.ready();
+        const large = counts?.large() ?? surveyed().value?.large;
+        if (large === undefined) return { gaps: surveyed().gaps ?? [] };
+        return { value: { large, limitBytes: transactions.maxBufferBytes } };
+      },
+    };
+  },
+};

@@ -1,0 +1,89 @@
+import type { EnsembleView, MemberView, TxnBucket, VerdictView } from '@vivarium/contract';
+import type { Collector, Gap } from '../engine/collector.ts';
+import { sayCommon } from '../engine/say.ts';
+import { namesOf } from '../engine/subjects.ts';
+
+/** Bars of the transaction timeline from which the write rate is computed. */
+const RATE_BUCKETS = 20;
+
+export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 'failovers' | 'client'> {
+  /** Transactions a second, over the last seconds. */
+  readonly writesPerSecond: number;
+  /** Whether this process starts the members, and they have not served yet. */
+  readonly isStarting: boolean;
+}
+
+/** Time for the first election of members that this process starts, ms. */
+const START_MS = 60_000;
+
+/** What the status poll, the probe and the tap know about the members. */
+export const status: Collector<StatusFact> = {
+  name: 'status',
+  cost: 'none',
+  open({ source }) {
+    const { viewModel } = source.status;
+    let startedMs: number | null = null;
+    let hasServed = !source.status.hasMemberEvents;
+    const note = (): void => {
+      hasServed ||= acceptsWrites(viewModel.current.verdict);
+    };
+    return {
+      everyMs: 0,
+      // Use events too, because reading once a second could miss a short-lived leader.
+      close: source.status.subscribe(note),
+      read({ nowMs }) {
+        note();
+        startedMs ??= nowMs;
+        const { members, standing, failovers, client } = viewModel.view();
+        if (members.every(({ state }) => state === 'unknown'))
+          return { gaps: [{ reason: sayCommon((t) => t.noStatus), isPending: true }] };
+        const writesPerSecond = rateOf(viewModel.txnBuckets(RATE_BUCKETS));
+        const isStarting = !hasServed && nowMs - startedMs < START_MS;
+        return { value: { members, standing, failovers, client, writesPerSecond, isStarting } };
+      },
+    };
+  },
+};
+
+export function acceptsWrites({ kind }: Pick<VerdictView, 'kind'>): boolean {
+  return kind === 'led' || kind === 'leaderUnseen' || kind === 'standalone' || kind === 'split';
+}
+
+/** Whether the first answer of a member, or its absence, is still to come. */
+export function isAwaited({ state, isPolled }: MemberView): boolean {
+  return state === 'unknown' && isPolled !== false;
+}
+
+export function isDown({ state, thread }: Pick<MemberView, 'state' | 'thread'>): boolean {
+  return state === 'down' || thread === 'killed';
+}
+
+/** Whether the figures of a member are current. */
+export function isServing(member: MemberView): boolean {
+  return member.state === 'up' && !isDown(member) && member.cause === null && member.mode !== 'looking';
+}
+
+/** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */
+export function unanswered(word: string, members: readonly Pick<MemberView, 'name' | 'isPolled'>[]): Gap[] {
+  return [true, false].flatMap((isAsked) => {
+    const some = members.filter(({ isPolled }) => (isPolled !== false) === isAsked);
+    if (some.length === 0) return [];
+    const reason = sayCommon((t) =>
+      isAsked ? t.unanswered(word, namesOf(some)) : t.notPolled(namesOf(some)),
+    );
+    return [{ reason, members: some.map(({ name }) => name) }];
+  });
+}
+
+/** Returns the gap for members whose answer lacks a figure, such as `zk_sum_fsynctime`. */
+export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): Gap[] {
+  if (members.length === 0) return [];
+  const reason = sayCommon((t) => t.notReported(what, namesOf(members)));
+  return [{ reason, members: members.map(({ name }) => name) }];
+}
+
+function rateOf(txnBuckets: readonly TxnBucket[]): number {
+  const txns = txnBuckets.reduce((sum, each) => sum + (each.txns ?? 0), 0);
+  const spanMs = txnBuckets.reduce((sum, each) => sum + each.spanMs, 0);
+  return spanMs === 0 ? 0 : (1_000 * txns) / spanMs;
+}

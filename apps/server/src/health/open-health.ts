@@ -1,0 +1,55 @@
+import type { DeclaredAlerts } from '@vivarium/config';
+import type { CloseStack } from '../base/close-stack.ts';
+import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { Hub } from '../stream/hub.ts';
+import { AlertService, type Alerts } from './alerts/alert-service.ts';
+import { AlertsFile } from './alerts/stored-alerts.ts';
+import type { CollectorDeps } from './engine/collector.ts';
+import { HealthEngine } from './engine/engine.ts';
+import { Mutes } from './engine/mutes.ts';
+import { settingsFor } from './rule-settings.ts';
+
+export interface HealthOptions {
+  /** Alert settings from a configuration file. If missing, the default limits apply and no notifications are sent. */
+  readonly alerts?: DeclaredAlerts;
+  /** Label such as PROD or STAGING, from the ensemble's configuration file. */
+  readonly tag?: string;
+  /** Set by `vivarium doctor`: how long it watches, ms. */
+  readonly checkUpMs?: number;
+}
+
+export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
+  readonly stack: CloseStack;
+  readonly hub: Hub;
+  readonly state: EnsembleState;
+  readonly connection: string;
+  readonly wallMs: () => number;
+  /** Returns the dashboard's base URL, for links in notifications. */
+  readonly pageUrl: () => string;
+}
+
+/** Starts the engine of one ensemble, and the alerts that its findings feed. */
+export async function openHealth(
+  deps: HealthDeps,
+  { alerts: declared, tag, checkUpMs }: HealthOptions,
+): Promise<{ health: HealthEngine; alerts: Alerts }> {
+  const { stack, hub, state, audit, connection, wallMs, pageUrl } = deps;
+  const file = new AlertsFile(state.dir);
+  const stored = await file.read();
+  const znodeCounts = { hourly: stored.znodes };
+  const names = [state.name, ...(tag === undefined ? [] : [`tag:${tag}`])] as const;
+  const all = settingsFor(declared ?? null, names);
+  const settings = all.filter(({ rule }) => checkUpMs === undefined || rule.isAboutDashboard !== true);
+  const mutes = stack.use(await Mutes.open({ dir: state.dir, audit, connection, wallMs }));
+  const health = stack.use(
+    new HealthEngine({ settings, deps: { ...deps, znodeCounts }, hub, mutes, wallMs, checkUpMs }),
+  );
+  const alerts = stack.use(
+    new AlertService(
+      { health, settings, declared: declared ?? null, names, znodeCounts, connection, wallMs, pageUrl },
+      file,
+      stored,
+    ),
+  );
+  return { health, alerts };
+}

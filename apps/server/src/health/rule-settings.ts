@@ -1,0 +1,58 @@
+import type { DeclaredAlerts, DeclaredRule } from '@vivarium/config';
+import type { RuleSetting } from './engine/evaluator.ts';
+import type { Rule } from './engine/rule.ts';
+import { RULES } from './rules/all-rules.ts';
+
+const MINUTE_MS = 60_000;
+/** An alert about an event, which no rule finds: an admin has skipped the approval by a second person. */
+export const NO_APPROVAL = 'no-approval';
+
+/** Returns the name of a rule in alert messages, and how long they wait. */
+export function alertOf({ id, alert }: Rule): Required<NonNullable<Rule['alert']>> {
+  return { name: id, forMs: MINUTE_MS, calmMs: MINUTE_MS, ...alert };
+}
+
+const namesOf = (rule: Rule): string[] => [alertOf(rule).name, rule.id];
+
+/** Maps each name that a configuration file may use for a rule to whether the rule has a limit. */
+export const KNOWN_RULES: ReadonlyMap<string, boolean> = new Map([
+  ...RULES.flatMap((rule) => namesOf(rule).map((name) => [name, rule.limit !== undefined] as const)),
+  [NO_APPROVAL, false],
+]);
+
+/**
+ * Returns all rules with their settings for an ensemble. If the configuration file lists rules, only those send alerts;
+ * otherwise all except advice do. `names` holds the ensemble's name and its tag, written as `tag:PROD`.
+ */
+export function settingsFor(declared: DeclaredAlerts | null, names: readonly string[]): RuleSetting[] {
+  const listed = declared?.rules ?? null;
+  return RULES.map((rule) => {
+    const own = listed?.find((each) => namesOf(rule).includes(each.when) && isOn(each, names));
+    const sendsAlerts = listed === null ? rule.level !== 'advice' : own !== undefined;
+    const alertAfterMs = sendsAlerts ? (own?.forMs ?? alertOf(rule).forMs) : null;
+    return { rule, limit: own?.limit ?? rule.limit ?? null, alertAfterMs };
+  });
+}
+
+/** Whether the alerts of an ensemble include `NO_APPROVAL`. */
+export function listsNoApproval(declared: DeclaredAlerts | null, names: readonly string[]): boolean {
+  return declared?.rules?.some((each) => each.when === NO_APPROVAL && isOn(each, names)) ?? true;
+}
+
+/** Describes the declared rules that do not apply to the only ensemble that their file is read for. */
+export function unusedRules(declared: DeclaredAlerts | null, name: string, tag: string | null): string[] {
+  const names = [name, ...(tag === null ? [] : [`tag:${tag}`])];
+  return (declared?.rules ?? []).flatMap((rule, at) =>
+    isOn(rule, names)
+      ? []
+      : [
+          `alerts.rules[${at}].on: ${rule.when} is off here, because it is for ${rule.on.join(', ')}: add ${name}`,
+        ],
+  );
+}
+
+function isOn({ on }: DeclaredRule, names: readonly string[]): boolean {
+  return (
+    on.length === 0 || on.some((each) => names.some((name) => name.toLowerCase() === each.toLowerCase()))
+  );
+}

@@ -1,0 +1,49 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutClient } from '../../engine/subjects.ts';
+import { applications } from '../../facts/applications.ts';
+import { sessions } from '../../facts/sessions.ts';
+import { say } from './say.ts';
+
+/** A session is reported after being silent for this fraction of its timeout. Clients ping after a third. */
+const SILENT_SHARE = 2 / 3;
+/** Sessions with a shorter timeout expire before anybody could react, ms. */
+const TIMEOUT_MIN_MS = 15_000;
+
+export const silentSession = defineRule({
+  id: 'silent-session',
+  level: 'now',
+  title: say((t) => t.silentSession.title),
+  when: 'a session with a timeout of at least 15 s was not heard for two thirds of it',
+  // The session is gone within seconds, so an alert cannot wait.
+  alert: { forMs: 0, calmMs: 60_000 },
+  needs: { sessions },
+  uses: { applications },
+  check({ sessions: { sessions, expiriesAtMs: atMs }, applications = [] }, { nowMs }) {
+    if (atMs === null) return { gaps: [{ reason: say((t) => t.silentSession.noExpiries) }] };
+    const found = sessions.flatMap((session): Found[] => {
+      const { alias, isOwn, address, timeoutMs, expiresMs } = session;
+      if (isOwn || timeoutMs === null || expiresMs === null || timeoutMs < TIMEOUT_MIN_MS) return [];
+      const lastSeenMs = expiresMs - timeoutMs;
+      // The silence is known only up to the time of the answer.
+      const silentMs = atMs - lastSeenMs;
+      if (silentMs <= SILENT_SHARE * timeoutMs || expiresMs <= nowMs) return [];
+      const client = applications.flatMap(({ clients }) => clients).find((each) => each.session === alias);
+      const role = client === undefined ? null : { role: client.role, name: client.name, path: client.path };
+      const ephemerals = session.ephemerals.length;
+      const { subject } = aboutClient(address ?? alias);
+      const host = address === null ? null : subject.name;
+      return [
+        {
+          subject,
+          ...(address === null ? {} : { key: alias }),
+          link: { page: 'sessions', search: { id: alias } },
+          sinceMs: lastSeenMs,
+          dueMs: expiresMs,
+          words: say((t) => t.silentSession.found({ host, alias, silentMs, timeoutMs, ephemerals })),
+          item: () => ({ code: 'sessionSilent', alias, role, address, lastSeenMs, expiresMs, ephemerals }),
+        },
+      ];
+    });
+    return { found };
+  },
+});

@@ -1,0 +1,36 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { span } from '../../engine/texts.ts';
+import { certificates } from '../../facts/certificates.ts';
+import { say } from './say.ts';
+
+const DAY_MS = 86_400_000;
+const URGENT_DAYS = 2;
+
+export const certificate = defineRule({
+  id: 'certificate',
+  level: 'soon',
+  title: say((t) => t.certificate.title),
+  when: 'the TLS certificate of a server, or the dashboard’s own, has fewer days left than the limit',
+  limit: 14,
+  alert: { forMs: 0, calmMs: 0 },
+  needs: { certificates },
+  check({ certificates }, { nowMs, limit }) {
+    if (certificates === null) return { isUnused: true };
+    const found = certificates.flatMap(({ name, endsMs }): Found[] => {
+      const left = (endsMs - nowMs) / DAY_MS;
+      if (left >= limit) return [];
+      const days = Math.floor(left);
+      return [
+        {
+          subject: { kind: name === 'Vivarium' ? 'client' : 'member', name },
+          level: left < URGENT_DAYS ? 'now' : 'soon',
+          value: days,
+          ...(left < 0 ? { sinceMs: endsMs } : { dueMs: endsMs }),
+          words: say((t) => t.certificate.found(name, days, new Date(endsMs).toISOString())),
+        },
+      ];
+    });
+    const leftMs = Math.min(...certificates.map(({ endsMs }) => endsMs)) - nowMs;
+    return { found, summary: { en: span(leftMs, 'en'), zh: span(leftMs, 'zh') } };
+  },
+});

@@ -1,0 +1,201 @@
+import { count, many, span, type Wording } from '../../engine/texts.ts';
+
+const STATUS = 'srvr of each member';
+
+export const en = {
+  noLeader: {
+    title: 'A leader serves',
+    found: (v: { silent: string; electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
+      text: v.isUncertain ? 'The observed members have no leader' : 'The ensemble has no leader',
+      evidence: [
+        v.electing && `Running but not serving: ${v.electing}.`,
+        v.silent && `No answer from ${v.silent}.`,
+      ]
+        .filter(Boolean)
+        .join(' '),
+      source: STATUS,
+      consequence: `Clients${v.isUncertain ? ' of these members' : ''} cannot write, and usually cannot read.`,
+      fix: v.isEnough
+        ? 'Enough members run, so they cannot reach each other or cannot load their data. Search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
+        : 'Start the members that do not answer. If one stops again, its log says why.',
+    }),
+    unreachable: (silent: string): Wording => ({
+      text: 'No member can be reached',
+      evidence: `No answer from ${silent}.`,
+      source: STATUS,
+      consequence: 'It is not known whether clients can read and write.',
+      fix: 'Check the addresses, whether the servers run, and whether this machine can connect to them.',
+    }),
+  },
+  twoLeaders: {
+    title: 'Only one leader',
+    found: (names: string): Wording => ({
+      text: 'Several members claim to be the leader',
+      evidence: `${names} report the mode leader.`,
+      source: STATUS,
+      consequence: 'Clients may read and write different data.',
+      fix: 'Compare the server lines in their zoo.cfg: they may form separate ensembles.',
+    }),
+  },
+  notOneEnsemble: {
+    title: 'The servers form one ensemble',
+    found: (names: string): Wording => ({
+      text: 'These servers do not form one ensemble',
+      evidence: `The mode is standalone on ${names}.`,
+      source: STATUS,
+      consequence: 'Each standalone server accepts writes, and has its own data.',
+      fix: 'Give all servers the same server.N lines in zoo.cfg, and each its own myid. Export their trees first: only one is kept.',
+    }),
+  },
+  memberSilent: {
+    title: 'All members answer',
+    found: (v: { name: string; why: string | null; losable: number | null }): Wording => ({
+      text: `${v.name} does not answer`,
+      evidence: v.why === null ? 'It was stopped.' : `The last poll failed: ${v.why}.`,
+      source: 'srvr',
+      consequence:
+        v.losable === null
+          ? 'Clients cannot use it.'
+          : v.losable === 0
+            ? 'If one more voter fails, nothing can be written.'
+            : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
+      fix: 'Check that its process runs. If it exits at the start, search its log for "Unable to load database" and "older than the last zxid".',
+    }),
+  },
+  notServing: {
+    title: 'All members serve',
+    found: (name: string): Wording => ({
+      text: `${name} runs, but has not joined the leader`,
+      evidence: 'It does not serve writes, although the others have a leader.',
+      source: 'srvr',
+      consequence: 'Its clients must use other members, and it does not count for the quorum.',
+      fix: 'It may still be copying a large tree. Otherwise search its log for "Cannot open channel" and "Unreasonable length".',
+    }),
+  },
+  noSession: {
+    title: 'Vivarium has a session',
+    found: (v: { step: string; server: string; kind: string; about: string | null } | null): Wording => ({
+      text: 'Vivarium cannot use a session on this ensemble',
+      evidence:
+        v === null
+          ? 'Members serve, but no session is established.'
+          : `The step "${v.step}" fails at ${v.server}: ${v.kind}${v.about === null ? '' : ` (${v.about})`}.`,
+      source: 'Vivarium’s own connection',
+      consequence: 'The tree cannot be read or checked. Other clients may be refused too.',
+      fix: 'Check the address, the TLS settings and the login of this connection, and maxClientCnxns for this host.',
+    }),
+  },
+  leaderChanges: {
+    title: 'Leader changes',
+    summary: (n: number, ms: number) => `${n} in ${span(ms, 'en')}`,
+    found: (n: number, limit: number): Wording => ({
+      text: `${many(n, 'leader change')} in 10 minutes`,
+      evidence: `The limit is ${limit}.`,
+      source: 'recorded elections',
+      consequence: 'Each change interrupts all writes, and clients reconnect.',
+      fix: 'Look for pauses, a slow disk or lost packets on the former leaders.',
+    }),
+  },
+  lag: {
+    title: 'Followers keep up',
+    found: (name: string, txns: number, tolerated: number): Wording => ({
+      text: `${name} is ${many(txns, 'transaction')} behind the leader`,
+      evidence: `At the current write rate, up to ${count(tolerated)} would be normal.`,
+      source: 'zxid of each member',
+      consequence: 'Its clients read stale data.',
+      fix: 'Check its disk, and its network to the leader.',
+    }),
+  },
+  slowDisk: {
+    title: 'Disk sync time',
+    tooFew: (name: string, ms: number) =>
+      `${name} averages ${count(ms)} ms, but has too few recent writes to judge.`,
+    found: (v: { name: string; ms: number; n: number; spanMs: number; limit: number }): Wording => ({
+      text: `The disk of ${v.name} is slow: an fsync takes ${count(v.ms)} ms`,
+      evidence: `That is the average of ${many(v.n, 'sync')} in ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
+      source: 'mntr (fsynctime)',
+      consequence: 'Writes wait whenever the quorum needs this member, and sessions may expire.',
+      fix: 'Put dataLogDir on a fast disk of its own. To see how busy the disk is, run this on that host:',
+    }),
+  },
+  outstanding: {
+    title: 'Waiting requests',
+    found: (name: string, n: number, limit: number): Wording => ({
+      text: `${name} has ${many(n, 'outstanding request')}`,
+      evidence: `The queue stays above the limit of ${count(limit)}.`,
+      source: 'srvr',
+      consequence: 'Its clients wait longer than usual.',
+      fix: 'Look for a client that sends too much, and check the disk and the CPU of the member.',
+    }),
+  },
+  openFiles: {
+    title: 'Open files',
+    found: (v: { name: string; open: number; most: number; percent: number }): Wording => ({
+      text: `${v.name} uses ${count(v.percent)} % of its file descriptors`,
+      evidence: `${count(v.open)} of ${count(v.most)} are open.`,
+      source: 'mntr',
+      consequence: 'When they run out, it accepts no clients and cannot start a new log.',
+      fix: 'Look for leaked connections, or raise the limit and restart the member. In a systemd unit:',
+    }),
+  },
+  certificate: {
+    title: 'Certificates',
+    found: (name: string, days: number, end: string): Wording => ({
+      text: `The certificate of ${name} ${days < 0 ? 'has expired' : `expires in ${many(days, 'day')}`}`,
+      evidence: `Its validity ends at ${end}.`,
+      source: 'TLS certificate',
+      consequence: 'Clients and members refuse TLS connections with an expired certificate.',
+      fix: 'Renew the certificate, and restart whatever does not reload its key store.',
+    }),
+  },
+  memberSetUp: {
+    title: 'Same server list',
+    lists: (v: {
+      name: string;
+      seers: string;
+      sid: number;
+      theirs: string | null;
+      ours: string | null;
+    }): Wording => ({
+      text: `The configurations disagree about server ${v.sid}`,
+      evidence: `${v.name} has ${v.theirs ?? 'no such line'}, but ${v.seers} ${v.ours ?? 'no such line'}.`,
+      source: 'server list of each member',
+      consequence: 'The members may count the quorum differently, so an election can fail or split them.',
+      fix: 'Give all members the same server.N lines in zoo.cfg, and restart those that changed, one at a time.',
+    }),
+    sidTwice: (sid: number, seers: string): Wording => ({
+      text: `Two servers use the id ${sid}`,
+      evidence: `Seen by ${seers}.`,
+      source: 'configuration of each member',
+      consequence: 'They displace each other, and count as one voter.',
+      fix: 'Give each server the myid of its own server.N line.',
+    }),
+    refused: (at: string, seers: string, why: string): Wording => ({
+      text: `The member at ${at} and the others refuse each other`,
+      evidence: `${seers}: ${why}.`,
+      source: 'the members’ own reports',
+      consequence: 'That member cannot take part in the quorum.',
+      fix: 'Give all members matching certificates and logins for the quorum ports.',
+    }),
+  },
+  evenVoters: {
+    title: 'Odd number of voters',
+    found: (voters: number): Wording => ({
+      text: `The ensemble has an even number of voters: ${voters}`,
+      evidence: `It survives the loss of ${voters / 2 - 1}, as it would with ${voters - 1}.`,
+      source: 'server list',
+      consequence: 'The extra voter adds no safety, and each write waits for one more member.',
+      fix: 'Add a voter, or make one an observer.',
+    }),
+  },
+  audit: {
+    title: 'Audit log',
+    found: {
+      text: 'The audit log cannot be written',
+      evidence: 'Vivarium’s data folder is full, missing or read-only.',
+      source: 'Vivarium’s data folder',
+      consequence: 'Vivarium refuses all writes. Other clients are not affected.',
+      fix: 'Free some space, or make the folder writable. No restart is needed.',
+    },
+  },
+};

@@ -1,0 +1,22 @@
+import { defineRule } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { count, plain } from '../../engine/texts.ts';
+import { status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const evenVoters = defineRule({
+  id: 'even-voters',
+  level: 'advice',
+  title: say((t) => t.evenVoters.title),
+  when: 'the number of voters is even',
+  needs: { status },
+  check({ status: { members, standing } }) {
+    const { verdict, reasons } = standing;
+    const even = reasons.find((each) => each.kind === 'evenVoters');
+    if (even !== undefined)
+      return { found: [{ ...aboutEnsemble(members), words: say((t) => t.evenVoters.found(even.voters)) }] };
+    if ('voters' in verdict) return { summary: plain(count(verdict.voters)) };
+    return members.length < 2 ? { isUnused: true } : { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+  },
+});

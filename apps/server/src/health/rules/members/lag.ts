@@ -1,0 +1,42 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { isServing, status, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+/** Tolerated lag in seconds of writes. Members are polled at different times, so a healthy one seems to lag too. */
+const POLL_SKEW_S = 10;
+
+export const lag = defineRule({
+  id: 'lag',
+  level: 'now',
+  title: say((t) => t.lag.title),
+  when: 'a member lacks more transactions than the limit, and more than 10 s of writes',
+  limit: 500,
+  holdMs: 30_000,
+  needs: { status },
+  check({ status: { members, standing, writesPerSecond } }, { limit }) {
+    if (members.length < 2) return { isUnused: true };
+    if (standing.verdict.kind !== 'led') return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
+    const found = members.filter(isServing).flatMap((member): Found[] => {
+      const { id, name, lagTxns: txns } = member;
+      if (txns === null || txns <= tolerated) return [];
+      return [
+        {
+          ...aboutMember(member),
+          value: txns,
+          words: say((t) => t.lag.found(name, txns, tolerated)),
+          item: (sinceMs) => ({ code: 'memberBehind', member: id, name, txns, sinceMs }),
+        },
+      ];
+    });
+    return {
+      found,
+      gaps: unanswered(
+        'srvr',
+        members.filter((each) => !isServing(each)),
+      ),
+    };
+  },
+});

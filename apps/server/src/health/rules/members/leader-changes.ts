@@ -1,0 +1,37 @@
+import { defineRule } from '../../engine/rule.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { isDown, status, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+/** Time in which leader changes are counted, ms. */
+const WINDOW_MS = 600_000;
+
+export const leaderChanges = defineRule({
+  id: 'leader-changes',
+  level: 'now',
+  title: say((t) => t.leaderChanges.title),
+  when: 'more leader changes in 10 min than the limit',
+  limit: 2,
+  alert: { forMs: 0, calmMs: 60_000 },
+  needs: { status },
+  check({ status: { members, failovers } }, { nowMs, limit, watchedMs }) {
+    const { length: value } = failovers.filter(({ cause, toLeader, fromLeader, toEpoch, startedAtMs }) => {
+      const isSilence = toEpoch === null && toLeader === fromLeader;
+      const isChange = cause.kind !== 'started' && (toLeader !== null || toEpoch !== null) && !isSilence;
+      return isChange && nowMs - startedAtMs < WINDOW_MS;
+    });
+    if (value > limit)
+      return {
+        found: [
+          {
+            ...aboutEnsemble(members),
+            link: { page: 'failover', search: {} },
+            value,
+            words: say((t) => t.leaderChanges.found(value, limit)),
+          },
+        ],
+      };
+    if (members.every(isDown)) return { gaps: unanswered('srvr', members) };
+    return { summary: say((t) => t.leaderChanges.summary(value, Math.min(watchedMs, WINDOW_MS))) };
+  },
+});

@@ -1,0 +1,35 @@
+import type { Rule } from '../../engine/rule.ts';
+import { audit } from './audit.ts';
+import { certificate } from './certificate.ts';
+import { evenVoters } from './even-voters.ts';
+import { lag } from './lag.ts';
+import { leaderChanges } from './leader-changes.ts';
+import { memberSetUp } from './member-set-up.ts';
+import { memberSilent } from './member-silent.ts';
+import { noLeader } from './no-leader.ts';
+import { noSession } from './no-session.ts';
+import { notOneEnsemble } from './not-one-ensemble.ts';
+import { notServing } from './not-serving.ts';
+import { openFiles } from './open-files.ts';
+import { outstanding } from './outstanding.ts';
+import { slowDisk } from './slow-disk.ts';
+import { twoLeaders } from './two-leaders.ts';
+
+/** Most urgent first. */
+export const MEMBER_RULES: readonly Rule[] = [
+  noLeader,
+  twoLeaders,
+  notOneEnsemble,
+  memberSilent,
+  notServing,
+  noSession,
+  leaderChanges,
+  lag,
+  slowDisk,
+  outstanding,
+  openFiles,
+  certificate,
+  memberSetUp,
+  evenVoters,
+  audit,
+];

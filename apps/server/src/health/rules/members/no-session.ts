@@ -1,0 +1,26 @@
+import { defineRule } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutEnsemble } from '../../engine/subjects.ts';
+import { acceptsWrites, status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const noSession = defineRule({
+  id: 'no-session',
+  level: 'now',
+  title: say((t) => t.noSession.title),
+  when: 'Vivarium cannot open a session, or read through it',
+  holdMs: 15_000,
+  isOutage: true,
+  needs: { status },
+  check({ status: { members, client, standing } }) {
+    const { state, problem } = client;
+    if (state === 'connected' && problem === undefined) return {};
+    // Without a leader nobody gets a session, which `no-leader` reports. A failed handshake or login says more.
+    const isTelling = problem !== undefined && ['resolve', 'tls', 'login'].includes(problem.step);
+    if (!acceptsWrites(standing.verdict) && !isTelling)
+      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
+    const words = say((t) => t.noSession.found(step ?? null));
+    return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, words }] };
+  },
+});

@@ -1,0 +1,29 @@
+import { defineRule } from '../../engine/rule.ts';
+import { sayCommon } from '../../engine/say.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { isDown, status } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const notServing = defineRule({
+  id: 'not-serving',
+  level: 'now',
+  title: say((t) => t.notServing.title),
+  when: 'a member answers but does not serve, although there is a leader',
+  holdMs: 15_000,
+  isOutage: true,
+  needs: { status },
+  check({ status: { members, standing } }) {
+    if (members.length < 2) return { isUnused: true };
+    if (standing.verdict.kind !== 'led' && standing.verdict.kind !== 'leaderUnseen')
+      return { gaps: [{ reason: sayCommon((t) => t.noLeader) }] };
+    const outside = members.filter(
+      (each) => !isDown(each) && (each.mode === 'looking' || each.mode === 'read-only'),
+    );
+    return {
+      found: outside.map((member) => ({
+        ...aboutMember(member),
+        words: say((t) => t.notServing.found(member.name)),
+      })),
+    };
+  },
+});

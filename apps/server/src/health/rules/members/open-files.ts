@@ -1,0 +1,44 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { count, plain } from '../../engine/texts.ts';
+import { metric, mntr } from '../../facts/mntr.ts';
+import { notReported } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+/** From this percentage on, the next clients may be refused. */
+const FULL = 98;
+
+export const openFiles = defineRule({
+  id: 'open-files',
+  level: 'soon',
+  title: say((t) => t.openFiles.title),
+  when: 'a member uses a higher percentage of its file descriptors than the limit',
+  limit: 85,
+  alert: { forMs: 60_000, calmMs: 300_000 },
+  needs: { mntr },
+  check({ mntr }, { limit }) {
+    const uses = mntr.flatMap(({ member, value }) => {
+      const open = metric(value, 'open_file_descriptor_count');
+      const most = metric(value, 'max_file_descriptor_count');
+      return open === null || !most ? [] : [{ member, open, most, percent: (100 * open) / most }];
+    });
+    const found = uses
+      .filter(({ percent }) => percent > limit)
+      .map(
+        ({ member, ...use }): Found => ({
+          ...aboutMember(member),
+          level: use.percent >= FULL ? 'now' : 'soon',
+          value: Math.round(use.percent),
+          words: say((t) => t.openFiles.found({ name: member.name, ...use })),
+          copy: `LimitNOFILE=${Math.max(65_536, 2 * use.most)}`,
+        }),
+      );
+    const others = mntr.flatMap(({ member }) => (uses.some((each) => each.member === member) ? [] : member));
+    const most = Math.max(0, ...uses.map(({ percent }) => percent));
+    return {
+      found,
+      gaps: notReported('open_file_descriptor_count', others),
+      summary: plain(`${count(most)} %`),
+    };
+  },
+});

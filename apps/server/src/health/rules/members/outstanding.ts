@@ -1,0 +1,33 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { count, plain } from '../../engine/texts.ts';
+import { isServing, status, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const outstanding = defineRule({
+  id: 'outstanding',
+  level: 'now',
+  title: say((t) => t.outstanding.title),
+  when: 'more requests wait at a member than the limit',
+  limit: 10,
+  holdMs: 30_000,
+  needs: { status },
+  check({ status: { members } }, { limit }) {
+    const serving = members.filter(isServing);
+    const found = serving.flatMap((member): Found[] => {
+      const value = member.outstanding ?? 0;
+      if (value <= limit) return [];
+      return [
+        { ...aboutMember(member), value, words: say((t) => t.outstanding.found(member.name, value, limit)) },
+      ];
+    });
+    return {
+      found,
+      gaps: unanswered(
+        'srvr',
+        members.filter((each) => !isServing(each) || each.outstanding === null),
+      ),
+      summary: plain(count(Math.max(0, ...serving.map(({ outstanding }) => outstanding ?? 0)))),
+    };
+  },
+});

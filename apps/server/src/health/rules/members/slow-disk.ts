@@ -1,0 +1,48 @@
+import type { Gap } from '../../engine/collector.ts';
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutMember } from '../../engine/subjects.ts';
+import { plain } from '../../engine/texts.ts';
+import { rise } from '../../facts/member-history.ts';
+import { mntr, summary } from '../../facts/mntr.ts';
+import { notReported } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+const WINDOW_MS = 60_000;
+/** Syncs must take this many times the limit in all, so that one slow sync of a quiet member is no finding. */
+const EVIDENCE = 10;
+
+export const slowDisk = defineRule({
+  id: 'slow-disk',
+  level: 'now',
+  title: say((t) => t.slowDisk.title),
+  when: 'the average fsync of the last minute takes more ms than the limit',
+  limit: 90,
+  alert: { name: 'fsync', forMs: 300_000, calmMs: 300_000 },
+  needs: { mntr },
+  check({ mntr }, { limit }) {
+    const found: Found[] = [];
+    const gaps: Gap[] = [];
+    let slowestMs = 0;
+    for (const answer of mntr) {
+      const { member, value: metrics } = answer;
+      const syncs = rise(answer, (each) => summary(each, 'fsynctime', 'count'), WINDOW_MS);
+      const took = rise(answer, (each) => summary(each, 'fsynctime', 'sum'), WINDOW_MS);
+      const isRecent = syncs !== null && took !== null && syncs.by > 0;
+      // Without recent syncs, the average since the member's start can pass it, but not accuse it.
+      const n = isRecent ? syncs.by : summary(metrics, 'fsynctime', 'count');
+      const sumMs = isRecent ? took.by : summary(metrics, 'fsynctime', 'sum');
+      const ms = Math.round((sumMs ?? 0) / Math.max(1, n ?? 0));
+      slowestMs = Math.max(slowestMs, ms);
+      if (n === null || sumMs === null) gaps.push(...notReported('fsynctime', [member]));
+      else if (ms <= limit) continue;
+      else if (isRecent && n > 1 && sumMs >= EVIDENCE * limit) {
+        const words = say((t) => t.slowDisk.found({ name: member.name, ms, n, spanMs: syncs.spanMs, limit }));
+        found.push({ ...aboutMember(member), value: ms, words, copy: 'iostat -x 1' });
+      } else {
+        const reason = say((t) => t.slowDisk.tooFew(member.name, ms));
+        gaps.push({ reason, members: [member.name], isPending: syncs === null });
+      }
+    }
+    return { found, gaps, summary: plain(`${slowestMs} ms`) };
+  },
+});

@@ -1,0 +1,23 @@
+import { defineRule } from '../../engine/rule.ts';
+import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
+import { isServing, status, unanswered } from '../../facts/status.ts';
+import { say } from './say.ts';
+
+export const twoLeaders = defineRule({
+  id: 'two-leaders',
+  level: 'now',
+  title: say((t) => t.twoLeaders.title),
+  when: 'two members claim to be the leader',
+  // Longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
+  holdMs: 15_000,
+  alert: { forMs: 15_000, calmMs: 15_000 },
+  needs: { status },
+  check({ status: { members } }) {
+    const leaders = members.filter(
+      ({ state, mode, thread }) => state === 'up' && mode === 'leader' && (thread ?? 'running') === 'running',
+    );
+    if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
+    const words = say((t) => t.twoLeaders.found(namesOf(leaders)));
+    return { found: [{ ...aboutEnsemble(members), value: leaders.length, words }] };
+  },
+});

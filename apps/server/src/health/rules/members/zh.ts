@@ -1,0 +1,190 @@
+import { count, span } from '../../engine/texts.ts';
+import type { en } from './en.ts';
+
+const STATUS = '各成员的 srvr';
+
+export const zh: typeof en = {
+  noLeader: {
+    title: '有 leader 在服务',
+    found: (v) => ({
+      text: v.isUncertain ? '已观察的成员没有 leader' : '集群没有 leader',
+      evidence: `${v.electing && `${v.electing} 在运行但不提供服务。`}${v.silent && `${v.silent} 无应答。`}`,
+      source: STATUS,
+      consequence: `${v.isUncertain ? '这些成员的' : ''}客户端无法写入，通常也无法读取。`,
+      fix: v.isEnough
+        ? '运行中的成员已足够，说明它们互相连不上或无法加载数据。请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
+        : '请启动无应答的成员。如果再次退出，原因见其日志。',
+    }),
+    unreachable: (silent) => ({
+      text: '连接不到任何成员',
+      evidence: `${silent} 无应答。`,
+      source: STATUS,
+      consequence: '无法得知客户端能否读写。',
+      fix: '请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。',
+    }),
+  },
+  twoLeaders: {
+    title: '只有一个 leader',
+    found: (names) => ({
+      text: '多个成员都自称 leader',
+      evidence: `${names} 报告的模式都是 leader。`,
+      source: STATUS,
+      consequence: '客户端可能读写到不同的数据。',
+      fix: '请比较它们 zoo.cfg 中的 server 行：它们可能属于不同的集群。',
+    }),
+  },
+  notOneEnsemble: {
+    title: '服务器组成一个集群',
+    found: (names) => ({
+      text: '这些服务器没有组成一个集群',
+      evidence: `${names} 的模式是 standalone。`,
+      source: STATUS,
+      consequence: '每台单机服务器都接受写入，各有各的数据。',
+      fix: '请为所有服务器配置相同的 server.N 行和各自的 myid。请先导出各自的节点树：只有一份会保留。',
+    }),
+  },
+  memberSilent: {
+    title: '所有成员都有应答',
+    found: (v) => ({
+      text: `${v.name} 无应答`,
+      evidence: v.why === null ? '它已被停止。' : `最近一次轮询失败：${v.why}。`,
+      source: 'srvr',
+      consequence:
+        v.losable === null
+          ? '客户端无法使用它。'
+          : v.losable === 0
+            ? '再失去一个投票成员，就无法写入。'
+            : `目前仍可写入；再有 ${v.losable + 1} 个投票成员故障，写入就会中断。`,
+      fix: '请检查其进程是否在运行。如果启动即退出，请在日志中搜索“Unable to load database”和“older than the last zxid”。',
+    }),
+  },
+  notServing: {
+    title: '所有成员都在服务',
+    found: (name) => ({
+      text: `${name} 在运行，但没有加入 leader`,
+      evidence: '其他成员已有 leader，它却不处理写入。',
+      source: 'srvr',
+      consequence: '它的客户端必须改用其他成员，它也不计入法定人数。',
+      fix: '它可能还在复制较大的节点树。否则请在其日志中搜索“Cannot open channel”和“Unreasonable length”。',
+    }),
+  },
+  noSession: {
+    title: 'Vivarium 持有会话',
+    found: (v) => ({
+      text: 'Vivarium 在此集群上没有可用的会话',
+      evidence:
+        v === null
+          ? '成员在服务，但会话未能建立。'
+          : `在 ${v.server} 上，“${v.step}”这一步失败：${v.kind}${v.about === null ? '' : `（${v.about}）`}。`,
+      source: 'Vivarium 自己的连接',
+      consequence: '无法读取或检查节点树。其他客户端也可能被拒绝。',
+      fix: '请检查此连接的地址、TLS 设置和登录信息，以及本机是否达到 maxClientCnxns。',
+    }),
+  },
+  leaderChanges: {
+    title: 'leader 变更',
+    summary: (n, ms) => `${span(ms, 'zh')}内 ${n} 次`,
+    found: (n, limit) => ({
+      text: `10 分钟内 leader 变更 ${n} 次`,
+      evidence: `上限为 ${limit} 次。`,
+      source: '选举记录',
+      consequence: '每次变更都会中断所有写入，客户端需要重连。',
+      fix: '请检查前几任 leader 是否有停顿、磁盘缓慢或丢包。',
+    }),
+  },
+  lag: {
+    title: 'follower 跟得上',
+    found: (name, txns, tolerated) => ({
+      text: `${name} 落后 leader ${count(txns)} 个事务`,
+      evidence: `按当前写入速率，落后 ${count(tolerated)} 个以内属于正常。`,
+      source: '各成员的 zxid',
+      consequence: '连接到它的客户端读到的是旧数据。',
+      fix: '请检查其磁盘，以及它到 leader 的网络。',
+    }),
+  },
+  slowDisk: {
+    title: '磁盘同步耗时',
+    tooFew: (name, ms) => `${name} 平均耗时 ${count(ms)} 毫秒，但近期写入太少，无法判断。`,
+    found: (v) => ({
+      text: `${v.name} 的磁盘很慢：一次 fsync 耗时 ${count(v.ms)} 毫秒`,
+      evidence: `这是 ${span(v.spanMs, 'zh')}内 ${count(v.n)} 次同步的平均值，上限为 ${count(v.limit)} 毫秒。`,
+      source: 'mntr（fsynctime）',
+      consequence: '法定人数需要此成员时，写入都要等待，会话可能过期。',
+      fix: '请把 dataLogDir 放到独占的高速磁盘上。在该主机上运行以下命令可查看磁盘负载：',
+    }),
+  },
+  outstanding: {
+    title: '排队的请求',
+    found: (name, n, limit) => ({
+      text: `${name} 有 ${count(n)} 个请求在排队`,
+      evidence: `队列长度持续高于上限 ${count(limit)}。`,
+      source: 'srvr',
+      consequence: '它的客户端等待时间比平时长。',
+      fix: '请查找请求过多的客户端，并检查该成员的磁盘和 CPU。',
+    }),
+  },
+  openFiles: {
+    title: '打开的文件',
+    found: (v) => ({
+      text: `${v.name} 已使用 ${count(v.percent)} % 的文件描述符`,
+      evidence: `已打开 ${count(v.open)} 个，上限 ${count(v.most)} 个。`,
+      source: 'mntr',
+      consequence: '用尽后，它无法接受客户端，也无法新建日志。',
+      fix: '请查找泄漏的连接，或调高上限后重启该成员。在 systemd 单元中：',
+    }),
+  },
+  certificate: {
+    title: '证书',
+    found: (name, days, end) => ({
+      text: `${name} 的证书${days < 0 ? '已过期' : `将在 ${days} 天后过期`}`,
+      evidence: `有效期至 ${end}。`,
+      source: 'TLS 证书',
+      consequence: '证书过期后，客户端和成员会拒绝 TLS 连接。',
+      fix: '请续期证书，并重启不会自动重新加载密钥库的进程。',
+    }),
+  },
+  memberSetUp: {
+    title: '服务器列表一致',
+    lists: (v) => ({
+      text: `各成员对 server ${v.sid} 的配置不一致`,
+      evidence: `${v.name}：${v.theirs ?? '没有此行'}；${v.seers}：${v.ours ?? '没有此行'}。`,
+      source: '各成员的服务器列表',
+      consequence: '各成员计算的法定人数可能不同，选举可能失败或导致分裂。',
+      fix: '请为所有成员配置相同的 server.N 行，并逐个重启有改动的成员。',
+    }),
+    sidTwice: (sid, seers) => ({
+      text: `两台服务器都使用 id ${sid}`,
+      evidence: `由 ${seers} 发现。`,
+      source: '各成员的配置',
+      consequence: '它们会互相挤占，只算一个投票成员。',
+      fix: '请让每台服务器的 myid 与其 server.N 行一致。',
+    }),
+    refused: (at, seers, why) => ({
+      text: `${at} 处的成员与其他成员互相拒绝连接`,
+      evidence: `${seers}：${why}。`,
+      source: '成员自己的报告',
+      consequence: '该成员无法参与法定人数。',
+      fix: '请为所有成员的 quorum 端口配置互相匹配的证书和登录信息。',
+    }),
+  },
+  evenVoters: {
+    title: '投票成员数为奇数',
+    found: (voters) => ({
+      text: `集群的投票成员数是偶数：${voters}`,
+      evidence: `可容忍 ${voters / 2 - 1} 个成员故障，与 ${voters - 1} 个投票成员时相同。`,
+      source: '服务器列表',
+      consequence: '多出的投票成员不增加容错能力，每次写入却要多等一个成员。',
+      fix: '请增加一个投票成员，或把其中一个改为 observer。',
+    }),
+  },
+  audit: {
+    title: '审计日志',
+    found: {
+      text: '审计日志无法写入',
+      evidence: 'Vivarium 的数据目录已满、不存在或只读。',
+      source: 'Vivarium 的数据目录',
+      consequence: 'Vivarium 拒绝所有写入，其他客户端不受影响。',
+      fix: '请清理空间或使目录可写，无需重启。',
+    },
+  },
+};

@@ -1,0 +1,40 @@
+import type { HealthView } from '@vivarium/contract';
+import type { Family } from './prometheus.ts';
+
+/** Returns Prometheus metrics for the findings, and for the rules that passed or could not be checked. */
+export function healthFamilies({ verdict, findings, passed, unchecked }: HealthView): Family[] {
+  const gauge = (name: string, text: string, samples: Family['samples']): Family => ({
+    name: `vivarium_${name}`,
+    type: 'gauge',
+    text,
+    samples,
+  });
+  const isKnown = verdict.state !== 'unknown' && verdict.state !== 'checking';
+  // A rule can have several findings about one subject, but a set of labels may occur only once.
+  const counts = new Map<string, number>();
+  for (const { rule, level, subject, mute } of findings) {
+    const labels = JSON.stringify({ rule, level, subject: subject.name, muted: String(mute !== null) });
+    counts.set(labels, (counts.get(labels) ?? 0) + 1);
+  }
+  return [
+    gauge('healthy', 'Whether the checks that could run have passed; absent while that is unknown.', [
+      { value: isKnown ? Number(verdict.state === 'healthy') : null },
+    ]),
+    gauge(
+      'findings',
+      'Findings that are not muted, by level.',
+      (['now', 'soon', 'advice'] as const).map((level) => ({ labels: { level }, value: verdict[level] })),
+    ),
+    gauge(
+      'finding',
+      'Findings of a rule about a subject.',
+      [...counts].map(([labels, value]) => ({ labels: JSON.parse(labels), value })),
+    ),
+    gauge('rule_unchecked', 'Whether a rule could not be checked, wholly or in part.', [
+      ...[...new Set([...passed, ...findings].map(({ rule }) => rule))]
+        .filter((rule) => !unchecked.some((each) => each.rule === rule))
+        .map((rule) => ({ labels: { rule }, value: 0 })),
+      ...unchecked.map(({ rule }) => ({ labels: { rule }, value: 1 })),
+    ]),
+  ];
+}

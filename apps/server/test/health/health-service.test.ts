@@ -1,0 +1,108 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import type { AuditPage, HealthView } from '@vivarium/contract';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import type { CollectorDeps } from '../../src/health/engine/collector.ts';
+import { FactStore } from '../../src/health/engine/fact-store.ts';
+import { dirs, envi, hash } from '../../src/health/facts/commands.ts';
+import { treeWalk } from '../../src/health/facts/tree-walk.ts';
+import { runDoctor } from '../../src/main/doctor.ts';
+import type { ListReader } from '../../src/source/four-letter/ask-members.ts';
+import { clientTree } from '../../src/tree/client-tree.ts';
+import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
+import { PageClient } from '../page-client.ts';
+import { member } from './rule-bench.ts';
+
+const ID = 'large-znode /config data';
+const SLOWLY = { timeout: 60_000, interval: 200 };
+let dashboard: TestDashboard;
+let client: ZooKeeper;
+let page: PageClient;
+
+beforeAll(async () => {
+  dashboard = await startTestDashboard({ isTheirs: true });
+  client = new ZooKeeper(dashboard.member);
+  await client.connect();
+  await client.create('/config', new Uint8Array(900_000));
+  page = await PageClient.enter(dashboard.serving);
+});
+afterAll(async () => {
+  await page?.close();
+  await client?.close();
+  await dashboard?.close();
+});
+
+it('reports findings to the stream, the report and Prometheus, and mutes them for all', async () => {
+  await vi.waitFor(async () => {
+    const { verdict, findings } = (await page.get('/api/health')).json<HealthView>();
+    expect([verdict.state, verdict.pending, findings.map(({ id }) => id)]).toEqual(['soon', 0, [ID]]);
+  }, SLOWLY);
+  await page.change((each) => each.kind === 'health' && each.health.verdict.state === 'soon');
+  const { unchecked } = (await page.post('/api/health/check', {})).json<HealthView>();
+  expect(unchecked.find(({ rule }) => rule === 'slow-disk')?.setting).toBe(
+    '4lw.commands.whitelist=srvr, mntr, conf, cons, dump',
+  );
+  const report = await page.get('/api/health/report?format=markdown&language=zh');
+  expect(report.text).toContain('## 尽快: znode /config 的数据达到 879 KiB (large-znode)');
+  expect((await page.get('/metrics')).text).toMatch(/^vivarium_findings\{.*level="soon".*\} 1$/m);
+
+  const mute = (id: string, reason: string) =>
+    page.post('/api/health/mute', { id, reason, forMs: 3_600_000 });
+  expect([(await mute('other', 'known')).status, (await mute(ID, ' ')).status]).toEqual([404, 400]);
+  expect((await mute(ID, 'known')).json()).toMatchObject({
+    verdict: { state: 'healthy', muted: 1 },
+    findings: [{ mute: { reason: 'known' } }],
+  });
+  expect(existsSync(join(dashboard.dataDir, 'ensembles', 'test', 'mutes.json'))).toBe(true);
+  expect((await page.post('/api/health/unmute', { id: ID })).json()).toMatchObject({
+    verdict: { state: 'soon' },
+  });
+  expect((await page.get('/api/audit?kind=control')).json<AuditPage>().records).toMatchObject([
+    { op: 'unmute' },
+    { op: 'mute', reason: 'known' },
+  ]);
+}, 120_000);
+
+it('runs the doctor without a write and without leaving a folder', async () => {
+  const folders = () => readdirSync(tmpdir()).filter((name) => name.startsWith('vivarium-doctor-'));
+  const [before, root] = [folders(), await client.exists('/')];
+  const report = await runDoctor({ connect: dashboard.member, adminPort: 0, forMs: 1_000 });
+  expect(report).toMatchObject({ state: 'soon', findings: [{ rule: 'large-znode', subject: '/config' }] });
+  expect(report.passed).toContainEqual(expect.objectContaining({ rule: 'no-leader' }));
+  expect([folders(), await client.exists('/')]).toEqual([before, root]);
+}, 120_000);
+
+it('walks the tree, and samples a large family', async () => {
+  await client.create('/many');
+  await Promise.all(Array.from({ length: 100 }, (_, at) => client.create(`/many/${100 + at}`)));
+  const source = { tree: clientTree(() => client), transactions: { replica: () => null } };
+  const store = new FactStore([treeWalk], { source } as unknown as CollectorDeps, Date.now);
+  await store.readDue('hurried');
+  const { nodes = [], isWhole } = store.latest(treeWalk).value ?? {};
+  const sampled = nodes.flatMap(({ path }) => (path.startsWith('/many/') ? path : []));
+  expect([isWhole, sampled.length, sampled.at(-1)]).toEqual([false, 50, '/many/198']);
+  expect(nodes.find(({ path }) => path === '/many')).toMatchObject({ stat: { numChildren: 100 }, acl: [{}] });
+});
+
+it('reads the answers of Apache to dirs, envi and hash', async () => {
+  const answers: Record<string, string> = {
+    dirs: 'datadir_size: 457\nlogdir_size: 67108880\n',
+    envi: 'Environment:\nos.memory.max=247MB\n',
+    hash: '200000580: 62298717102\n',
+  };
+  const askAll = async ({ word, text }: ListReader<unknown>) => ({
+    told: [{ member: 1, list: text(answers[word] ?? ''), atMs: 1 }],
+    blind: [],
+  });
+  const source = {
+    sessions: { words: { askAll } },
+    status: { viewModel: { view: () => ({ members: [member(1)] }) } },
+  };
+  const store = new FactStore([dirs, envi, hash], { source } as unknown as CollectorDeps, Date.now);
+  await store.readDue('hurried');
+  expect(store.latest(dirs).value?.[0]?.value).toEqual({ dataBytes: 457, logBytes: 67_108_880 });
+  expect(store.latest(envi).value?.[0]?.value.get('os.memory.max')).toBe('247MB');
+  expect(store.latest(hash).value?.[0]?.value).toEqual(new Map([['200000580', '62298717102']]));
+});

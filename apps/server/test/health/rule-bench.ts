@@ -1,0 +1,92 @@
+import type { AttentionItem, Finding, MemberView, RecognisedApplication } from '@vivarium/contract';
+import type { Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
+import { Evaluator, type RuleSetting } from '../../src/health/engine/evaluator.ts';
+import { FactStore } from '../../src/health/engine/fact-store.ts';
+import { attentionOf, healthOf } from '../../src/health/engine/health-view.ts';
+import type { Rule } from '../../src/health/engine/rule.ts';
+import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
+import type { StatusFact } from '../../src/health/facts/status.ts';
+import type { TreeReader } from '../../src/tree/tree-reader.ts';
+
+export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
+  rule,
+  limit,
+  alertAfterMs: null,
+});
+
+/** Returns member `id` of a healthy ensemble that member 1 leads. */
+export function member(id: number, more: Partial<MemberView> = {}): MemberView {
+  const mode = id === 1 ? 'leader' : 'follower';
+  const usual = { state: 'up', cause: null, reason: null, thread: null, lagTxns: 0, outstanding: 0 };
+  return { id, name: `zk-${id}`, address: `10.0.0.${id}:2181`, mode, ...usual, ...more } as MemberView;
+}
+
+export function statusOf(members = [member(1), member(2), member(3)], more: object = {}): StatusFact {
+  const verdict = { kind: 'led', leader: 1, inStep: 3, voters: 3, needed: 2 };
+  const usual = { failovers: [], client: { state: 'connected' }, writesPerSecond: 0, isStarting: false };
+  return { members, standing: { verdict, reasons: [] }, ...usual, ...more } as unknown as StatusFact;
+}
+
+/** Returns a member's answers to a command, given by their times in ms. */
+export function answersOf<T>(id: number, byTime: Readonly<Record<number, T>>): MemberAnswer<T> {
+  const history = Object.entries(byTime).map(([atMs, value]) => ({ atMs: Number(atMs), value }));
+  return { member: member(id), ...history.at(-1)!, history };
+}
+
+/** Returns an answer to `mntr`. The names lack the prefix `zk_`. */
+export function metricsOf(values: Readonly<Record<string, number>>): Map<string, string> {
+  return new Map(Object.entries(values).map(([name, value]) => [`zk_${name}`, String(value)]));
+}
+
+/** Applies a rule once, as if its problems had lasted. `facts` has the names of the rule's `needs` and `uses`. */
+export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowMs = 0, limit?: number) {
+  const named = Object.entries({ ...rule.uses, ...rule.needs });
+  const latest = <T>(collector: Collector<T>): Reading<T> => {
+    const name = named.find(([, each]) => each === collector)?.[0] ?? '';
+    return name in facts ? { value: facts[name] as T } : {};
+  };
+  const results = new Evaluator([settingOf(rule, limit)], 0).step(latest, nowMs);
+  const health = healthOf({ results, muteOf: () => null, isUnreachable: false });
+  return { ...health, items: attentionOf(results, health.findings) };
+}
+
+/** A rule with its real collectors, on a clock that the test sets. */
+export class RuleBench {
+  findings: readonly Finding[] = [];
+  readonly facts: FactStore;
+  readonly #evaluator: Evaluator;
+  #nowMs = 0;
+
+  /** @param deps the parts of `CollectorDeps` that the rule's collectors use */
+  constructor(rule: Rule, deps: object) {
+    this.facts = new FactStore(Object.values(rule.needs), deps as CollectorDeps, () => this.#nowMs);
+    this.#evaluator = new Evaluator([settingOf(rule)]);
+  }
+
+  /** Reads what is due while a page is open. Returns the findings as the `attention` message has them. */
+  async run(nowMs: number): Promise<readonly AttentionItem[]> {
+    this.#nowMs = nowMs;
+    await this.facts.readDue('watched');
+    const results = this.#evaluator.step(this.facts.latest, nowMs);
+    this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;
+    return attentionOf(results, this.findings);
+  }
+}
+
+/** Returns the dependencies of the collectors that scan one application. */
+export function applicationDeps(kind: string, root: string, tree: TreeReader, isFree: boolean): object {
+  const applications = [{ root, facts: { kind } } as unknown as RecognisedApplication];
+  return {
+    applications: { list: async () => ({ applications }) },
+    source: { tree, transactions: { replica: () => (isFree ? {} : null) } },
+  };
+}
+
+/** Returns the dependencies of the collectors of locks and queues, which get `recipes` as if from the replica. */
+export function recipeDeps(recipes: () => readonly object[]): object {
+  return {
+    demo: { view: () => ({ isPaused: false }) },
+    recipes: { survey: () => null, latestBelow: recipes },
+    source: { transactions: { replica: () => ({}), maxBufferBytes: null } },
+  };
+}

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { span } from '../../src/health/engine/texts.ts';
+import { alertOf } from '../../src/health/rule-settings.ts';
+import { RULES } from '../../src/health/rules/all-rules.ts';
+
+const COSTS = { none: 'nothing', commands: 'commands', reads: 'reads' };
+const after = (ms = 0): string => (ms === 0 ? 'at once' : span(ms, 'en'));
+
+it('gives each rule its own names', () => {
+  const names = RULES.flatMap((rule) => [...new Set([rule.id, alertOf(rule).name])]);
+  expect(names).toEqual([...new Set(names)]);
+});
+
+it('lists the rules in docs/health-rules.md; renew it with --update', async () => {
+  const rows = RULES.map((rule) => {
+    const { name, forMs } = alertOf(rule);
+    const alert = rule.level === 'advice' ? 'if listed' : after(forMs);
+    return [
+      `\`${rule.id}\``,
+      rule.level,
+      rule.when,
+      rule.limit ?? '',
+      after(rule.holdMs),
+      name === rule.id ? alert : `${alert}, as \`${name}\``,
+      Object.values(rule.needs)
+        .map((collector) => collector.name)
+        .join(', '),
+      COSTS[rule.cost],
+    ];
+  });
+  const head = ['Rule', 'Level', 'Reports when', 'Limit', 'Finding after', 'Alert after', 'Needs', 'Costs'];
+  const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+  const intro =
+    'This table is generated from the rules. A finding can have another level than its rule, as when a limit is reached.\n' +
+    '[Health](health.md) explains the levels, the sources and their cost.';
+  await expect(`# Health rules\n\n${intro}\n\n${table}`).toMatchFileSnapshot(
+    '../../../../docs/health-rules.md',
+  );
+});

@@ -1,0 +1,339 @@
+import type { ZooKeeper } from '@vivarium/client';
+import type { AttentionItem, RecipeView } from '@vivarium/contract';
+import type { LargeNode } from '@vivarium/observe';
+import { describe, expect, it } from 'vitest';
+import { growingQueue } from '../../../src/health/rules/applications/growing-queue.ts';
+import { heldLock } from '../../../src/health/rules/applications/held-lock.ts';
+import { replicationQueue } from '../../../src/health/rules/applications/replication-queue.ts';
+import { shrunkIsr } from '../../../src/health/rules/applications/shrunk-isr.ts';
+import { hostConnections } from '../../../src/health/rules/clients/host-connections.ts';
+import { silentSession } from '../../../src/health/rules/clients/silent-session.ts';
+import { lag } from '../../../src/health/rules/members/lag.ts';
+import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
+import { largeZnode } from '../../../src/health/rules/tree/large-znode.ts';
+import { clientTree } from '../../../src/tree/client-tree.ts';
+import type { TreeReader } from '../../../src/tree/tree-reader.ts';
+import { answersOf, applicationDeps, judge, member, RuleBench, recipeDeps, statusOf } from '../rule-bench.ts';
+
+const MINUTE_MS = 60_000;
+
+/** Runs a rule every 10 s for `minutes`. Returns the last result, and whether any run found a problem. */
+async function runFor(check: RuleBench, minutes: number, before: (nowMs: number) => void = () => undefined) {
+  let last: readonly AttentionItem[] = [];
+  let isEverFound = false;
+  for (let nowMs = 0; nowMs <= minutes * MINUTE_MS; nowMs += 10_000) {
+    before(nowMs);
+    last = await check.run(nowMs);
+    isEverFound ||= last.length > 0;
+  }
+  return { last, isEverFound };
+}
+
+const view = (path: string, facts: object): RecipeView =>
+  ({ path, atMs: 0, as: null, confidence: 'certain', evidence: [], facts }) as unknown as RecipeView;
+
+function statusDeps(members: readonly object[], txnsPerSecond = 0): object {
+  const current = { verdict: { kind: 'led', inStep: 2, needed: 2 } };
+  const view = () => ({ ...statusOf(), members, standing: current });
+  const viewModel = { current, view, txnBuckets: () => [{ txns: txnsPerSecond, spanMs: 1_000 }] };
+  return { source: { status: { viewModel, subscribe: () => () => undefined } } };
+}
+
+describe('a queue', () => {
+  const queue = (depthAt: (nowMs: number) => number) => {
+    let depth = 0;
+    const check = new RuleBench(
+      growingQueue,
+      recipeDeps(() => [view('/queue', { kind: 'queue', depth })]),
+    );
+    return runFor(check, 10, (nowMs) => {
+      depth = depthAt(nowMs);
+    });
+  };
+
+  it('needs attention once it has grown for five minutes', async () => {
+    const { last } = await queue((nowMs) => nowMs / 1_000);
+    expect(last).toEqual([
+      { code: 'queueGrows', path: '/queue', depth: 600, perSecond: expect.closeTo(1, 1), sinceMs: 0 },
+    ]);
+  });
+
+  it('needs no attention if it shrinks now and then, or keeps its length', async () => {
+    expect((await queue((nowMs) => (nowMs / 1_000) % 200)).isEverFound).toBe(false);
+    expect((await queue((nowMs) => Math.min(60, nowMs / 1_000))).last).toEqual([]);
+  });
+});
+
+describe('a silent member', () => {
+  const codesAfter = async (seconds: number, reason: object): Promise<string[]> => {
+    const check = new RuleBench(
+      memberSilent,
+      statusDeps([{ ...member(1), state: 'down', cause: '', reason }]),
+    );
+    await check.run(0);
+    return (await check.run(seconds * 1_000)).map(({ code }) => code);
+  };
+
+  it('needs attention after some seconds, and later if it may only be slow', async () => {
+    const refused = { code: 'nothingListens', at: '10.0.0.1:2181' };
+    const late = { code: 'noAnswer', at: '10.0.0.1:2181', withinMs: 5_000 };
+    expect(await codesAfter(4, refused)).toEqual([]);
+    expect(await codesAfter(5, refused)).toEqual(['memberDown']);
+    expect(await codesAfter(14, late)).toEqual([]);
+    expect(await codesAfter(15, late)).toEqual(['memberDown']);
+  });
+});
+
+describe('a member that is behind', () => {
+  const lagging = (minutes: number, txnsPerSecond: number, lagAt: (nowMs: number) => number) => {
+    const late = member(1);
+    const check = new RuleBench(lag, statusDeps([late, member(2)], txnsPerSecond));
+    return runFor(check, minutes, (nowMs) => {
+      late.lagTxns = lagAt(nowMs);
+    });
+  };
+
+  it('needs attention after it has lacked more than 500 transactions for 30 seconds', async () => {
+    expect((await lagging(0.49, 0, () => 501)).isEverFound).toBe(false);
+    expect((await lagging(0.5, 0, () => 501)).last).toEqual([
+      { code: 'memberBehind', member: 1, name: 'zk-1', txns: 501, sinceMs: 0 },
+    ]);
+  });
+
+  it('needs no attention within 500 transactions or 10 seconds of writes, or if it catches up in between', async () => {
+    expect((await lagging(2, 0, () => 500)).isEverFound).toBe(false);
+    expect((await lagging(2, 1_000, () => 10_000)).isEverFound).toBe(false);
+    expect((await lagging(2, 0, (nowMs) => nowMs % 20_000)).isEverFound).toBe(false);
+  });
+});
+
+describe('a lock', () => {
+  const lock = (waiters: number, heldSinceAt: (nowMs: number) => number) => {
+    let facts = {};
+    const check = new RuleBench(
+      heldLock,
+      recipeDeps(() => [view('/lock', facts)]),
+    );
+    return runFor(check, 12, (nowMs) => {
+      const heldSinceMs = heldSinceAt(nowMs);
+      const holder = { name: `lock-${heldSinceMs}`, text: 'worker-1', session: 's-1', heldSinceMs };
+      facts = { kind: 'lock', holders: [holder], waiters: Array.from({ length: waiters }) };
+    });
+  };
+
+  it('needs attention if others wait for it for more than five minutes', async () => {
+    const held = {
+      code: 'lockHeld',
+      path: '/lock',
+      holder: 'worker-1',
+      alias: 's-1',
+      waiting: 2,
+      sinceMs: 0,
+    };
+    expect((await lock(2, () => 0)).last).toEqual([held]);
+  });
+
+  it('needs no attention if nobody waits, or if it is always held for long', async () => {
+    expect((await lock(0, () => 0)).isEverFound).toBe(false);
+    expect((await lock(1, (nowMs) => nowMs - (nowMs % (4 * MINUTE_MS)))).isEverFound).toBe(false);
+  });
+});
+
+describe('sessions', () => {
+  const session = (alias: string, more: object) => {
+    const usual = {
+      address: '10.0.0.7:4000',
+      timeoutMs: 30_000,
+      expiresMs: 30_000,
+      ephemerals: ['/a', '/b'],
+    };
+    return { alias, isOwn: false, ...usual, ...more };
+  };
+
+  it('need attention after two thirds of their timeout, with the role that they would lose', () => {
+    const sessions = [
+      session('s-silent', {}),
+      session('s-heard', { expiresMs: 45_000 }),
+      // This session is not reported, because its timeout is too short for anybody to react before it expires.
+      session('s-short', { timeoutMs: 6_000, expiresMs: 22_000 }),
+      session('s-own', { isOwn: true }),
+    ];
+    const role = { session: 's-silent', role: 'broker', name: '3', path: '/kafka/brokers/ids/3' } as const;
+    const at = (expiriesAtMs: number | null, nowMs: number) =>
+      judge(
+        silentSession,
+        { sessions: { sessions, expiriesAtMs }, applications: [{ clients: [role] }] },
+        nowMs,
+      );
+    expect(at(21_000, 21_000)).toMatchObject({
+      items: [
+        { code: 'sessionSilent', alias: 's-silent', role: { role: 'broker', name: '3' }, expiresMs: 30_000 },
+      ],
+      findings: [{ subject: { kind: 'client', name: '10.0.0.7' }, dueMs: 30_000 }],
+    });
+    // An older answer does not show that the client has stayed silent since.
+    expect(at(19_000, 25_000).findings).toEqual([]);
+    // Without a leader no session expires.
+    expect(at(null, 21_000)).toMatchObject({
+      findings: [],
+      passed: [],
+      unchecked: [{ rule: 'silent-session' }],
+    });
+  });
+
+  it('from one host need attention from four fifths of the limit of a member', () => {
+    const lines = Array.from({ length: 48 }, (_, at) => ({ address: `10.0.0.7:${at + 1}` }));
+    const withLimit = (limit: string) =>
+      judge(hostConnections, {
+        cons: [answersOf(1, { 0: lines })],
+        conf: [answersOf(1, { 0: new Map([['maxClientCnxns', limit]]) })],
+      });
+    expect(withLimit('60').items).toEqual([
+      { code: 'manyConnections', host: '10.0.0.7', member: 1, name: 'zk-1', connections: 48, limit: 60 },
+    ]);
+    const levels = ['48', '60', '61', '0'].map((limit) => withLimit(limit).findings[0]?.level);
+    expect(levels).toEqual(['now', 'soon', undefined, undefined]);
+  });
+});
+
+describe('applications', () => {
+  /** Creates a tree from a map of paths: a string is the node's data, a number its child count. */
+  const reads = (kind: string, root: string, nodes: Record<string, string | number>) => {
+    const namesAt = (path: string) => {
+      const below = Object.keys(nodes).filter((each) => each.startsWith(`${path}/`));
+      return [...new Set(below.map((each) => each.slice(path.length + 1).split('/')[0] as string))];
+    };
+    const read = async (path: string) => {
+      const found = nodes[path];
+      const children = namesAt(path);
+      if (found === undefined && children.length === 0) return 'NONODE';
+      const stat = { ephemeralOwner: 0n, numChildren: typeof found === 'number' ? found : children.length };
+      return { ...stat, stat, children, data: Buffer.from(typeof found === 'string' ? found : '') };
+    };
+    return applicationDeps(
+      kind,
+      root,
+      { stat: read, data: read, children: read } as unknown as TreeReader,
+      true,
+    );
+  };
+
+  it('need attention if replicas of Kafka partitions stay out of sync for five minutes', async () => {
+    const topic = '/kafka/brokers/topics/orders';
+    const nodes = {
+      [topic]: '{"version":2,"partitions":{"0":[1,2],"1":[2,3]}}',
+      [`${topic}/partitions/0/state`]: '{"isr":[1]}',
+      [`${topic}/partitions/1/state`]: '{"isr":[3,2]}',
+    };
+    const { last } = await runFor(new RuleBench(shrunkIsr, reads('kafka', '/kafka', nodes)), 5);
+    expect(last).toEqual([
+      { code: 'shrunkIsr', root: '/kafka', partitions: 1, topics: ['orders'], sinceMs: 0 },
+    ]);
+    const restarting = await runFor(
+      new RuleBench(shrunkIsr, reads('kafka', '/kafka', nodes)),
+      20,
+      (nowMs) => {
+        nodes[`${topic}/partitions/0/state`] =
+          Math.floor(nowMs / MINUTE_MS) % 4 === 3 ? '{"isr":[1,2]}' : '{"isr":[1]}';
+      },
+    );
+    expect(restarting.isEverFound).toBe(false);
+  });
+
+  it('need attention if a ClickHouse replica has a long queue, or one that does not shrink', async () => {
+    const path = '/clickhouse/tables/orders/01';
+    const table = `${path}/replicas`;
+    const parts = ['metadata', 'columns', 'log', 'blocks', 'block_numbers'];
+    const nodes = {
+      ...Object.fromEntries(parts.map((part) => [`${path}/${part}`, ''])),
+      [`${table}/ch-1/queue`]: 6_214,
+      [`${table}/ch-2/queue`]: 150,
+      [`${table}/ch-3/queue`]: 12,
+    };
+    const check = new RuleBench(replicationQueue, reads('clickhouse', '/clickhouse', nodes));
+    expect(await check.run(0)).toMatchObject([
+      { code: 'replicationQueue', table: 'orders', replica: 'ch-1', entries: 6_214 },
+    ]);
+    const { last } = await runFor(check, 6);
+    expect(last.map((item) => item.code === 'replicationQueue' && item.replica)).toEqual(['ch-1', 'ch-2']);
+  });
+});
+
+describe('Kafka with more partitions than one run may read', () => {
+  /** Creates the check of Kafka's in-sync replicas, for a fake cluster with two topics of 300 partitions each. */
+  const checkOf = (isShrunk: (statePath: string) => boolean) => {
+    const partitions = { ...Array.from({ length: 300 }, () => [1, 2]) };
+    const stat = { ephemeralOwner: 0n, numChildren: 2 };
+    const client = {
+      exists: async () => stat,
+      getChildren: async () => ({ children: ['a', 'b'], stat }),
+      async getData(path: string) {
+        const value = path.endsWith('/state') ? { isr: isShrunk(path) ? [1] : [1, 2] } : { partitions };
+        return { stat, data: Buffer.from(JSON.stringify(value)) };
+      },
+    } as unknown as ZooKeeper;
+    return new RuleBench(
+      shrunkIsr,
+      applicationDeps(
+        'kafka',
+        '/',
+        clientTree(() => client),
+        false,
+      ),
+    );
+  };
+
+  it('needs attention for its last partition, until that is in sync again', async () => {
+    let isShrunk = true;
+    const check = checkOf((path) => isShrunk && path.endsWith('/b/partitions/299/state'));
+    expect((await runFor(check, 8)).last).toMatchObject([{ partitions: 1, topics: ['b'] }]);
+    isShrunk = false;
+    expect(await check.run(9 * MINUTE_MS)).toEqual([]);
+  });
+
+  it('has all partitions counted if all are out of sync', async () => {
+    expect(
+      (
+        await runFor(
+          checkOf(() => true),
+          20,
+        )
+      ).last,
+    ).toMatchObject([{ partitions: 600 }]);
+  });
+
+  it('needs no attention for a broker restart', async () => {
+    let isShrunk = true;
+    const { isEverFound } = await runFor(
+      checkOf(() => isShrunk),
+      20,
+      (nowMs) => {
+        isShrunk = nowMs < 5 * MINUTE_MS;
+      },
+    );
+    expect(isEverFound).toBe(false);
+  });
+});
+
+describe('large znodes', () => {
+  const found = (limitBytes: number | null, large: readonly LargeNode[]) =>
+    judge(largeZnode, { largeZnodes: { large, limitBytes } }).items;
+  const data = { path: '/config', what: 'data', bytes: 900_000 } as const;
+
+  it('are compared with the limit of embedded members, and with the usual one of others', () => {
+    const item = { code: 'largeZnode', ...data, limitBytes: 1_048_575 };
+    expect(found(1_048_575, [data])).toEqual([item]);
+    expect(found(null, [data])).toEqual([{ ...item, isLimitAssumed: true }]);
+  });
+
+  it('are compared with a configured limit, even if they were written before it was lowered', () => {
+    expect(found(4_096, [data])).toEqual([{ code: 'largeZnode', ...data, limitBytes: 4_096 }]);
+  });
+
+  it('need no attention if the members accept larger ones', () => {
+    const accepted = { path: '/model', what: 'data', bytes: 3_000_000 } as const;
+    const children = { path: '/jobs', what: 'children', bytes: 4_000_000 } as const;
+    expect(found(null, [accepted, data])).toEqual([]);
+    expect(found(null, [children, accepted])).toMatchObject([{ path: '/jobs', limitBytes: 3_000_000 }]);
+  });
+});

@@ -1,0 +1,180 @@
+import Type, { type Static } from 'typebox';
+import { closed, orNull, wallMs } from './scalars.ts';
+
+const count = Type.Integer({ minimum: 0 });
+
+/** A text in each language of the page. Plain text, which can contain names from the tree. */
+export const localText = Type.Object({ en: Type.String(), zh: Type.String() }, closed);
+export type LocalText = Static<typeof localText>;
+
+/**
+ * `now`: wrong already, or a limit within 48 hours. `soon`: a limit within 30 days, growth without end, or a harmful
+ * bug. `advice`: the rest.
+ */
+export const findingLevel = Type.Union([Type.Literal('now'), Type.Literal('soon'), Type.Literal('advice')]);
+export type FindingLevel = Static<typeof findingLevel>;
+
+/** What a finding is about. */
+const findingSubject = Type.Object(
+  {
+    kind: Type.Union([
+      Type.Literal('member'),
+      Type.Literal('client'),
+      Type.Literal('znode'),
+      Type.Literal('ensemble'),
+    ]),
+    /** `host:port` of a member, the address of a client, the path of a znode, or `host:port` of all members. */
+    name: Type.String(),
+    /** Id and display name of a member. */
+    member: Type.Optional(Type.Integer()),
+    label: Type.Optional(Type.String()),
+  },
+  closed,
+);
+export type FindingSubject = Static<typeof findingSubject>;
+
+/** A page of the same ensemble, such as `tree` or `recipes/locks`, with the values of its query. */
+const findingLink = Type.Object(
+  { page: Type.String(), search: Type.Record(Type.String(), Type.String()) },
+  closed,
+);
+export type FindingLink = Static<typeof findingLink>;
+
+export const muteView = Type.Object(
+  { reason: Type.String(), who: Type.String(), atMs: wallMs, untilMs: wallMs },
+  closed,
+);
+export type MuteView = Static<typeof muteView>;
+
+/** A problem that a rule has found. It never contains the data of a znode or a session id. */
+export const finding = Type.Object(
+  {
+    /** Stays the same while the rule finds the same subject, also after a restart. */
+    id: Type.String(),
+    rule: Type.String(),
+    level: findingLevel,
+    subject: findingSubject,
+    /** The cause in one line, without a full stop. */
+    text: localText,
+    evidence: localText,
+    /** Where the evidence comes from, such as `mntr`. */
+    source: localText,
+    consequence: localText,
+    fix: localText,
+    /** A command or a line of configuration that belongs to `fix`. */
+    copy: orNull(Type.String()),
+    link: orNull(findingLink),
+    /** The measured value that the rule compares with its limit. */
+    value: orNull(Type.Number()),
+    /** When the problem was first seen; it may be older. */
+    sinceMs: wallMs,
+    /** Estimated time at which a limit is reached. */
+    dueMs: orNull(wallMs),
+    mute: orNull(muteView),
+  },
+  closed,
+);
+export type Finding = Static<typeof finding>;
+
+/** The sum of all rules. `now`, `soon` and `advice` count findings that are not muted; the last three count rules. */
+export const healthVerdict = Type.Object(
+  {
+    state: Type.Union([
+      Type.Literal('now'),
+      Type.Literal('soon'),
+      /** No member answers, so nothing else is known. */
+      Type.Literal('unknown'),
+      /** Nothing is found so far, but the first round is not complete or an outage may be beginning. */
+      Type.Literal('checking'),
+      /** Every rule that could run has passed, or has only advice or muted findings. */
+      Type.Literal('healthy'),
+    ]),
+    now: count,
+    soon: count,
+    advice: count,
+    muted: count,
+    passed: count,
+    unchecked: count,
+    /** Rules that wait for their first facts, or for a suspected problem to last. */
+    pending: count,
+  },
+  closed,
+);
+export type HealthVerdict = Static<typeof healthVerdict>;
+
+const live = {
+  verdict: healthVerdict,
+  /** Worst first, including muted ones. */
+  findings: Type.Array(finding),
+  /** The limit in effect for each rule that has one, by the rule's id. */
+  limits: Type.Record(Type.String(), Type.Number()),
+};
+
+/** The part of the health that every page gets through the stream. */
+export const healthState = Type.Object(live, closed);
+export type HealthState = Static<typeof healthState>;
+
+const uncheckedRule = Type.Object(
+  {
+    rule: Type.String(),
+    title: localText,
+    reason: localText,
+    /** A line of configuration that would allow the check. */
+    setting: orNull(Type.String()),
+    /** Whether waiting is enough. */
+    isPending: Type.Boolean(),
+  },
+  closed,
+);
+export type UncheckedRule = Static<typeof uncheckedRule>;
+
+/** What reading a fact costs the ensemble: nothing beyond the status poll, four-letter commands, or reads of znodes. */
+const checkCost = Type.Union([Type.Literal('none'), Type.Literal('commands'), Type.Literal('reads')]);
+export type CheckCost = Static<typeof checkCost>;
+
+export const healthView = Type.Object(
+  {
+    ...live,
+    checkedAtMs: wallMs,
+    /** `summary` is the figure that passed, such as "2.8 ms". Rules for something that is not in use are left out. */
+    passed: Type.Array(
+      Type.Object({ rule: Type.String(), title: localText, summary: orNull(localText) }, closed),
+    ),
+    /** Rules that could not be checked, wholly or for some members. Such a rule may have findings too. */
+    unchecked: Type.Array(uncheckedRule),
+    /** The sources of facts. `text` says how much a source with a budget has covered. */
+    coverage: Type.Array(
+      Type.Object(
+        { source: Type.String(), cost: checkCost, readAtMs: orNull(wallMs), text: orNull(localText) },
+        closed,
+      ),
+    ),
+  },
+  closed,
+);
+export type HealthView = Static<typeof healthView>;
+
+export const healthReportQuery = Type.Object(
+  {
+    format: Type.Optional(Type.Union([Type.Literal('json'), Type.Literal('markdown')])),
+    language: Type.Optional(Type.Union([Type.Literal('en'), Type.Literal('zh')])),
+  },
+  closed,
+);
+
+export const checkBody = Type.Object({}, closed);
+
+const findingId = Type.String({ minLength: 1, maxLength: 10_000 });
+
+export const muteBody = Type.Object(
+  {
+    id: findingId,
+    reason: Type.String({ pattern: '\\S', maxLength: 500 }),
+    /** From a minute to a year. */
+    forMs: Type.Integer({ minimum: 60_000, maximum: 366 * 86_400_000 }),
+  },
+  closed,
+);
+export type MuteBody = Static<typeof muteBody>;
+
+export const unmuteBody = Type.Object({ id: findingId }, closed);
