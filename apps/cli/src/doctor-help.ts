@@ -7,6 +7,7 @@ It writes nothing to the ensemble, and leaves no data folder.
   --connect HOST:PORT,…/CHROOT
   --connect-config FILE        the same, with TLS and logins from a YAML file. All other options under
                                "Existing servers" in "vivarium up --help" apply too, such as --tap
+  --server-log FILE            a server's log, which names further causes; once for each server
   --for 15s                    how long to watch, from 1s to 24h; a problem must last half of it at most
   --json                       prints JSON instead of text; progress goes to standard error either way
   --alerts FILE                takes the limits from the "alerts:" section of a YAML file; sends no alerts

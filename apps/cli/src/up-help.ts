@@ -50,4 +50,6 @@ Existing servers
                                0 turns this off
   --zookeeper-audit FILE       a server's audit log, which names the addresses of clients for the Activity page;
                                once for each server
+  --server-log FILE            a server's log, in which the health rules find further causes; once for each
+                               server. HOST:PORT=FILE names the server
 `;

@@ -77,6 +77,9 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const zookeeperAudit = options['zookeeper-audit'];
   if (!isElsewhere && zookeeperAudit !== undefined)
     throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');
+  const serverLog = options['server-log'];
+  if (!isElsewhere && serverLog !== undefined)
+    throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
   const everywhere = host === '0.0.0.0' && published === true;
@@ -103,6 +106,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
     ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
     ...(zookeeperAudit === undefined ? {} : { zookeeperAudit }),
+    ...(serverLog === undefined ? {} : { serverLog }),
     ...guardOf(options),
     ...sizeOf(members, observers),
     ...snapshotsOf(options, isElsewhere),
@@ -276,6 +280,7 @@ export const OPTIONS = {
   tap: { type: 'boolean' },
   'admin-port': { type: 'string' },
   'zookeeper-audit': { type: 'string', multiple: true },
+  'server-log': { type: 'string', multiple: true },
   'safe-mode': { type: 'string' },
   protect: { type: 'string', multiple: true },
   alerts: { type: 'string' },

@@ -32,6 +32,7 @@ it.each([
     ['--connect', 'zk1:2181', '--zookeeper-audit', 'a.log', '--zookeeper-audit', 'b.log'],
     { connect: 'zk1:2181', zookeeperAudit: ['a.log', 'b.log'] },
   ],
+  [['--connect', 'zk1:2181', '--server-log', 'zk.log'], { connect: 'zk1:2181', serverLog: ['zk.log'] }],
   [['--connect', 'zk1,zk2/payments'], { connect: 'zk1,zk2/payments' }],
   [['--connect-config', 'prod.yaml'], { connectConfig: { file: 'prod.yaml', ensemble: null } }],
   [
@@ -88,6 +89,7 @@ it.each([
   [['--tap', '--members', '3']],
   [['--admin-port', '8080']],
   [['--zookeeper-audit', 'audit.log']],
+  [['--server-log', 'zk.log']],
   [['--connect', 'zk1:2181', '--admin-port', 'x']],
   [['there']],
   [['--port']],

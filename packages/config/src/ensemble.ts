@@ -95,6 +95,12 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
     zookeeperAudit: texts('Audit logs of the servers.', 'Path of a file.').map(
       (files, at): readonly string[] => files.map((file) => absolute(file, at)),
     ),
+    serverLog: texts('Logs of the servers, for the health rules.', 'FILE, or HOST:PORT=FILE.').map(
+      (files, at): readonly string[] =>
+        files.map((text) =>
+          text.replace(/^([^\s/=]+:\d+=)?(.*)$/, (_, member = '', file) => member + absolute(file, at)),
+        ),
+    ),
     adminPort: text(
       'Port of the AdminServer, which is asked if a four-letter command is blocked; 0 for none.',
     )
@@ -103,7 +109,14 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
         /^\d+$/.test(port) && Number(port) <= 65_535 ? null : `${port} is not a port from 0 to 65535`,
       )
       .map(Number),
-  }).map(({ adminPort, ...keys }) => ({ ...keys, ...(adminPort === null ? {} : { adminPort }) }) as const),
+  }).map(
+    ({ adminPort, serverLog, ...keys }) =>
+      ({
+        ...keys,
+        ...(serverLog.length === 0 ? {} : { serverLog }),
+        ...(adminPort === null ? {} : { adminPort }),
+      }) as const,
+  ),
   writes: mapping('Safeguards for writes.', {
     mode: choice('The least strict mode that the page may select.', ['open', 'review', 'locked']),
     protect: guardedPaths('Paths whose writes must be confirmed.', 'protected'),

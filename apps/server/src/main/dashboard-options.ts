@@ -57,6 +57,8 @@ export interface DashboardOptions {
   readonly tap?: boolean;
   /** Paths of external servers' audit logs (`audit.enable=true`), which contain the addresses of their clients. */
   readonly zookeeperAudit?: readonly string[];
+  /** Logs of external servers for the health rules, each as `FILE` or `HOST:PORT=FILE`. */
+  readonly serverLog?: readonly string[];
   /**
    * HTTP port to query when an external server refuses a four-letter command; only the hosts in `connect` are queried.
    * 0 disables this fallback. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.

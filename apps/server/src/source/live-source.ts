@@ -52,6 +52,7 @@ export async function openLiveSource(
   return {
     ...watch,
     sessions,
+    serverLogs: watched.serverLogs ?? [],
     ...(ensemble === undefined ? {} : { controls: ensemble }),
     ...(embedded ? { closeSession, sandbox: { connectString: writer.clients.connectString } } : {}),
     async close() {

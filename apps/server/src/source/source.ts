@@ -27,6 +27,8 @@ export interface Source {
   readonly transactions?: Transactions;
   readonly sessions?: SessionSources;
   readonly writer?: Writer;
+  /** Log files of the members, each as `FILE` or `HOST:PORT=FILE`. */
+  readonly serverLogs?: readonly string[];
   /** Kills, pauses and cuts off members. */
   readonly controls?: EmbeddedEnsemble;
   /** Closes a session at the member with this client port. Resolves to false if the member does not know it. */

@@ -1,5 +1,5 @@
 import type { FindingLevel } from '@vivarium/contract';
-import { count, many } from './texts.ts';
+import { count, many, span } from './texts.ts';
 
 export const en = {
   pending: (source: string) => `Waiting for the first reading of ${source}.`,
@@ -12,6 +12,11 @@ export const en = {
   unanswered: (word: string, members: string) => `No answer to ${word} from ${members}.`,
   notPolled: (members: string) => `Vivarium does not poll ${members}.`,
   notReported: (what: string, members: string) => `${what} is not reported by ${members}.`,
+  logUnreadable: (path: string, error: string) => `${path} cannot be read: ${error}.`,
+  logEmpty: (path: string) => `${path} is empty.`,
+  logOfStranger: (path: string, address: string) => `${path} is given for ${address}, which is no member.`,
+  logCoverage: ({ path, entries, ageMs }: { path: string; entries: number; ageMs: number | null }) =>
+    `${many(entries, 'entry', 'entries')} of ${path}${ageMs === null ? '' : `, the last ${span(ageMs, 'en')} ago`}`,
   noStatus: 'No member has been polled yet.',
   noLeader: 'No leader is seen to serve.',
   walked: (n: number, isWhole: boolean, budget: number) =>

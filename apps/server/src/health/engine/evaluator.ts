@@ -86,7 +86,7 @@ function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
   }
 }
 
-function aboutOf({ subject, key }: Found): string | null {
-  const name = subject.kind === 'ensemble' ? undefined : (subject.label ?? subject.name);
+function aboutOf({ subject, key, isSummary }: Found): string | null {
+  const name = subject.kind === 'ensemble' || isSummary ? undefined : (subject.label ?? subject.name);
   return [name, key].filter((part) => part !== undefined).join(' ') || null;
 }

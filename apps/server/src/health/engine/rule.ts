@@ -14,6 +14,8 @@ export interface Found {
   readonly subject: FindingSubject;
   /** Distinguishes several findings of one rule about the same subject. */
   readonly key?: string;
+  /** Marks a finding that sums up a changing set of subjects. It is then identified by `key` alone. */
+  readonly isSummary?: boolean;
   readonly words: Local<Wording>;
   /** Default: the rule's level. */
   readonly level?: FindingLevel;

@@ -1,5 +1,5 @@
 import type { en } from './en.ts';
-import { count } from './texts.ts';
+import { count, span } from './texts.ts';
 
 export const zh: typeof en = {
   pending: (source) => `正在等待首次读取 ${source}。`,
@@ -12,6 +12,11 @@ export const zh: typeof en = {
   unanswered: (word, members) => `${members} 没有应答 ${word}。`,
   notPolled: (members) => `Vivarium 没有轮询 ${members}。`,
   notReported: (what, members) => `${members} 不报告 ${what}。`,
+  logUnreadable: (path, error) => `无法读取 ${path}：${error}。`,
+  logEmpty: (path) => `${path} 是空文件。`,
+  logOfStranger: (path, address) => `${path} 指定给了 ${address}，但它不是集群成员。`,
+  logCoverage: ({ path, entries, ageMs }) =>
+    `${path} 中的 ${count(entries)} 条日志${ageMs === null ? '' : `，最后一条在 ${span(ageMs, 'zh')}前`}`,
   noStatus: '尚未轮询任何成员。',
   noLeader: '没有观察到正在服务的 leader。',
   walked: (n, isWhole, budget) =>

@@ -34,6 +34,7 @@ export interface ConnectedOptions {
   readonly probe?: boolean;
   readonly tap?: boolean;
   readonly zookeeperAudit?: readonly string[];
+  readonly serverLog?: readonly string[];
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes?: readonly string[];
 }
@@ -62,6 +63,7 @@ export interface ConnectedEnsemble {
   readonly isPinned?: boolean;
   /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
   readonly auditLogs: readonly string[];
+  readonly serverLogs?: readonly string[];
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
   /** Keys in the configuration file that are ignored in single-user mode. */
@@ -111,6 +113,7 @@ export async function connectedEnsemble(
     probe,
     tap,
     auditLogs: options.zookeeperAudit ?? [],
+    serverLogs: options.serverLog ?? [],
     ...(safeMode === undefined ? {} : { safeMode }),
     protectedPrefixes: below(clients.chroot, options.protectedPrefixes ?? []),
     unused: [],
@@ -156,6 +159,7 @@ export async function declaredEnsemble(
     probe: options.probe ?? watch.probe ?? false,
     tap: options.tap ?? watch.tap ?? false,
     auditLogs: options.zookeeperAudit ?? watch.zookeeperAudit,
+    serverLogs: options.serverLog ?? watch.serverLog ?? [],
     ...(safeMode === null ? {} : { safeMode }),
     protectedPrefixes: below(clients.chroot, [...(options.protectedPrefixes ?? []), ...writes.protect]),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),

@@ -48,6 +48,8 @@ export interface WatchedEnsemble {
   readonly txnBucketMs?: number;
   /** Audit logs of the members, which name the addresses of their clients. Default: none. */
   readonly auditLogs?: readonly string[];
+  /** See `Source.serverLogs`. */
+  readonly serverLogs?: readonly string[];
   /** Whether the canary, a periodic test write that measures latency, is enabled at startup. */
   readonly canary: boolean;
   /** Detects that another ensemble has taken over the servers' addresses. Runs for each new ZooKeeper session. */

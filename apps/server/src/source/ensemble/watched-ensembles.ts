@@ -52,7 +52,7 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
  * outages) is off, so nothing is written unless a user asks.
  */
 export function connectedWatch(
-  { clients, label, pollMs, probe, tap, auditLogs, isPinned = false }: ConnectedEnsemble,
+  { clients, label, pollMs, probe, tap, auditLogs, serverLogs = [], isPinned = false }: ConnectedEnsemble,
   adminPort: number | undefined,
   history: string,
 ): WatchedEnsemble {
@@ -72,6 +72,7 @@ export function connectedWatch(
     txnBucketMs: CONNECTED_BUCKET_MS,
     canary: false,
     auditLogs,
+    serverLogs,
     embedded: false,
     // The observer tap receives every transaction from the leader, including those outside a chroot. So turn the tap
     // off if the connection has a chroot.

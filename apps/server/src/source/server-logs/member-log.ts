@@ -11,7 +11,10 @@ export interface LoggedProblem {
   /** The latest entry's first line and innermost exception. It can contain a session id. */
   readonly excerpt: string;
   readonly count: number;
-  /** Times of the latest 20 entries, oldest first, in ms since 1970. Entries without a time are left out. */
+  /**
+   * Times of the latest 20 entries, oldest first, in ms since 1970. Entries without a time are left out,
+   * and so are faults of an earlier process.
+   */
   readonly recentAtMs: readonly number[];
   /** True if a later entry shows that the member has recovered. Kinds that no entry can end only have their times. */
   readonly isOver: boolean;
@@ -45,8 +48,10 @@ const SUBJECTS_MAX = 100;
 const SESSIONS_MAX = 10_000;
 const EXCERPT_LINE_MAX = 500;
 const LOADING: readonly Kind[] = ['cannot-load', 'epoch-files', 'snapshot-skipped'];
+/** Faults of one process, which are no longer recent once another has started. */
+const OF_PROCESS: readonly Kind[] = ['oversized-transaction', 'disk-full', 'out-of-memory'];
 const ENDED_BY: Readonly<Record<LogRecovery['kind'], readonly Kind[]>> = {
-  starting: ['digest-mismatch'],
+  starting: ['digest-mismatch', 'cannot-listen'],
   loaded: LOADING,
   serving: [
     ...LOADING,
@@ -134,13 +139,22 @@ export class MemberLog {
       case 'loaded':
       case 'serving':
       case 'purge-on':
-        if (event.kind === 'starting') this.#opened = {};
-        for (const kind of ENDED_BY[event.kind])
-          for (const tally of this.#tallies.get(kind)?.values() ?? []) tally.isOver = true;
+        if (event.kind === 'starting') {
+          this.#opened = {};
+          for (const tally of this.#talliesOf(OF_PROCESS)) tally.times = [];
+        }
+        for (const tally of this.#talliesOf(ENDED_BY[event.kind])) tally.isOver = true;
         return;
       default:
+        // The epoch files are checked after the data have loaded.
+        if (event.kind === 'epoch-files')
+          for (const tally of this.#talliesOf(['cannot-load'])) tally.isOver = true;
         this.#count(this.#completed(event, entry), entry, time);
     }
+  }
+
+  #talliesOf(kinds: readonly Kind[]): Tally[] {
+    return kinds.flatMap((kind) => [...(this.#tallies.get(kind)?.values() ?? [])]);
   }
 
   /** Adds the values that earlier entries have named. */

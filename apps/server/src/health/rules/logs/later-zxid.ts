@@ -1,0 +1,34 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { aboutClients, distinct, isRecent, logged, outcome } from './logged.ts';
+import { say } from './say.ts';
+
+const RECENT_MS = 120_000;
+/** A single refusal is normal when a client moves to a follower that is a moment behind. */
+const REFUSALS_MIN = 2;
+
+export const laterZxid = defineRule({
+  id: 'later-zxid',
+  level: 'now',
+  title: say((t) => t.laterZxid.title),
+  when: "a member's log says that it keeps refusing a client that has seen a later zxid than the member has",
+  holdMs: 10_000,
+  needs: { status, serverLogs },
+  check(facts, { nowMs }) {
+    const refused = logged(facts, 'later-zxid')
+      .filter((each) => isRecent(each, nowMs, RECENT_MS, REFUSALS_MIN))
+      .filter(({ member, event }) => BigInt(event.seen) > BigInt(member?.zxid ?? event.last));
+    const clients = distinct(refused.map(({ event }) => event.client));
+    const found = refused
+      .filter(({ event }) => event.client === clients[0])
+      .slice(0, 1)
+      .map(
+        ({ where, event }): Found => ({
+          ...aboutClients(clients),
+          words: say((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
+        }),
+      );
+    return outcome(facts, found, 'has seen zxid');
+  },
+});

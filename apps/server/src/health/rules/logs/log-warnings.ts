@@ -1,0 +1,44 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import type { Warning } from './en.ts';
+import { aboutWriters, isRecent, logged, outcome } from './logged.ts';
+import { say } from './say.ts';
+
+const RECENT_MS = 600_000;
+const KINDS: readonly Warning[] = [
+  'digest-mismatch',
+  'snapshot-skipped',
+  'slow-fsync',
+  'pause',
+  'too-many-connections',
+  'session-expired',
+  'tls-failed',
+  'wrong-protocol',
+  'purge-off',
+];
+
+export const logWarnings = defineRule({
+  id: 'log-warnings',
+  // One entry proves no incident. The rules that measure these things decide that.
+  level: 'advice',
+  title: say((t) => t.logWarnings.title),
+  when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause or a failed TLS handshake",
+  needs: { status, serverLogs },
+  check(facts, { nowMs }) {
+    const found = KINDS.flatMap((kind) => {
+      const all = logged(facts, kind).filter(
+        (each) => each.isPasted || (!each.isOver && isRecent(each, nowMs, RECENT_MS)),
+      );
+      const { about, name } = aboutWriters(facts, all);
+      return all.slice(-1).map(
+        ({ where }): Found => ({
+          ...about,
+          key: kind,
+          words: say((t) => t.logWarnings.found(kind, { ...where, name })),
+        }),
+      );
+    });
+    return outcome(facts, found, 'WARN');
+  },
+});

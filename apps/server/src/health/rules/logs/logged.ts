@@ -1,0 +1,127 @@
+import type { MemberView } from '@vivarium/contract';
+import type { LogProblem } from '../../../source/server-logs/log-event.ts';
+import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
+import type { Found, Outcome } from '../../engine/rule.ts';
+import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import type { MemberLogFact } from '../../facts/server-logs.ts';
+import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
+import type { Where } from './en.ts';
+import { say } from './say.ts';
+
+type Kind = LogProblem['kind'];
+type About = Pick<Found, 'subject' | 'link' | 'key' | 'isSummary'>;
+
+/** After a loss of data all clients are refused; a subject lists this many. */
+const CLIENTS_MAX = 20;
+
+export interface LogFacts {
+  readonly status: Pick<StatusFact, 'members'>;
+  readonly serverLogs: readonly MemberLogFact[] | null;
+}
+
+/** A problem in a log, with what a finding needs. */
+export interface Logged<K extends Kind> extends Pick<LoggedProblem, 'count' | 'recentAtMs' | 'isOver'> {
+  readonly event: Extract<LogProblem, { kind: K }>;
+  readonly member: MemberView | null;
+  readonly isPasted: boolean;
+  /** The member as a subject; the ensemble if the log's member is not known. */
+  readonly about: About;
+  readonly where: Where;
+}
+
+/** Returns the logged problems of some kinds. */
+export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kinds: K[]): Logged<K>[] {
+  return (serverLogs ?? []).flatMap(({ path, member, problems, isPasted = false }) =>
+    problems
+      .filter(({ event }) => kinds.includes(event.kind as K))
+      .map(({ event, excerpt, ...rest }) => ({
+        ...rest,
+        event: event as Logged<K>['event'],
+        member,
+        isPasted,
+        about: member === null ? { ...aboutEnsemble(status.members), key: path } : aboutMember(member),
+        where: { name: member?.name ?? path, path, line: withoutSessions(excerpt).replaceAll('\n', ' ') },
+      })),
+  );
+}
+
+/** Whether a problem can explain why a member does not serve: its log shows no recovery since. */
+export function isUnresolved(
+  { status }: LogFacts,
+  { member, isOver, isPasted }: Pick<Logged<Kind>, 'member' | 'isOver' | 'isPasted'>,
+): boolean {
+  const writers = member === null ? status.members : [member];
+  return isPasted || (!isOver && writers.some((each) => !isAwaited(each) && !isServing(each)));
+}
+
+/** Returns the unresolved problems of some kinds. */
+export function unresolved<K extends Kind>(facts: LogFacts, ...kinds: K[]): Logged<K>[] {
+  return logged(facts, ...kinds).filter((each) => isUnresolved(facts, each));
+}
+
+/** Whether at least `times` of a problem's entries are younger than `spanMs`. */
+export function isRecent(
+  { recentAtMs, isPasted }: Pick<Logged<Kind>, 'recentAtMs' | 'isPasted'>,
+  nowMs: number,
+  spanMs: number,
+  times = 1,
+): boolean {
+  // The server's clock may be a little ahead. A time far ahead was read in the wrong zone.
+  return isPasted || recentAtMs.filter((atMs) => Math.abs(nowMs - atMs) < spanMs).length >= times;
+}
+
+/** Whether a member that is emptied could copy the data from a leader. */
+export function hasLeader({ status }: LogFacts): boolean {
+  return status.members.some(
+    (member) => isServing(member) && member.mode !== 'standalone' && member.mode !== 'read-only',
+  );
+}
+
+/** Returns the subject of one finding for all members that log the same incident, and their names. */
+export function aboutWriters(
+  { status }: LogFacts,
+  all: readonly Pick<Logged<Kind>, 'member' | 'where'>[],
+): { about: About; name: string } {
+  const members = status.members.filter(({ id }) => all.some(({ member }) => member?.id === id));
+  const [only, ...others] = members;
+  const about =
+    only === undefined
+      ? aboutEnsemble(status.members)
+      : others.length > 0
+        ? aboutEnsemble(members)
+        : aboutMember(only);
+  return {
+    about: { ...about, isSummary: true },
+    name: distinct(all.map(({ where }) => where.name)).join(', '),
+  };
+}
+
+/** Returns the subject of one finding for several client addresses. */
+export function aboutClients(hosts: readonly string[]): About {
+  const [only = '', ...others] = hosts;
+  if (others.length === 0) return { ...aboutClient(only), isSummary: true };
+  return { subject: { kind: 'client', name: hosts.slice(0, CLIENTS_MAX).join(',') }, isSummary: true };
+}
+
+/** Returns the texts sorted, each once. */
+export function distinct(texts: readonly string[]): string[] {
+  return [...new Set(texts)].sort();
+}
+
+/** Returns a rule's outcome, with a gap for the members whose log is missing. `line` is what to search for. */
+export function outcome({ status, serverLogs }: LogFacts, found: readonly Found[], line: string): Outcome {
+  if (serverLogs === null) return { isUnused: true };
+  const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
+  if (missing.length === 0) return { found };
+  const isUnmatched = serverLogs.some(({ member }) => member === null);
+  const setting = `--server-log ${isUnmatched ? `${missing[0]?.address}=` : ''}FILE`;
+  const reason = say((t) => t.noLog(namesOf(missing), line));
+  return { found, gaps: [{ reason, members: missing.map(({ name }) => name), setting }] };
+}
+
+/** Findings contain no session ids, which some roles may not see. Without the word, an id is known by its length. */
+function withoutSessions(text: string): string {
+  return text
+    .replace(/(session)(?: ?id)?[:= (]+0x[\da-f]+\)?/gi, '$1')
+    .replace(/\b0x[\da-f]{13,}|\b\d{16,}/gi, '…');
+}

@@ -1,0 +1,33 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { aboutClient } from '../../engine/subjects.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { isRecent, logged, outcome } from './logged.ts';
+import { say } from './say.ts';
+
+const RECENT_MS = 300_000;
+
+export const oversizedRequest = defineRule({
+  id: 'oversized-request',
+  level: 'now',
+  title: say((t) => t.oversizedRequest.title),
+  when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes",
+  needs: { status, serverLogs },
+  check(facts, { nowMs }) {
+    const recent = logged(facts, 'oversized-request').filter((each) => isRecent(each, nowMs, RECENT_MS));
+    // A client that retries has entries for several sessions and members.
+    const byClient = new Map<string, (typeof recent)[number]>();
+    for (const each of recent) {
+      const key = each.event.client ?? each.where.name;
+      byClient.set(key, { ...each, count: each.count + (byClient.get(key)?.count ?? 0) });
+    }
+    const found = [...byClient.values()].map(
+      ({ about, where, count, event: { client, bytes } }): Found => ({
+        ...(client === null ? about : aboutClient(client)),
+        value: bytes,
+        words: say((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
+      }),
+    );
+    return outcome(facts, found, 'Len error');
+  },
+});

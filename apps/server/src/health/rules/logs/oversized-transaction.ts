@@ -1,0 +1,32 @@
+import { defineRule, type Found } from '../../engine/rule.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
+import { status } from '../../facts/status.ts';
+import { aboutWriters, isRecent, isUnresolved, logged, outcome } from './logged.ts';
+import { say } from './say.ts';
+
+/** A member that fails on the transaction may rejoin and fail again, so a recent entry counts even after a recovery. */
+const RECENT_MS = 60_000;
+const MIB = 1_048_576;
+
+export const oversizedTransaction = defineRule({
+  id: 'oversized-transaction',
+  level: 'now',
+  title: say((t) => t.oversizedTransaction.title),
+  when: "a member's log says that a transaction exceeds jute.maxbuffer, in the last minute or since it last served",
+  needs: { status, serverLogs },
+  check(facts, { nowMs }) {
+    const all = logged(facts, 'oversized-transaction')
+      .filter((each) => isUnresolved(facts, each) || isRecent(each, nowMs, RECENT_MS))
+      .sort((a, b) => b.event.bytes - a.event.bytes);
+    const { about, name } = aboutWriters(facts, all);
+    const found = all.slice(0, 1).map(
+      ({ where, event: { bytes } }): Found => ({
+        ...about,
+        value: bytes,
+        copy: `-Djute.maxbuffer=${(Math.ceil(bytes / MIB) + 1) * MIB}`,
+        words: say((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
+      }),
+    );
+    return outcome(facts, found, 'Unreasonable length');
+  },
+});

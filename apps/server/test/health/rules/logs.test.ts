@@ -1,0 +1,167 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { MemberView } from '@vivarium/contract';
+import { expect, it, onTestFinished } from 'vitest';
+import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
+import type { Rule } from '../../../src/health/engine/rule.ts';
+import { serverLogs } from '../../../src/health/facts/server-logs.ts';
+import { cannotLoad } from '../../../src/health/rules/logs/cannot-load.ts';
+import { epochFiles } from '../../../src/health/rules/logs/epoch-files.ts';
+import { laterZxid } from '../../../src/health/rules/logs/later-zxid.ts';
+import { logWarnings } from '../../../src/health/rules/logs/log-warnings.ts';
+import { memberFault } from '../../../src/health/rules/logs/member-fault.ts';
+import { oversizedRequest } from '../../../src/health/rules/logs/oversized-request.ts';
+import { oversizedTransaction } from '../../../src/health/rules/logs/oversized-transaction.ts';
+import { peerUnreachable } from '../../../src/health/rules/logs/peer-unreachable.ts';
+import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
+import { judge, member, statusOf } from '../rule-bench.ts';
+
+const AT = '2026-03-04T10:00:00.000Z WARN';
+const AT_MS = Date.parse('2026-03-04T10:00:00.000Z');
+const HOUR_MS = 3_600_000;
+const DOWN = member(3, { state: 'down' });
+const ELECTING = member(3, { mode: 'looking' });
+const SERVING = member(3, { zxid: '0x9' });
+const SERVES = `${AT} Peer state changed: following - broadcast`;
+const REFUSAL = `${AT} Refusing session request for client /10.1.1.1:4711 as it has seen zxid 0x41d our last zxid is 0x0`;
+
+const logOf = (writer: MemberView, text: string) => ({
+  path: 'zk.log',
+  member: writer,
+  problems: readLogText(text)[0]?.problems,
+});
+
+/** Applies a rule to the log of the third member; the other two serve. */
+function check(rule: Rule, third: MemberView, lines: readonly string[] | null, nowMs = AT_MS) {
+  const logs = readLogText(lines?.join('\n') ?? '').map(({ problems }) => ({
+    path: 'zk.log',
+    member: third,
+    problems,
+  }));
+  return judge(rule, { status: statusOf([member(1), member(2), third]), serverLogs: logs }, nowMs);
+}
+
+it.each(
+  [
+    [
+      cannotLoad,
+      DOWN,
+      'java.io.IOException: CRC check failed',
+      'a transaction log: a checksum does not match',
+    ],
+    [
+      epochFiles,
+      DOWN,
+      'The current epoch, 0, is older than the last zxid, 4294967331',
+      'says 0, but its data are of epoch 1',
+    ],
+    [
+      peerUnreachable,
+      ELECTING,
+      'Cannot open channel to 2 at election address /10.0.0.9:3888',
+      'at 10.0.0.9:3888',
+    ],
+    [oversizedTransaction, ELECTING, 'java.io.IOException: Unreasonable length = 2300048', '2.19 MiB'],
+    [memberFault, DOWN, 'java.io.IOException: No space left on device', 'ran out of disk space'],
+  ].map(([rule, state, line, text]) => ({ rule: rule as Rule, state: state as MemberView, line, text })),
+)('$rule.id explains a member that does not serve, until it has recovered', ({ rule, state, line, text }) => {
+  const lines = [`${AT} ${line}`];
+  const later = AT_MS + HOUR_MS;
+  expect(check(rule, state, lines, later).findings).toMatchObject([
+    { subject: { name: '10.0.0.3:2181' }, text: { en: expect.stringContaining(`${text}`) } },
+  ]);
+  expect(check(rule, state, [...lines, SERVES], later).findings).toEqual([]);
+  expect(check(rule, SERVING, lines, later).findings).toEqual([]);
+  expect(check(rule, state, null).unchecked).toMatchObject([{ setting: '--server-log FILE' }]);
+});
+
+it.each(
+  [
+    [oversizedTransaction, 'java.io.IOException: Unreasonable length = 2300048'],
+    [peerUnreachable, 'Cannot open channel to 2 at election address /10.0.0.9:3888'],
+  ].map(([rule, line]) => ({ rule: rule as Rule, line })),
+)('$rule.id gives one finding for all members that log it', ({ rule, line }) => {
+  const members = [1, 2, 3].map((id) => member(id, { mode: 'looking' }));
+  const logs = members.map((each) => logOf(each, `${AT} ${line}`));
+  expect(judge(rule, { status: statusOf(members), serverLogs: logs }).findings).toMatchObject([
+    { id: rule.id, subject: { name: '10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181' } },
+  ]);
+});
+
+it('does not blame the network for a peer that cannot load its data', () => {
+  const electing = member(1, { mode: 'looking' });
+  const logs = [
+    logOf(electing, 'Cannot open channel to 3 at election address /10.0.0.3:3888'),
+    logOf(DOWN, 'java.io.IOException: CRC check failed'),
+  ];
+  expect(judge(peerUnreachable, { status: statusOf([electing, DOWN]), serverLogs: logs }).findings).toEqual(
+    [],
+  );
+});
+
+it('reports a recent fault of a member that serves, unless it has restarted since', () => {
+  const lines = [`${AT} java.lang.OutOfMemoryError: Java heap space`];
+  expect(check(memberFault, SERVING, [...lines, SERVES]).findings).toHaveLength(1);
+  expect(
+    check(memberFault, SERVING, [...lines, `${AT} Reading configuration from: zoo.cfg`, SERVES]).findings,
+  ).toEqual([]);
+});
+
+it('gives advice on a recent warning, without the session id', () => {
+  const lines = [`${AT} Expiring session 0x10000c0146b0006, timeout of 4000ms exceeded`];
+  const { findings } = check(logWarnings, SERVING, lines);
+  expect(findings).toMatchObject([{ level: 'advice', text: { en: 'zk-3 logged an expired session' } }]);
+  expect(JSON.stringify(findings)).not.toContain('10000c0146b0006');
+  expect(check(logWarnings, SERVING, lines, AT_MS + HOUR_MS).findings).toEqual([]);
+});
+
+it('advises to delete nothing while no member serves', () => {
+  const facts = {
+    status: statusOf([DOWN]),
+    serverLogs: [logOf(DOWN, 'java.io.IOException: CRC check failed')],
+  };
+  expect(judge(cannotLoad, facts).findings[0]?.fix.en).toContain('delete nothing');
+});
+
+it('names the client of a recent oversized request, but not its session', () => {
+  const lines = [
+    `${AT} Close of session 0x10000c0146b0006`,
+    'java.io.IOException: Len error. A message from /10.1.1.1:49267 with advertised length of 1200034',
+  ];
+  const { findings, unchecked } = check(oversizedRequest, SERVING, lines);
+  expect(findings).toMatchObject([{ subject: { kind: 'client', name: '10.1.1.1' }, value: 1_200_034 }]);
+  expect(JSON.stringify(findings)).not.toContain('10000c0146b0006');
+  expect(unchecked[0]?.reason.en).toContain('zk-1, zk-2');
+  expect(check(oversizedRequest, SERVING, lines, AT_MS + HOUR_MS).findings).toEqual([]);
+});
+
+it('names a client with a later zxid only if it is refused repeatedly and the member is still behind', () => {
+  expect(check(laterZxid, SERVING, [REFUSAL, REFUSAL]).findings).toMatchObject([
+    { subject: { name: '10.1.1.1' } },
+  ]);
+  const other = REFUSAL.replace('10.1.1.1', '10.1.1.2');
+  expect(check(laterZxid, SERVING, [REFUSAL, other, REFUSAL, other]).findings).toMatchObject([
+    { subject: { name: '10.1.1.1,10.1.1.2' } },
+  ]);
+  expect(check(laterZxid, SERVING, [REFUSAL]).findings).toEqual([]);
+  expect(check(laterZxid, member(3, { zxid: '0x500' }), [REFUSAL, REFUSAL]).findings).toEqual([]);
+  expect(check(laterZxid, SERVING, [REFUSAL, REFUSAL], AT_MS + HOUR_MS).findings).toEqual([]);
+});
+
+it('assigns each file to its member, and says which file cannot be read', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'server-logs-'));
+  const path = join(folder, 'zk.log');
+  writeFileSync(path, '[myid:2] - INFO Purge task started.\n');
+  const members = [member(1, { server: 1 }), member(2, { server: 2 })];
+  const files = [path, `10.0.0.1:2181=${path}`, join(folder, 'absent.log')];
+  const source = { serverLogs: files, status: { viewModel: { view: () => ({ members }) } } };
+  const reader = serverLogs.open({ source } as unknown as CollectorDeps, () => () => ({}));
+  onTestFinished(() => {
+    reader.close?.();
+    rmSync(folder, { recursive: true });
+  });
+  const { value, gaps } = await reader.read({ nowMs: AT_MS, pace: 'rest' });
+  expect(value?.map((each) => each.member?.id)).toEqual([2, 1]);
+  expect(gaps).toMatchObject([{ reason: { en: expect.stringContaining('absent.log cannot be read') } }]);
+});
